@@ -30,6 +30,9 @@ struct InputRules: Sendable {
         var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)
         rules.reportsMissingCompensation = behaviour >= 11
         rules.recognisesReadCommands = behaviour >= 11
+        rules.isExtended = behaviour >= 14
+        rules.discountsDocumentCommands = behaviour >= 14
+        rules.undoesAtObjectLimit = behaviour >= 14
         return rules
     }
 

@@ -65,7 +65,7 @@ package struct Shell: Sendable {
         _ source: String, on sandbox: inout Sandbox, start: Sandbox? = nil, limits: ShellLimits = .command,
         spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> ShellResult {
-        switch Parser.parse(source) {
+        switch Parser.parse(source, isExtended: rules.isExtended) {
         case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
         case .success(let program):
             return evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
@@ -146,6 +146,8 @@ extension Shell {
     }
 
     package var calls: CallCounts { state.client.calls }
+
+    package var exits: ExitRequests { state.exits }
 
     /// Counts a write that reached the sandbox through a driver.
     package mutating func countExternalWrite() {

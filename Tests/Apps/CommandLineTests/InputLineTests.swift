@@ -108,6 +108,13 @@ extension CommandLineTests {
             #expect(result.status == 2)
         }
 
+        @Test("quit in a block ends the script, and a code other than 0 fails it", arguments: [0, 3])
+        func quitting(_ code: Int) throws {
+            let result = try output("if (true) {\n  print(6 * 7)\n  quit(\(code));\n}\n'not reached'\n")
+            #expect(result.output.contains("\n42\n") && !result.output.contains("not reached"), "\(result.output)")
+            #expect(result.status == (code == 0 ? 0 : 2))
+        }
+
         @Test("What is shown is short, and what a program reads is whole")
         func brief() throws {
             let source = "for (let i = 1; i <= 3; i++) nodes.add('n' + i)\nnodes.list()\nsh.enableSharding('x')\n"

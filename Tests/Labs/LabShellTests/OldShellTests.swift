@@ -53,14 +53,12 @@ import Testing
             bench.run("db.a.save({ a: 1 })")
                 == "MongoshInvalidInputError: Collection.save() is deprecated. Use insertOne, insertMany, updateOne, or updateMany."
         )
-        #expect(bench.run("db.a.ensureIndex({ a: 1 })").hasSuffix("Use createIndex."))
     }
 
     @Test func sleepLetsVirtualTimePass() {
         var bench = Bench()
         #expect(bench.run("const t = Date.now(); sleep(1500); Date.now() - t") == "1500")
         #expect(bench.run("sleep(-1)") == "-1 is not a valid number of milliseconds. For example: sleep(500).")
-        #expect(bench.run("if (true) quit()") == "quit must be on a line of its own. Type exit; your work is saved.")
         #expect(
             bench.run("db.createUser({ user: 'a', pwd: passwordPrompt(), roles: [] })").contains("Write it as a string")
         )

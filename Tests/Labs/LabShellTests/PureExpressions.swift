@@ -169,6 +169,20 @@ let pureExpressions: [String] = [
     "(x => { let s = ''; switch (x) { default: s += 'd'; case 1: s += '1'; break; case 2: s += '2' } return s })(9)",
     "(() => { let s = 0; for (const x of [1,2,3]) { switch (x) { case 2: continue; case 3: break } s += x } return s })()",
     "(() => { switch ('1') { case 1: return 'loose' } return 'strict' })()",
+    // this, and loops without a declaration
+    "({ n: 1, f() { return [2].map(x => x + this.n) } }).f()",
+    "({ n: 1, f() { return { n: 2, g() { return this.n++ } }.g() + this.n } }).f()",
+    "function f(a) { return this.n + a }; [f.call({ n: 1 }, 1), f.apply({ n: 2 }, [1]), f.bind({ n: 3 }, 1)()]",
+    "let s = ''; for (key in { a: 1, b: 2 }) s += key; s + key",
+    "let a, b; (() => { for ([a, b] of [[1, 2], [3, 4]]); })(); a + b",
+    // Date formats
+    "['March 5, 2021', '5 mar 21', '05-Mar-1999', '2021 March 5', 'March 2021', 'Dec 25'].map(Date.parse).join()",
+    "['03/05/2021', '3/5/99', '2021/3/5', '2021-3-5', '3.5.2021', '2021', '2021-03'].map(Date.parse).join()",
+    "['3/5/2021, 12:05:06 AM', '3/5/2021 1:05 pm EST', '2021-03-05 1:02:03.4 +05:30'].map(Date.parse).join()",
+    "['Fri Mar 05 2021 10:00:00 GMT+0100 (CET)', 'Fri, 05 Mar 2021 10:00:00 GMT'].map(Date.parse).join()",
+    "['2021-02-29T08:00:00Z', '2021-03-05T24:00Z', '+012021-03-05T00:00-01:00'].map(Date.parse).join()",
+    "['', 'soon', '13/13/2021', '2021-02-32', '20210203', 'March 5th, 2021', '9'.repeat(30)].map(Date.parse).join()",
+    "['2021-03-05T25:00', '2021-03-05T10', '3/5/2021 13:00 pm', '3/5/2021 1:60', '10:30'].map(Date.parse).join()",
     // JSON
     "JSON.stringify({ a: 1, b: { a: 2, c: 3 } }, ['b', 'a'])",
     "JSON.stringify({ a: 1, b: 'x' }, (k, v) => typeof v == 'number' ? v * 2 : v)",

@@ -130,6 +130,10 @@ struct RunLoop {
         case .input(.command(let text)):
             if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
             try perform(.command(text), promptWidth: promptWidth)
+            if let code = persisted.session.state.shell.exits.code(since: session.state.shell.exits) {
+                if code != 0 { outcome.noteProblem() }
+                return false
+            }
         case .input(let input): try perform(input, promptWidth: promptWidth)
         }
         return true

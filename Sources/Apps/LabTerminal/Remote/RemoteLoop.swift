@@ -56,7 +56,12 @@ struct RemoteLoop {
             }
         case .input(.command(let text)):
             if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
+            let exits: ExitRequests = shell.exits
             try perform(text, promptWidth: promptWidth)
+            if let code = shell.exits.code(since: exits) {
+                if code != 0 { outcome.noteProblem() }
+                return false
+            }
         case .input: try refuse(":undo is not available on a real cluster, where changes are permanent.")
         }
         return true

@@ -72,10 +72,10 @@ package enum TypedLine: Sendable, Hashable {
         return .problem("Unknown command \":\(word)\". \(near ?? "Type :help for a list.")")
     }
 
-    /// The commands that exit mongosh: `exit`, `quit()`, `exit(0);`.
+    /// The commands that exit mongosh: `exit`, `quit()`, `exit(0);`. The shell evaluates one with another code.
     private static func isExit(_ line: String) -> Bool {
         var words = line.split { $0 == "(" || $0 == ")" || $0 == ";" || $0 == " " }
-        if words.count == 2, Int(words[1]) != nil, line.contains("(") { words.removeLast() }
+        if words.count == 2, Int(words[1]) == 0, line.contains("(") { words.removeLast() }
         return words == ["exit"] || words == ["quit"]
     }
 

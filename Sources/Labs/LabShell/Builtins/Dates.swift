@@ -16,12 +16,18 @@ extension Machine {
         case 0: return try object(.date(Double(world.date)))
         case 1:
             if case .string(let text) = arguments[0] {
-                return try object(.date(CalendarTime.milliseconds(text).map(Double.init) ?? .nan))
+                return try object(.date(date(text, or: DateParser.javaScript)))
             }
             let number = try number(of: arguments[0])
             return try object(.date(number.magnitude <= DateParts.limit ? number.rounded(.towardZero) : .nan))
         default: return try object(.date(try utc(arguments)))
         }
+    }
+
+    /// Reads extended ISO 8601, or else another format; NaN for an invalid date.
+    fileprivate func date(_ text: String, or parse: (String) -> Double?) -> Double {
+        if let milliseconds = CalendarTime.milliseconds(text) { return Double(milliseconds) }
+        return (rules.isExtended && text.utf8.count <= DateParser.maxBytes ? parse(text) : nil) ?? .nan
     }
 
     fileprivate mutating func utc(_ arguments: [Value]) throws(Interruption) -> Double {
@@ -96,7 +102,8 @@ let dateNamespace = MemberTable(
         },
         Method("parse", [.any("text")], .computes, "A date's milliseconds since 1970.") {
             (machine, call) throws(Interruption) in
-            .number(CalendarTime.milliseconds(try machine.text(of: call[0], at: call.span)).map(Double.init) ?? .nan)
+            let text: String = try machine.text(of: call[0], at: call.span)
+            return .number(machine.date(text, or: DateParser.javaScript))
         },
         Method(
             "UTC", [.any("year"), .rest("fields")], .computes,
@@ -109,15 +116,19 @@ let dateNamespace = MemberTable(
 let isoDateNamespace = MemberTable(
     "ISODate", "Dates as mongosh writes them",
     constructor: Method(
-        "ISODate", [.string("text").optional], .computes, "A date.", example: "ISODate(\"2026-01-01T00:00:00Z\")"
+        "ISODate", [.any("text").optional], .computes, "A date.", example: "ISODate(\"2026-01-01T00:00:00Z\")",
+        earlierParameters: [.string("text").optional]
     ) {
         (machine, call) throws(Interruption) in
-        guard case .string(let text) = call[0] else { return try machine.makeDate([], at: call.span) }
-        guard let milliseconds = CalendarTime.milliseconds(text) else {
+        guard case .string(let text) = call[0] else {
+            return try machine.makeDate(call[0].isNullish ? [] : [call[0]], at: call.span)
+        }
+        let milliseconds: Double = machine.date(text, or: DateParser.isoDate)
+        guard !milliseconds.isNaN else {
             throw .error(
                 ShellError(
                     "", "\(StringLiteral.quoted(text)) is not a valid ISODate.", at: call.span,
                     remedy: "For example: ISODate(\"2026-01-01T00:00:00Z\")."))
         }
-        return try machine.object(.date(Double(milliseconds)))
+        return try machine.object(.date(milliseconds))
     }, [])

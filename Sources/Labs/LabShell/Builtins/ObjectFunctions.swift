@@ -31,17 +31,17 @@ let functionTable = MemberTable(
         },
         Method("call", [.any("this"), .rest("arguments")], .computes, "Calls it.") {
             (machine, call) throws(Interruption) in
-            try machine.call(call.receiver, Array(call.arguments.dropFirst()), at: call.span)
+            try machine.call(call.receiver, Array(call.arguments.dropFirst()), this: call[0], at: call.span)
         },
         Method("apply", [.any("this"), .any("arguments").optional], .computes, "Calls it with an array of arguments.") {
             (machine, call) throws(Interruption) in
             let arguments = call[1].isNullish ? [] : try machine.elements(of: call[1], at: call.span)
-            return try machine.call(call.receiver, arguments, at: call.span)
+            return try machine.call(call.receiver, arguments, this: call[0], at: call.span)
         },
         Method("bind", [.any("this"), .rest("arguments")], .computes, "A function with its first arguments bound.") {
             (machine, call) throws(Interruption) in
-            // The receiver holds the function and its arguments, where they stay reachable.
-            let bound = try machine.array([call.receiver] + call.arguments.dropFirst())
+            // The receiver holds the function, `this` and its arguments, where they stay reachable.
+            let bound = try machine.array([call.receiver] + call.arguments)
             return try machine.object(.method(boundCall, receiver: bound))
         },
         Method("length", [], .computes, "How many parameters it has before a default value.", isProperty: true) {
@@ -62,7 +62,8 @@ private let boundCall = Method("bound", [.rest("arguments")], .computes, "A func
     (machine, call) throws(Interruption) in
     let bound = machine.receiverArray(call)
     try machine.checkCount(bound.count + call.count, at: call.span)
-    return try machine.call(bound.first ?? .undefined, bound.dropFirst() + call.arguments, at: call.span)
+    let this: Value = bound.dropFirst().first ?? .undefined
+    return try machine.call(bound.first ?? .undefined, bound.dropFirst(2) + call.arguments, this: this, at: call.span)
 }
 
 extension Machine {

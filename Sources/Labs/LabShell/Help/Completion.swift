@@ -31,7 +31,7 @@ extension Shell {
         } else {
             candidates =
                 options(openIn: before) ?? fields(openIn: before, read: read)
-                ?? (Tables.globalNames + variableNames + ["use", "show"])
+                ?? (Tables.globalNames + variableNames)
         }
         var seen: Set<String> = []
         return candidates.filter { $0.hasPrefix(word) && seen.insert($0).inserted }.sorted()

@@ -1,11 +1,11 @@
 import ShellSyntax
 
 /// A namespace with a `help()` of its own.
-func namespace(_ name: String, _ summary: String, _ methods: [Method]) -> MemberTable {
+func namespace(_ name: String, _ summary: String, _ methods: [Method], additions: [Method] = []) -> MemberTable {
     let help = Method("help", [], .computes, "Lists the methods of \(name).", example: "\(name).help()") {
         (_, _) throws(Interruption) in .string(HelpText.topic(name) ?? "")
     }
-    return MemberTable(name, summary, methods + [help])
+    return MemberTable(name, summary, methods + [help], additions: additions)
 }
 
 /// A method that the platform answers.

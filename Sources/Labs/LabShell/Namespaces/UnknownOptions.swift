@@ -6,7 +6,7 @@ extension Method {
         guard parameters.contains(where: { $0.options != nil }) else { return self }
         return Method(
             name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty,
-            onlyReads: onlyReads
+            earlierParameters: earlierParameters, onlyReads: onlyReads
         ) {
             [self] (machine, call) throws(Interruption) in
             for (index, parameter) in parameters.enumerated() {

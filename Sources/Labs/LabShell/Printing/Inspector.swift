@@ -111,7 +111,7 @@ struct Inspector {
                 machine.state.client.sessions.indices.contains(place)
                 ? machine.state.client.sessions[place].id.uuidText : nil
             return "[ClientSession \(id ?? "")]"
-        case .connection(let link): return link.text
+        case .connection(let link): return machine.uri(of: link)
         case .bulk, .bulkSelection: return "[Bulk]"
         case .explainable(let database, let name, _, _): return "Explainable(\(database).\(name))"
         case .namespace(let name): return "[\(name): help(\"\(name)\") lists its methods]"

@@ -17,12 +17,15 @@ package final class RemoteShell {
         let address = Address(remote: cluster.address)
         shell = Shell(database: address.database)
         shell.rules.undoesAtStepLimit = false
+        shell.rules.undoesAtObjectLimit = false
         shell.state.generator = Generator(seed: UInt64.random(in: .min ... .max))
         shell.state.objectIDCounter = UInt32.random(in: .min ... .max)
         shell.state.client.settings[Connection().identity] = address.options
     }
 
     package var database: String { shell.database }
+
+    package var exits: ExitRequests { shell.exits }
 
     /// The node that `db` is connected to; nil for the first connection.
     package var node: String? { shell.state.client.connection.node }

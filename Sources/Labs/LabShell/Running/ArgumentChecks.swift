@@ -6,7 +6,8 @@ extension Machine {
     /// Refuses a call with missing, surplus or wrong arguments before it does anything. JavaScript's own functions ignore
     /// surplus ones, as `map(parseInt)` needs.
     func check(_ call: Call, against method: Method) throws(Interruption) {
-        let arity = method.arity
+        let parameters = rules.isExtended ? method.parameters : method.earlierParameters ?? method.parameters
+        let arity = parameters.arity
         if call.count < arity.lowerBound || (call.count > arity.upperBound && method.effect != .computes) {
             throw .error(
                 ShellError(
@@ -14,7 +15,7 @@ extension Machine {
                     "\(method.name) takes \(arity.inWords) \(inflected("argument", for: arity.upperBound)), given \(call.count).",
                     at: call.span, remedy: "Usage: \(method.signature)."))
         }
-        for (index, parameter) in method.parameters.enumerated() where !parameter.isRest {
+        for (index, parameter) in parameters.enumerated() where !parameter.isRest {
             let value = call[index]
             if parameter.isOptional, index >= call.count || value.isNullish { continue }
             guard !fits(value, parameter.kind) else { continue }

@@ -50,10 +50,10 @@ extension Machine {
     ) throws(Interruption) -> Value {
         if let own = ownMember(object, name) {
             guard isCallable(own) else { throw .error(notAFunction(name, at: span)) }
-            return try call(own, arguments, at: span)
+            return try call(own, arguments, this: object, at: span)
         }
         if object.isNullish { throw .error(noMember(of: object, name, at: span)) }
-        guard let table = Tables.byName[tableName(of: object)], let method = table.method(name) else {
+        guard let table = Tables.byName[tableName(of: object)], let method = table.method(name, under: rules) else {
             if name == "constructor" { throw .error(notAFunction(name, at: span)) }
             throw .error(unknownMethod(name, of: object, at: span))
         }
@@ -91,10 +91,12 @@ extension Machine {
         return result
     }
 
-    mutating func call(_ function: Value, _ arguments: [Value], at span: SourceSpan) throws(Interruption) -> Value {
+    mutating func call(_ function: Value, _ arguments: [Value], this: Value = .undefined, at span: SourceSpan)
+        throws(Interruption) -> Value
+    {
         guard case .object(let reference) = function else { throw .error(notAFunction(describe(function), at: span)) }
         switch state.heap[reference] {
-        case .function(let closure): return try call(closure, named: function, arguments, at: span)
+        case .function(let closure): return try call(closure, named: function, arguments, this: this, at: span)
         case .method(let method, let receiver):
             return try invoke(method, Call(receiver: receiver, arguments: arguments, span: span))
         case .namespace(let name):
@@ -107,7 +109,7 @@ extension Machine {
     }
 
     private mutating func call(
-        _ closure: Closure, named function: Value, _ arguments: [Value], at span: SourceSpan
+        _ closure: Closure, named function: Value, _ arguments: [Value], this: Value, at span: SourceSpan
     ) throws(Interruption)
         -> Value
     {
@@ -119,6 +121,7 @@ extension Machine {
                     let own = machine.scope
                     _ = machine.state.heap.withScope(own) { $0.declare(name, function, isConstant: false) }
                 }
+                if closure.node.bindsThis { try machine.bind(.name("this", span), to: this, as: .const) }
                 try machine.bindParameters(of: closure.node, to: arguments)
                 switch closure.node.body {
                 case .expression(let expression): return try machine.evaluate(expression)
@@ -178,6 +181,9 @@ extension Machine {
     }
 
     func unknownMethod(_ name: String, of object: Value, at span: SourceSpan) -> ShellError {
+        if let missing = UnavailableNames.method(name, of: tableName(of: object), at: span) {
+            return ShellError("", missing.message, at: span, remedy: missing.remedy)
+        }
         let table = Tables.byName[tableName(of: object)]
         let near = nearest(name, in: table?.methods.map(\.name) ?? [])
         let what = memberOwner(object)

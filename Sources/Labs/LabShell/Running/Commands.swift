@@ -9,7 +9,7 @@ extension Machine {
     mutating func command(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
         -> BSONDocument
     {
-        try step(50, at: span)
+        try charge(for: command, on: database, at: span)
         try requireOpen(connection.session, at: span)
         try requirePrimary(for: command, at: span)
         // aggregate is declared as a read.
@@ -28,6 +28,21 @@ extension Machine {
         guard reply["ok"]?.truthy != true else { return reply }
         throw .error(ShellError(server: reply, at: span))
     }
+
+    /// Counts the fixed cost of a command.
+    mutating func charge(for command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption) {
+        let name: String? = command.firstKey
+        if name == "insert" { insertCount += 1 }
+        // The server builds the collections of its own databases for each query, and does not meter that.
+        let isMetered: Bool = Self.documentCommands.contains(name) && !Self.serverDatabases.contains(database)
+        guard isMetered, rules.discountsDocumentCommands else { return try step(ShellLimits.commandSteps, at: span) }
+        // A command with a filter may be sent to every shard.
+        let shards: Int = name == "insert" ? 0 : world.simulation?.shardCount ?? 0
+        try step(min(ShellLimits.documentCommandSteps + shards, ShellLimits.commandSteps), at: span)
+    }
+
+    private static let documentCommands: [String?] = ["find", "insert", "update", "delete", "findAndModify"]
+    private static let serverDatabases = ["admin", "config", "local"]
 
     /// Calls a method of the platform.
     mutating func platform(_ method: String, _ arguments: [Value], at span: SourceSpan) throws(Interruption) -> Value {

@@ -36,7 +36,7 @@ extension Machine {
     }
 
     private mutating func runEach(
-        _ values: [Value], _ kind: DeclarationKind, _ pattern: Pattern, _ body: Statement
+        _ values: [Value], _ kind: DeclarationKind?, _ pattern: Pattern, _ body: Statement
     ) throws(Interruption) -> Completion {
         let before = temporaryBytes
         for value in values {

@@ -17,6 +17,8 @@ struct Machine {
 
     var scope: Reference
     var steps = 0
+    /// The insert commands so far, for the advice at the step limit.
+    var insertCount = 0
     /// Counts what commands and methods compute.
     let meter: WorkMeter
     let stop = StopRequest.current
@@ -89,7 +91,9 @@ struct Machine {
     func stepLimitError(at span: SourceSpan?) -> ShellError {
         .limit(
             "This takes more than \(limits.steps) steps.", at: span,
-            remedy: "Check for an infinite loop, or split the work into smaller inputs.")
+            remedy: insertCount > 100
+                ? "Check for an infinite loop. To insert many documents, use insertMany or load.start."
+                : "Check for an infinite loop, or split the work into smaller inputs.")
     }
 
     mutating func print(_ text: String, brief: Brief? = nil) throws(Interruption) {
@@ -124,18 +128,23 @@ struct Machine {
     var work: Int { steps * ShellLimits.unitsPerStep + granted - meter.left }
 
     mutating func allocate(_ object: HeapObject) throws(Interruption) -> Reference {
-        guard state.heap.count < limits.objects else {
-            throw .error(
-                .limit(
-                    "More than \(limits.objects) objects are in use.",
-                    remedy: "Keep fewer documents, or split the work into smaller inputs."))
-        }
+        guard state.heap.count < limits.objects else { throw .error(objectLimitError) }
         let before = state.heap.grownBytes
         let reference = state.heap.allocate(object)
         let bytes = state.heap.grownBytes - before
         if bytes > 1_024 { try step(bytes / 1_024) }
         try checkMemory()
         return reference
+    }
+
+    private var objectLimitError: ShellError {
+        var error = ShellError.limit(
+            "More than \(limits.objects) objects are in use.",
+            remedy: "Keep fewer documents, or split the work into smaller inputs.")
+        guard rules.undoesAtObjectLimit, !isCheck else { return error }
+        error.remedy = "The input was undone. " + error.remedy
+        error.undoesInput = true
+        return error
     }
 
     mutating func object(_ object: HeapObject) throws(Interruption) -> Value { .object(try allocate(object)) }

@@ -4,7 +4,13 @@ import SimKernel
 extension Machine {
     /// Runs an input and prints its value.
     mutating func runAndPrint(_ statements: [Statement]) throws(Interruption) -> Value {
-        _ = try run(statements)
+        do throws(Interruption) {
+            _ = try run(statements)
+        } catch {
+            guard case .error(let exit) = error, let code = exit.exitCode else { throw error }
+            state.exits.record(code: code)
+            return .undefined
+        }
         let value = completion
         if let text = try resultText(value) { try print(text, brief: try brief(of: value, whole: text)) }
         return value

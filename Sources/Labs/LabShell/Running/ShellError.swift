@@ -22,6 +22,8 @@ package struct ShellError: Error, Sendable, Hashable {
     package var details = ""
     /// False for exceeded limits, which end the input even inside `try`.
     var isCatchable = true
+    /// Set by `quit`, which unwinds an input like an error but is not reported as one.
+    var exitCode: Int32?
     /// Whether the state from before the input must be restored: it has exceeded the step or memory limit.
     package var undoesInput = false
 

@@ -1,6 +1,6 @@
 /// Limits on one input. Exceeding one ends the input with an error that names it.
 package struct ShellLimits: Sendable, Hashable {
-    /// Expressions and statements evaluated; a command counts as 50. What commands and methods compute is added, so that
+    /// Expressions and statements evaluated. What commands and methods compute is added, so that
     /// every input ends.
     package var steps: Int
     /// UTF-8 bytes printed.
@@ -22,6 +22,10 @@ package struct ShellLimits: Sendable, Hashable {
 
     /// Units of a `WorkMeter` that count as one step.
     static let unitsPerStep = 4
+    /// The fixed cost of a command.
+    static let commandSteps = 50
+    /// The same for a query or a write, whose work on documents is metered separately.
+    static let documentCommandSteps = 8
 
     /// For what a learner types or a lab's block runs.
     package static let command = ShellLimits(steps: 5_000_000, outputBytes: 1 << 20, objects: 2_000_000)

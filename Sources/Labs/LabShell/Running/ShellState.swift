@@ -13,6 +13,7 @@ struct ShellState: Sendable {
     /// The random part of this shell's ObjectIds; drawn with the first.
     var objectIDMaker: UInt64?
     var client: ClientState
+    var exits = ExitRequests()
 
     init(database: String) {
         client = ClientState(database: database)

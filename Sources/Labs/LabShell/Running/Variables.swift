@@ -28,6 +28,9 @@ extension Machine {
     }
 
     func undeclared(_ name: String, at span: SourceSpan) -> ShellError {
+        if let missing = UnavailableNames.global(name, at: span) {
+            return ShellError("ReferenceError", missing.message, at: span, remedy: missing.remedy)
+        }
         var known = Tables.globalNames
         var current: Reference? = scope
         while let reference = current, case .scope(let inner) = state.heap[reference] {
@@ -44,7 +47,8 @@ extension Machine {
         try checkMemory(at: span)
         guard let (reference, position) = find(name) else {
             if name == "db", connectDatabase(to: value) { return }
-            if Tables.isBuiltin(name) {
+            // Scripts from before `version` was a function may use it as a variable.
+            if Tables.isBuiltin(name), !Tables.functions.additions.contains(name) {
                 throw .error(
                     ShellError("TypeError", "\(name) is a built-in name.", at: span, remedy: "Use another name."))
             }
@@ -63,9 +67,10 @@ extension Machine {
         }
     }
 
-    /// Declares what a pattern names.
-    mutating func bind(_ pattern: Pattern, to value: Value, as kind: DeclarationKind) throws(Interruption) {
-        try destructure(pattern, value) { (machine, name, _, value) throws(Interruption) in
+    /// Declares what a pattern names, or assigns to it if `kind` is nil.
+    mutating func bind(_ pattern: Pattern, to value: Value, as kind: DeclarationKind?) throws(Interruption) {
+        try destructure(pattern, value) { (machine, name, span, value) throws(Interruption) in
+            guard let kind else { return try machine.assign(name, value, at: span) }
             machine.state.heap.hold(value)
             let holder = kind == .var ? machine.functionScope : machine.scope
             _ = machine.state.heap.withScope(holder) { $0.declare(name, value, isConstant: kind == .const) }

@@ -7,9 +7,16 @@ struct MemberTable: Sendable {
     let constructor: Method?
     /// What a member is that the table does not hold: `db.orders` is a collection.
     let others: String?
+    /// The methods that exist only if `ShellRules.isExtended`.
+    let additions: Set<String>
     private let byName: [String: Method]
 
-    init(_ name: String, _ summary: String, constructor: Method? = nil, others: String? = nil, _ methods: [Method]) {
+    init(
+        _ name: String, _ summary: String, constructor: Method? = nil, others: String? = nil, _ methods: [Method],
+        additions: [Method] = []
+    ) {
+        let methods: [Method] = methods + additions.map(\.checkingOptions)
+        self.additions = Set(additions.map(\.name))
         self.name = name
         self.summary = summary
         self.methods = methods
@@ -19,4 +26,8 @@ struct MemberTable: Sendable {
     }
 
     func method(_ name: String) -> Method? { byName[name] }
+
+    func method(_ name: String, under rules: ShellRules) -> Method? {
+        rules.isExtended || !additions.contains(name) ? byName[name] : nil
+    }
 }

@@ -5,6 +5,8 @@ import ShellSyntax
 final class Method: Sendable {
     let name: String
     let parameters: [Parameter]
+    /// What it accepts unless `ShellRules.isExtended`; nil if that is the same.
+    let earlierParameters: [Parameter]?
     let effect: Effect
     let summary: String
     let example: String
@@ -31,10 +33,11 @@ final class Method: Sendable {
     init(
         _ name: String, _ parameters: [Parameter] = [], _ effect: Effect = .computes, _ summary: String,
         example: String = "", result: String? = nil, unit: String? = nil, isProperty: Bool = false,
-        onlyReads: ReadTest? = nil, body: @escaping Body
+        earlierParameters: [Parameter]? = nil, onlyReads: ReadTest? = nil, body: @escaping Body
     ) {
         self.name = name
         self.parameters = parameters
+        self.earlierParameters = earlierParameters
         self.effect = effect
         self.summary = summary
         self.example = example
@@ -43,6 +46,13 @@ final class Method: Sendable {
         self.isProperty = isProperty
         self.onlyReads = onlyReads
         self.body = body
+    }
+
+    /// Another name for a method of the same receiver.
+    static func alias(_ name: String, of method: Method) -> Method {
+        Method(
+            name, method.parameters, method.effect, "An alias of \(method.name).", result: method.result,
+            body: method.body)
     }
 
     /// How many arguments it takes.

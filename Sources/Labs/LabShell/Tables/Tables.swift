@@ -30,6 +30,10 @@ enum Tables {
 }
 
 extension Machine {
+    func isBuiltin(_ name: String) -> Bool {
+        Tables.isBuiltin(name) && (rules.isExtended || !Tables.functions.additions.contains(name))
+    }
+
     /// What a built-in name stands for; nil when there is none of that name.
     mutating func builtin(_ name: String) throws(Interruption) -> Value? {
         switch name {
@@ -44,15 +48,10 @@ extension Machine {
         case "it": return try moreDocuments()
         default: break
         }
+        guard isBuiltin(name) else { return nil }
         if let reference = state.builtins[name] { return .object(reference) }
-        let made: HeapObject
-        if let method = Tables.functions.method(name) {
-            made = .method(method, receiver: .undefined)
-        } else if Tables.isBuiltin(name) {
-            made = .namespace(name)
-        } else {
-            return nil
-        }
+        let made: HeapObject =
+            Tables.functions.method(name).map { .method($0, receiver: .undefined) } ?? .namespace(name)
         let reference = try allocate(made)
         state.builtins[name] = reference
         return .object(reference)

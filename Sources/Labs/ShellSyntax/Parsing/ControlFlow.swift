@@ -48,6 +48,7 @@ extension Parser {
     mutating func forStatement() throws(SyntaxDiagnostic) -> Statement.Kind {
         try advance()
         return try scoped { (parser) throws(SyntaxDiagnostic) in
+            if parser.at(.await) { throw parser.unexpected() }
             try parser.expect(.leftParen, in: "for")
             if case .keyword(let keyword) = parser.token.kind, [.let, .const, .var].contains(keyword) {
                 return try parser.forWithDeclaration(keyword)
@@ -58,6 +59,7 @@ extension Parser {
                     try parser.wholeExpression()
                 }
                 if parser.at(.in) || parser.token.kind == .identifier("of") {
+                    if parser.isExtended { return try parser.forEach(nil, try parser.pattern(from: expression)) }
                     throw SyntaxDiagnostic(
                         expression.span, "A variable must be declared here.",
                         remedy: "For example: for (const x of list).")
@@ -75,20 +77,27 @@ extension Parser {
         let pattern = try bindingPattern()
         let kind = declarationKind(keyword)
         if at(.in) || token.kind == .identifier("of") {
-            let isIn = at(.in)
             try declare(pattern, as: kind)
-            try advance()
-            let list = try bracketed { (parser) throws(SyntaxDiagnostic) in
-                isIn ? try parser.wholeExpression() : try parser.value()
-            }
-            try expect(.rightParen, in: "for")
-            let body = try loopBody()
-            return isIn ? .forIn(kind, pattern, list, body: body) : .forOf(kind, pattern, list, body: body)
+            return try forEach(kind, pattern)
         }
         let declaration = try bracketed(allowsIn: false) { (parser) throws(SyntaxDiagnostic) in
             try parser.declarators(kind, first: pattern, first)
         }
         return try countingFor(Statement(kind: declaration, span: SourceSpan(start: start, end: previousEnd)))
+    }
+
+    /// Reads a loop from its `in` or `of`.
+    private mutating func forEach(_ kind: DeclarationKind?, _ pattern: Pattern) throws(SyntaxDiagnostic)
+        -> Statement.Kind
+    {
+        let isIn = at(.in)
+        try advance()
+        let list = try bracketed { (parser) throws(SyntaxDiagnostic) in
+            isIn ? try parser.wholeExpression() : try parser.value()
+        }
+        try expect(.rightParen, in: "for")
+        let body = try loopBody()
+        return isIn ? .forIn(kind, pattern, list, body: body) : .forOf(kind, pattern, list, body: body)
     }
 
     private mutating func countingFor(_ setup: Statement?) throws(SyntaxDiagnostic) -> Statement.Kind {

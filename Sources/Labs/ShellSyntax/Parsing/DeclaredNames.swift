@@ -34,7 +34,7 @@ extension Parser {
 
     /// Refuses names that JavaScript reserves.
     func checkBindable(_ name: String, _ span: SourceSpan) throws(SyntaxDiagnostic) {
-        if ["undefined", "NaN", "Infinity", "eval", "arguments"].contains(name) {
+        if ["undefined", "NaN", "Infinity", "eval", "arguments", "this"].contains(name) {
             throw SyntaxDiagnostic(span, "\(name) can't be declared.", remedy: "Use another name.")
         }
     }

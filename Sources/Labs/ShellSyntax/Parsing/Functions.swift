@@ -66,6 +66,9 @@ extension Parser {
         let outer = tallest
         tallest = 0
         defer { tallest = max(outer, tallest) }
+        let outerUsesThis = usesThis
+        usesThis = false
+        defer { usesThis = outerUsesThis }
         var parameters: [PatternElement] = []
         var rest: Pattern?
         try bracketed { (parser) throws(SyntaxDiagnostic) in
@@ -84,6 +87,6 @@ extension Parser {
         let body = try functionScope(parameters, rest) { (parser) throws(SyntaxDiagnostic) in try parser.bareBlock() }
         return FunctionNode(
             name: name, parameters: parameters, rest: rest, body: .block(body), isArrow: false,
-            span: SourceSpan(start: start, end: previousEnd), height: tallest)
+            span: SourceSpan(start: start, end: previousEnd), height: tallest, bindsThis: usesThis == true)
     }
 }

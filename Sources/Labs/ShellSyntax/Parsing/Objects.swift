@@ -44,6 +44,7 @@ extension Parser {
                     token.span, "A dotted name must be quoted.", remedy: "Write \"\(name).x\"."
                 )
             }
+            if name == "async", case .identifier = token.kind { throw needlessAsync(at: span) }
             if !at(.comma), !at(.rightBrace), token.kind != .end { throw unexpected() }
             return .shorthand(name, span, defaultValue: nil)
         }

@@ -95,6 +95,7 @@ extension Parser {
     private mutating func call(_ base: Expression, _ start: Int, optional: Bool) throws(SyntaxDiagnostic) -> Expression
     {
         let arguments = try arguments()
+        if at(.arrow), case .identifier("async") = base.kind { throw needlessAsync(at: base.span) }
         return try node(
             .call(base, arguments, optional: optional), from: start, over: [base] + arguments.map(\.expression))
     }
@@ -159,6 +160,7 @@ extension Parser {
         let callee = try node(.identifier(name), from: calleeStart.start)
         let arguments = at(.leftParen) ? try arguments() : []
         if arguments.isEmpty, previousEnd == calleeStart.end, at(.dot) || at(.leftBracket) || at(.optionalDot) {
+            if let missing = UnavailableNames.global(name, at: calleeStart) { throw missing }
             throw SyntaxDiagnostic(calleeStart, "() is missing after \(name).", remedy: "For example: new \(name)().")
         }
         return try node(.new(callee, arguments), from: start, over: arguments.map(\.expression))

@@ -12,6 +12,9 @@ package struct Parser {
     var tallest = 0
     /// Where the innermost assignment expression begins, the only place for an arrow function.
     var assignmentStart = 0
+    /// Whether the innermost `function` or method has used `this` so far; nil outside of one.
+    var usesThis: Bool?
+    var isExtended = true
 
     /// The limit on nested brackets, blocks and operators.
     package static let depthLimit = 200
@@ -30,9 +33,12 @@ package struct Parser {
     }
 
     /// The statements and comments of an input, or the first thing that is wrong with it.
-    package static func parse(_ text: String) -> Result<Program, SyntaxDiagnostic> {
+    ///
+    /// - Parameter isExtended: false refuses `this` and `for (x of list)`, to replay inputs from before they were supported.
+    package static func parse(_ text: String, isExtended: Bool = true) -> Result<Program, SyntaxDiagnostic> {
         Result { () throws(SyntaxDiagnostic) in
             var parser = try Parser(text)
+            parser.isExtended = isExtended
             var statements: [Statement] = []
             while parser.token.kind != .end { statements.append(try parser.statement()) }
             return Program(statements: statements, comments: parser.lexer.comments)
@@ -114,10 +120,16 @@ package struct Parser {
         }
     }
 
+    func needlessAsync(at span: SourceSpan) -> SyntaxDiagnostic {
+        SyntaxDiagnostic(span, "async is not needed.", remedy: Self.synchronousRemedy)
+    }
+
+    private static let synchronousRemedy = "Commands are synchronous here: remove it."
+
     private static let unknownKeywordRemedies: [String: String] = [
-        "await": "Commands are synchronous here: remove it.",
+        "await": synchronousRemedy,
         "class": "Use an object and functions.",
-        "this": "Pass the object as a parameter.",
+        "this": "Use it in a method, or in a function that is not an arrow function.",
         "import": "Modules are not supported.",
         "debugger": "Print what you want to see.",
     ]

@@ -10,6 +10,9 @@ extension Parser {
         case .keyword(.false): return try literal(.boolean(false))
         case .keyword(.null): return try literal(.null)
         case .keyword(.function): return try functionExpression()
+        case .keyword(.this) where isExtended && usesThis != nil:
+            usesThis = true
+            return try literal(.identifier("this"))
         case .punctuator(.leftParen): return try parenthesised()
         case .punctuator(.leftBracket):
             try advance()
@@ -44,6 +47,12 @@ extension Parser {
         if at(.arrow), mayBeArrow, !token.newlineBefore {
             try checkBindable(name, span)
             return try arrow([PatternElement(pattern: .name(name, span))], rest: nil, from: span.start, height: 0)
+        }
+        if name == "async", !token.newlineBefore {
+            switch token.kind {
+            case .keyword(.function), .identifier: throw needlessAsync(at: span)
+            default: break
+            }
         }
         return try node(.identifier(name), from: span.start)
     }

@@ -8,6 +8,8 @@ package struct FunctionNode: Sendable {
     package var span: SourceSpan
     /// The height of the tallest expression in it, those of its statements included.
     package var height: Int
+    /// Whether a call must declare `this`, which the tree has as an identifier. Arrow functions use the enclosing one.
+    package var bindsThis = false
 
     package indirect enum Body: Sendable {
         case expression(Expression)

@@ -10,8 +10,9 @@ package struct Statement: Sendable {
         case block([Statement])
         case `if`(Expression, Statement, Statement?)
         case `for`(setup: Statement?, test: Expression?, update: Expression?, body: Statement)
-        case forOf(DeclarationKind, Pattern, Expression, body: Statement)
-        case forIn(DeclarationKind, Pattern, Expression, body: Statement)
+        /// Without a declaration, the loop assigns to its variables.
+        case forOf(DeclarationKind?, Pattern, Expression, body: Statement)
+        case forIn(DeclarationKind?, Pattern, Expression, body: Statement)
         case `while`(Expression, Statement)
         case doWhile(Statement, Expression)
         case `switch`(Expression, [SwitchCase])

@@ -62,7 +62,7 @@ extension VocabularyReader {
         }
     }
 
-    private mutating func read(_ target: AssignmentTarget) {
+    mutating func read(_ target: AssignmentTarget) {
         switch target {
         case .name(let name, _): if !isDeclared(name) { scopes[0].insert(name) }
         case .member(let expression): read(expression)
@@ -90,6 +90,10 @@ extension VocabularyReader {
         if let member = table.members[name] { return member }
         if let others = table.others, !called { return Vocabulary.Member(type: others) }
         if table.isOpen { return nil }
+        if let missing = UnavailableNames.method(name, of: type, at: span) {
+            problems.append(missing)
+            return nil
+        }
         let near = nearest(name, in: table.members.keys.sorted())
         problems.append(
             SyntaxDiagnostic(

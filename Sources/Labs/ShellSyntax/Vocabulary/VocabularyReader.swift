@@ -95,8 +95,9 @@ struct VocabularyReader {
             if let test { read(test) }
             if let update { read(update) }
             read(body)
-        case .forOf(_, let pattern, let list, let body), .forIn(_, let pattern, let list, let body):
+        case .forOf(let kind, let pattern, let list, let body), .forIn(let kind, let pattern, let list, let body):
             read(list)
+            if kind == nil { read(AssignmentTarget.pattern(pattern)) }
             declare(pattern)
             read(body)
         case .while(let test, let body), .doWhile(let body, let test):
@@ -109,6 +110,7 @@ struct VocabularyReader {
     mutating func read(_ function: FunctionNode) {
         scoped { reader in
             if let name = function.name { reader.declare(name) }
+            if function.bindsThis { reader.declare("this") }
             for parameter in function.parameters {
                 reader.declare(parameter.pattern)
                 if let value = parameter.defaultValue { reader.read(value) }

@@ -121,3 +121,18 @@ def test_simulation_is_refused_by_name(db, shell):
 def test_exit_codes(shell):
     assert shell.run("1\n").returncode == 0
     assert shell.run("nothing\n").returncode == 2
+
+
+def test_lines_of_mongosh_scripts(db, shell):
+    db.c.insert_one({"_id": 1})
+    answers = shell.answers(
+        "new Mongo().getDB(name).c.countDocuments()",
+        "connect(db.getMongo().getURI()).hello().ok",
+        'db.c.ensureIndex({ a: 1 }); db.c.hideIndex("a_1"); db.c.getIndexKeys()',
+        "db.c.totalSize() > 0",
+        "db.c.explain().findOneAndDelete({ _id: 1 }).ok",
+    )
+    assert answers == ["1", "1", "[ { _id: 1 }, { a: 1 } ]", "true", "1"]
+    assert db.c.index_information()["a_1"]["hidden"]
+    assert shell.run("if (true) { quit(0) }\ndb.c.drop()\n").returncode == 0
+    assert db.c.count_documents({}) == 1

@@ -58,6 +58,21 @@ struct ShellRulesTests {
     }
 
     @Test(
+        "A line that an earlier release refused fails again in its replay",
+        arguments: [
+            "db.items.ensureIndex({ a: 1 })", "use(db.getName())", "new Mongo()", "for (k in {}) {}",
+            "({ f() { return this } })", "ISODate('20210203')", "bsonsize({})", "new Date('3/5/2021').toISOString()",
+        ])
+    func refusedEarlier(_ line: String) throws {
+        for (behaviour, count) in [13: "0", 14: "1"] {
+            var session = try Shop.session()
+            session.rules = InputRules(behaviour: behaviour)
+            session.type(.command(line + "; db.items.insertOne({ _id: 7 })"))
+            #expect(items(session) == count, "behaviour \(behaviour)")
+        }
+    }
+
+    @Test(
         "Recorded commands keep their meaning",
         arguments: [
             (Input.command("db.items.insertOne({ _id: 7 }, { ordered: true })"), [7: "1", 9: "0", 10: "1"]),

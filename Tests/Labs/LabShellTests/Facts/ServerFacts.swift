@@ -217,7 +217,7 @@ extension Fact {
         ),
         Fact(
             "sh.status: its parts", "Object.keys(sh.status()).join()",
-            "shardingVersion,shards,active mongoses,balancer,databases"),
+            "shardingVersion,shards,active mongoses,balancer,shardedDataDistribution,databases"),
         Fact(
             "sh.status: the balancer's lines", "Object.keys(sh.status()['balancer']).join()",
             "Currently enabled,Currently running,Failed balancer rounds in last 5 attempts,Migration Results for the last 24 hours"

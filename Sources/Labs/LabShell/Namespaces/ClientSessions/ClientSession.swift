@@ -36,10 +36,22 @@ struct ClientSession: Sendable {
     var operationTime: BSONTimestamp?
     /// In a snapshot session, the cluster time of its first read.
     var snapshotTime: BSONTimestamp?
+    /// The latest `$clusterTime` that it has seen.
+    var clusterTime: BSONDocument?
+    /// The argument of `startSession`.
+    var startOptions: BSONDocument = [:]
 
     var lsid: BSONDocument { ["id": .binary(id)] }
 
     var isInTransaction: Bool { transaction == .starting || transaction == .inProgress }
+
+    mutating func advance(operationTime time: BSONTimestamp) { operationTime = max(operationTime ?? time, time) }
+
+    mutating func advance(clusterTime signed: BSONDocument?) {
+        guard case .timestamp(let time)? = signed?["clusterTime"] else { return }
+        if case .timestamp(let known)? = clusterTime?["clusterTime"], known >= time { return }
+        clusterTime = signed
+    }
 
     /// The connection of the databases that use it; `place` is its position.
     func link(_ place: Int) -> Connection {

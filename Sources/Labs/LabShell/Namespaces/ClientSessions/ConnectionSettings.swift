@@ -92,3 +92,18 @@ let connectionSettings: [Method] =
         getter("getReadConcern", "The level of the read concern, if one is set.") { $0.readConcern?["level"] },
         getter("getWriteConcern", "The write concern, if one is set.") { $0.writeConcern.map(BSONValue.document) },
     ]
+
+/// `rs`, `db` and a connection each have this method.
+func secondaryOk(_ name: String, of owner: String) -> Method {
+    Method(
+        name, [], .computes, "Changes the read preference from primary to primaryPreferred (deprecated: setReadPref).",
+        example: "\(owner).\(name)()"
+    ) { (machine, call) throws(Interruption) in
+        let warning =
+            "DeprecationWarning: .setSecondaryOk() is deprecated. Use .setReadPref(\"primaryPreferred\") instead"
+        let mode: String = machine.connectionOptions.readPreference?["mode"]?.string ?? "primary"
+        guard mode == "primary" else { return .string(warning) }
+        if machine.rules.isExtended { try machine.setReadPreference("primaryPreferred", at: call.span) }
+        return .string(warning + "\nSetting read preference from \"primary\" to \"primaryPreferred\"")
+    }
+}

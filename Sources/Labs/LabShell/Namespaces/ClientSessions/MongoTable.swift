@@ -6,14 +6,16 @@ import ShellSyntax
 private let connectionMethods: [Method] =
     connectionSettings + [
         startSession, clientBulkWrite,
-        Method("getDBs", [], .reads, "The databases with their sizes.", example: "db.getMongo().getDBs()") {
-            (machine, call) throws(Interruption) in try machine.reply([("listDatabases", 1)], on: "admin", call)
+        Method(
+            "getDBs", [.document("options").optional], .reads, "The databases with their sizes.",
+            example: "db.getMongo().getDBs()", earlierParameters: []
+        ) {
+            (machine, call) throws(Interruption) in
+            try machine.reply(machine.asking("listDatabases", call[0], call), on: "admin", call)
         },
         Method("getDB", [.string("name")], .reads, "A database.", result: "database") {
             (machine, call) throws(Interruption) in
-            let name = machine.string(call[0])
-            return try machine.object(
-                machine.connection == Connection() ? .database(name) : .linkedDatabase(name, machine.connection))
+            try machine.database(named: machine.string(call[0]))
         },
         Method(
             "watch", [.array("pipeline").optional, .options(CollectionOptions.watch).optional], .reads,
@@ -29,17 +31,56 @@ private let connectionMethods: [Method] =
         },
     ]
 
+extension Machine {
+    /// The connection string of a connection, without a password.
+    func uri(of link: Connection) -> String {
+        guard link.node == nil else { return link.text }
+        guard let cluster = world.simulation?.cluster else { return world.remote?.address ?? "" }
+        return Connection(node: cluster.routers.first?.host ?? cluster.shards.first?.replicaSet.connectionString).text
+    }
+}
+
+private let connectionShortcuts: [Method] = [
+    convertShardKeyToHashed, secondaryOk("setSecondaryOk", of: "db.getMongo()"),
+    Method("getURI", [], .reads, "The connection's address.", example: "db.getMongo().getURI()") {
+        (machine, _) throws(Interruption) in .string(machine.uri(of: machine.connection))
+    },
+    Method(
+        "getCollection", [.string("namespace")], .reads, "A collection by its full name.",
+        example: "db.getMongo().getCollection(\"shop.orders\")", result: "collection"
+    ) {
+        (machine, call) throws(Interruption) in
+        let parts: [Substring] = machine.string(call[0]).split(separator: ".", maxSplits: 1)
+        guard parts.count == 2 else {
+            throw .error(
+                ShellError("MongoshInvalidInputError", "Expected a name such as \"shop.orders\".", at: call.span))
+        }
+        return try machine.collection(named: CollectionName(database: String(parts[0]), name: String(parts[1])))
+    },
+    Method("close", [], .computes, "Has no effect: connections stay open until the shell exits.") {
+        (_, _) throws(Interruption) in .undefined
+    },
+]
+
 let mongoTable = MemberTable(
-    "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions))
+    "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions),
+    additions: connectionShortcuts)
 
 /// `Mongo("shard-01")`: a connection of its own.
 let connectionTable = MemberTable(
     "Mongo", "A separate connection",
     constructor: Method(
-        "Mongo", [.string("host")], .reads,
-        "A connection to a node: a shard's primary, a member, a router. A connection string's options apply to every command sent on it.",
-        example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo"
+        "Mongo", [.string("host").optional], .reads,
+        "A connection to a node: a shard's primary, a member, a router; by default the one that the shell started with. A connection string's options apply to every command sent on it.",
+        example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo",
+        earlierParameters: [.string("host")]
     ) {
         (machine, call) throws(Interruption) in
-        try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
-    }, connectionMethods.map(\.checkingOptions))
+        if call[0].isNullish {
+            let options = machine.world.remote.map { Address(remote: $0.address).options } ?? ConnectionOptions()
+            let link: Connection = machine.numbered(Connection(options: options))
+            try machine.ping(link, at: call.span)
+            return try machine.object(.connection(link))
+        }
+        return try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
+    }, connectionMethods.map(\.checkingOptions), additions: connectionShortcuts)

@@ -119,7 +119,8 @@ extension Machine {
 
     private mutating func note(_ reply: BSONDocument) {
         guard let place = connection.session, case .timestamp(let time)? = reply["operationTime"] else { return }
-        state.client.sessions[place].operationTime = max(state.client.sessions[place].operationTime ?? time, time)
+        state.client.sessions[place].advance(operationTime: time)
+        state.client.sessions[place].advance(clusterTime: reply["$clusterTime"]?.document)
         let session = state.client.sessions[place]
         guard session.kind == .snapshot, session.snapshotTime == nil,
             case .timestamp(let seen)? = reply["atClusterTime"] ?? reply["cursor"]?.document?["atClusterTime"]

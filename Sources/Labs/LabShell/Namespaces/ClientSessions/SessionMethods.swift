@@ -193,7 +193,8 @@ private let sessionMethods: [Method] = [
 ]
 
 let sessionTable = MemberTable(
-    "session", "A client session from `db.getMongo().startSession()`", sessionMethods.map(\.checkingOptions))
+    "session", "A client session from `db.getMongo().startSession()`", sessionMethods.map(\.checkingOptions),
+    additions: sessionState)
 
 /// `db.getMongo().startSession()`.
 let startSession = Method(
@@ -216,6 +217,7 @@ let startSession = Method(
     for key in SessionOptions.concerns.map(\.name) { if let value = options[key] { defaults[key] = value } }
     var session = machine.newSession(isSnapshot ? .snapshot : isCausal ? .causal : .independent, defaults: defaults)
     if let retries = options["retryWrites"]?.truthy { session.home.options.retriesWrites = retries }
+    session.startOptions = options
     machine.state.client.sessions.append(session)
     return try machine.object(.session(machine.state.client.sessions.count - 1))
 }

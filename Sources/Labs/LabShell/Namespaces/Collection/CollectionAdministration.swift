@@ -35,7 +35,7 @@ extension Machine {
     }
 
     /// collStats; the argument is a scale, or a document with one.
-    fileprivate mutating func collectionStats(_ call: Call) throws(Interruption) -> BSONDocument {
+    mutating func collectionStats(_ call: Call) throws(Interruption) -> BSONDocument {
         let collection = receiverCollection(call)
         var command: BSONDocument = ["collStats": .string(collection.name)]
         let given = try bson(of: call[0], at: call.span)
@@ -64,17 +64,27 @@ extension String {
     }
 }
 
+let createIndex = Method(
+    "createIndex",
+    [.document("key"), .options(CollectionOptions.createIndexes).optional, .any("commitQuorum").optional], .writes,
+    "Creates an index and returns its name.",
+    example: "db.orders.createIndex({ status: 1 })"
+) {
+    (machine, call) throws(Interruption) in
+    let key = try machine.bsonDocument(call[0], at: call.span)
+    return .string(try machine.createIndexes([key], call)[0])
+}
+
+let getIndexes = Method("getIndexes", [], .reads, "The indexes.", example: "db.orders.getIndexes()") {
+    (machine, call) throws(Interruption) in
+    let collection = machine.receiverCollection(call)
+    let indexes = try machine.documents(
+        [("listIndexes", .string(collection.name))], on: collection.database, collection.name, call.span)
+    return try machine.array(indexes.map { machine.value(of: .document($0)) })
+}
+
 let collectionIndexes: [Method] = [
-    Method(
-        "createIndex",
-        [.document("key"), .options(CollectionOptions.createIndexes).optional, .any("commitQuorum").optional], .writes,
-        "Creates an index and returns its name.",
-        example: "db.orders.createIndex({ status: 1 })"
-    ) {
-        (machine, call) throws(Interruption) in
-        let key = try machine.bsonDocument(call[0], at: call.span)
-        return .string(try machine.createIndexes([key], call)[0])
-    },
+    createIndex,
     Method(
         "createIndexes",
         [.array("keys"), .options(CollectionOptions.createIndexes).optional, .any("commitQuorum").optional], .writes,
@@ -88,13 +98,7 @@ let collectionIndexes: [Method] = [
         let names = try machine.createIndexes(keys, call)
         return try machine.array(names.map { .string($0) })
     },
-    Method("getIndexes", [], .reads, "The indexes.", example: "db.orders.getIndexes()") {
-        (machine, call) throws(Interruption) in
-        let collection = machine.receiverCollection(call)
-        let indexes = try machine.documents(
-            [("listIndexes", .string(collection.name))], on: collection.database, collection.name, call.span)
-        return try machine.array(indexes.map { machine.value(of: .document($0)) })
-    },
+    getIndexes,
     Method(
         "dropIndex", [.of(.stringOrDocument, "index")], .writes, "Drops an index by its name or key.",
         example: "db.orders.dropIndex(\"status_1\")"
@@ -164,4 +168,5 @@ let collectionTable = MemberTable(
     "collection", "A collection: `db.orders`", others: "collection",
     (collectionReads + collectionWrites + collectionModifications + oldWrites + collectionBulk + collectionIndexes
         + collectionAdministration + collectionMaintenance + collectionSearchIndexes
-        + [shardDistribution, collectionConsistency]).map(\.checkingOptions))
+        + [shardDistribution, collectionConsistency]).map(\.checkingOptions),
+    additions: collectionShortcuts + [shardLocation])

@@ -18,7 +18,7 @@ extension Machine {
             if let value = options[key] { command.append(key, value) }
         }
         guard isUnacknowledged(options) else { return try self.command(command, on: database, at: call.span) }
-        try step(50, at: call.span)
+        try charge(for: command, on: database, at: call.span)
         try requireOpen(connection.session, at: call.span)
         _ = send(command, on: database)
         return nil

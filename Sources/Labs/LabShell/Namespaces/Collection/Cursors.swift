@@ -326,5 +326,13 @@ private let cursorReads: [Method] = [
     },
 ]
 
+private let objectsLeftInBatch = Method(
+    "objsLeftInBatch", [], .reads, "How many documents were received but not read yet."
+) {
+    (machine, call) throws(Interruption) in
+    .int(machine.cursor(machine.receiver(call)).map { $0.buffer.count - $0.position } ?? 0)
+}
+
 let cursorTable = MemberTable(
-    "cursor", "The result of find, aggregate and watch", cursorSettings + cursorConcerns + cursorReads)
+    "cursor", "The result of find, aggregate and watch", cursorSettings + cursorConcerns + cursorReads,
+    additions: [objectsLeftInBatch])

@@ -20,7 +20,7 @@ extension Machine {
         }
     }
 
-    fileprivate mutating func explain(_ command: BSONDocument, _ call: Call) throws(Interruption) -> Value {
+    mutating func explain(_ command: BSONDocument, _ call: Call) throws(Interruption) -> Value {
         guard case .object(let reference) = call.receiver,
             case .explainable(_, _, let verbosity, _) = state.heap[reference]
         else { return .undefined }
@@ -101,8 +101,30 @@ private let explainableMethods: [Method] = [
     },
 ]
 
+private let explainableSettings: [Method] = [
+    Method("getCollection", [], .reads, "The collection.", result: "collection") {
+        (machine, call) throws(Interruption) in try machine.collection(named: machine.receiverCollection(call))
+    },
+    Method("getVerbosity", [], .computes, "The level of detail.") { (machine, call) throws(Interruption) in
+        guard let reference = call.receiver.reference,
+            case .explainable(_, _, let verbosity, _) = machine.state.heap[reference]
+        else { return .undefined }
+        return .string(verbosity)
+    },
+    Method("setVerbosity", [.any("verbosity")], .computes, "Changes the level of detail.") {
+        (machine, call) throws(Interruption) in
+        guard let reference = call.receiver.reference else { return .undefined }
+        let collection = machine.receiverCollection(call)
+        let verbosity: String = try machine.verbosity(call)
+        machine.state.heap[reference] = .explainable(
+            database: collection.database, name: collection.name, verbosity: verbosity, machine.connection)
+        return .undefined
+    },
+]
+
 let explainableTable = MemberTable(
-    "explainable", "The result of `collection.explain()`", explainableMethods.map(\.checkingOptions))
+    "explainable", "The result of `collection.explain()`", explainableMethods.map(\.checkingOptions),
+    additions: explainedModifications + explainableSettings)
 
 private let update =
     CollectionOptions.updateOne + [

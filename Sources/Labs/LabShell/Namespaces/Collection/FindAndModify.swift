@@ -7,7 +7,7 @@ private enum Change {
     case remove
 }
 
-private func modifying(_ name: String, _ summary: String, _ change: Change) -> Method {
+private func modifying(_ name: String, _ summary: String, _ change: Change, explains: Bool = false) -> Method {
     var parameters: [Parameter] = [.document("filter")]
     switch change {
     case .update: parameters.append(.of(.documentOrArray, "update"))
@@ -20,9 +20,9 @@ private func modifying(_ name: String, _ summary: String, _ change: Change) -> M
     case .remove: parameters.append(.options(CollectionOptions.findOneAndDelete).optional)
     }
     return Method(
-        name, parameters, .writes, summary,
+        name, parameters, explains ? .reads : .writes, summary,
         example:
-            "db.orders.\(name)({ _id: 1 }\(change == .update ? ", { $inc: { qty: 1 } }" : change == .replace ? ", { qty: 1 }" : ""))"
+            "db.orders.\(explains ? "explain()." : "")\(name)({ _id: 1 }\(change == .update ? ", { $inc: { qty: 1 } }" : change == .replace ? ", { qty: 1 }" : ""))"
     ) {
         (machine, call) throws(Interruption) in
         let collection = machine.receiverCollection(call)
@@ -46,6 +46,7 @@ private func modifying(_ name: String, _ summary: String, _ change: Change) -> M
             options["returnDocument"]?.string == "after" || options["returnNewDocument"]?.truthy == true
             || options["new"]?.truthy == true || options["returnOriginal"]?.truthy == false
         if wantsNew, change != .remove { command.append("new", true) }
+        if explains { return try machine.explain(command, call) }
         guard let reply = try machine.write(command, with: options, on: collection.database, call) else { return .null }
         try machine.checkWriteConcern(reply, at: call.span)
         return machine.value(of: reply["value"] ?? .null)
@@ -59,4 +60,16 @@ let collectionModifications: [Method] = [
         .update),
     modifying("findOneAndReplace", "Replaces a document and returns the old one.", .replace),
     modifying("findOneAndDelete", "Deletes a document and returns it.", .remove),
+]
+
+let explainedModifications: [Method] = [
+    modifying("findOneAndUpdate", "Explains a findOneAndUpdate.", .update, explains: true),
+    modifying("findOneAndReplace", "Explains a findOneAndReplace.", .replace, explains: true),
+    modifying("findOneAndDelete", "Explains a findOneAndDelete.", .remove, explains: true),
+    Method("findAndModify", [.document("options")], .reads, "Explains a findAndModify.") {
+        (machine, call) throws(Interruption) in
+        var command: BSONDocument = ["findAndModify": .string(machine.receiverCollection(call).name)]
+        for (key, value) in try machine.options(call[0], at: call.span) { command[key] = value }
+        return try machine.explain(command, call)
+    },
 ]

@@ -51,7 +51,6 @@ let oldWrites: [Method] = [
         return machine.value(of: reply["value"] ?? .null)
     },
     removed("save", "insertOne, insertMany, updateOne, or updateMany"),
-    removed("ensureIndex", "createIndex"),
 ]
 
 private func removed(_ name: String, _ replacement: String) -> Method {

@@ -65,10 +65,13 @@ extension Machine {
             let host = hosts.first { $0["_id"]?.string == shard }?["host"]?.string ?? ""
             let bytes = document["size"]?.double ?? 0
             let count = document["count"]?.double ?? 0
+            let averageBytes: Double = document["avgObjSize"]?.double ?? (count == 0 ? 0 : bytes / count)
+            // As in mongosh, orphans are subtracted from the size but not from the count.
+            let orphanBytes: Double = (document["numOrphanDocs"]?.double ?? 0) * averageBytes
             parts.append(
                 ShardPart(
-                    shard: shard, host: host, bytes: bytes, documents: count,
-                    averageBytes: document["avgObjSize"]?.double ?? (count == 0 ? 0 : bytes / count),
+                    shard: shard, host: host, bytes: max(0, bytes - orphanBytes), documents: count,
+                    averageBytes: averageBytes,
                     chunks: chunks.count { $0["shard"]?.string == shard }))
         }
         return parts
@@ -76,7 +79,8 @@ extension Machine {
 }
 
 let shardDistribution = Method(
-    "getShardDistribution", [], .reads, "How data and documents are spread over the shards.",
+    "getShardDistribution", [], .reads,
+    "How data and documents are spread over the shards. Sizes exclude orphans; counts include them.",
     example: "db.orders.getShardDistribution()"
 ) { (machine, call) throws(Interruption) in
     let parts = try machine.shardParts(machine.receiverCollection(call), call)
@@ -90,4 +94,27 @@ let shardDistribution = Method(
     for part in parts { totals.append("Shard \(part.shard)", part.share(of: total)) }
     result.append("Totals", .document(totals))
     return try machine.sections(machine.value(of: .document(result)), at: call.span)
+}
+
+let shardLocation = Method(
+    "getShardLocation", [], .reads, "The shards that own the collection's data, and whether it is sharded.",
+    example: "db.orders.getShardLocation()"
+) { (machine, call) throws(Interruption) in
+    let collection = machine.receiverCollection(call)
+    guard
+        try !machine.collectionInfos(on: collection.database, call.span, filter: ["name": .string(collection.name)])
+            .isEmpty
+    else {
+        throw .error(
+            ShellError("MongoshRuntimeError", "Collection \(collection.namespace) does not exist.", at: call.span))
+    }
+    guard let entry = try machine.config("collections", where: ["_id": .string(collection.namespace)], call).first
+    else {
+        let databases = try machine.config("databases", where: ["_id": .string(collection.database)], call)
+        let primary: [BSONValue] = databases.compactMap { $0["primary"] }
+        return machine.value(of: ["shards": .array(primary), "sharded": false])
+    }
+    let chunks = try machine.config("chunks", where: ["uuid": entry["uuid"] ?? .null], call)
+    let shards: [BSONValue] = Set(chunks.compactMap { $0["shard"]?.string }).sorted().map(BSONValue.string)
+    return machine.value(of: ["shards": .array(shards), "sharded": .bool(entry["unsplittable"]?.truthy != true)])
 }

@@ -12,7 +12,7 @@ private func command(
     }
 }
 
-private let isReadCommand: Method.ReadTest = { machine, call in
+let isReadCommand: Method.ReadTest = { machine, call in
     let name: String? =
         if case .string(let name) = call[0] { name } else { try? machine.ownKeys(of: call[0], at: call.span).first }
     return name.flatMap { CommandTable.definition(of: $0) }?.traits.onlyReads ?? false
@@ -24,9 +24,7 @@ private let databaseNavigation: [Method] = [
         result: "database"
     ) {
         (machine, call) throws(Interruption) in
-        let name = machine.string(call[0])
-        return try machine.object(
-            machine.connection == Connection() ? .database(name) : .linkedDatabase(name, machine.connection))
+        try machine.database(named: machine.string(call[0]))
     },
     Method(
         "getCollection", [.string("name")], .reads, "A collection by its name.",
@@ -34,9 +32,7 @@ private let databaseNavigation: [Method] = [
     ) {
         (machine, call) throws(Interruption) in
         let name = CollectionName(database: machine.receiverDatabase(call), name: machine.string(call[0]))
-        return try machine.object(
-            machine.connection == Connection()
-                ? .collection(database: name.database, name: name.name) : .linkedCollection(name, machine.connection))
+        return try machine.collection(named: name)
     },
     Method("getName", [], .reads, "The database's name.", example: "db.getName()") {
         (machine, call) throws(Interruption) in
@@ -160,7 +156,13 @@ private let databaseCommands: [Method] = [
     },
     command("hello", "The role and state of the node or router.", [("hello", 1)]),
     command("isMaster", "The old name of hello.", [("isMaster", 1)]),
-    command("serverStatus", "The server's counters.", [("serverStatus", 1)]),
+    Method(
+        "serverStatus", [.document("sections").optional], .reads, "The server's counters.",
+        example: "db.serverStatus()", earlierParameters: []
+    ) {
+        (machine, call) throws(Interruption) in
+        try machine.reply(machine.asking("serverStatus", call[0], call), on: machine.receiverDatabase(call), call)
+    },
     command("hostInfo", "The host of the server.", database: "admin", [("hostInfo", 1)]),
     command("serverBuildInfo", "Version and build.", database: "admin", [("buildInfo", 1)]),
     Method(
@@ -229,4 +231,4 @@ let databaseTable = MemberTable(
     (databaseNavigation + databaseCommands + userMethods + roleMethods + replicationReports(of: "db") + [
         databaseConsistency, shutdownServer,
     ]).map(
-        \.checkingOptions))
+        \.checkingOptions), additions: serverReports + [secondaryOk("setSecondaryOk", of: "db")])

@@ -65,9 +65,14 @@ let userMethods: [Method] = [
     change(
         "revokeRolesFromUser", "revokeRolesFromUser", [.string("name"), .array("roles")], "roles",
         "Revokes roles from a user.", example: "db.revokeRolesFromUser(\"ada\", [\"dbAdmin\"])"),
-    Method("getUser", [.string("name")], .reads, "A user, or null.", example: "db.getUser(\"ada\")") {
+    Method(
+        "getUser", [.string("name"), .document("options").optional], .reads, "A user, or null.",
+        example: "db.getUser(\"ada\")", earlierParameters: [.string("name")]
+    ) {
         (machine, call) throws(Interruption) in
-        try machine.first("users", [("usersInfo", .string(machine.string(call[0])))], call)
+        var body: [(String, BSONValue)] = [("usersInfo", .string(machine.string(call[0])))]
+        for (key, value) in try machine.options(call[1], at: call.span) { body.append((key, value)) }
+        return try machine.first("users", body, call)
     },
     Method(
         "getUsers", [.document("options").optional], .reads, "The users of the database.", example: "db.getUsers()"
@@ -140,7 +145,7 @@ extension Machine {
         value.isNullish ? [] : [("writeConcern", .document(try bsonDocument(value, at: call.span)))]
     }
 
-    fileprivate mutating func asking(
+    mutating func asking(
         _ command: String, _ options: Value, _ call: Call
     ) throws(Interruption) -> [(String, BSONValue)] {
         var body: [(String, BSONValue)] = [(command, 1)]

@@ -1,13 +1,21 @@
+import BSON
+import QueryLanguage
 import ShellSyntax
 import SimKernel
 
-/// `exit` and `quit` end the shell where they stand alone; the front end sees to that.
 private func leaving(_ name: String) -> Method {
-    Method(name, [.any("code").optional], .computes, "Exits the shell. It must be on a line of its own.") {
-        (_, call) throws(Interruption) in
-        throw .error(
-            ShellError(
-                "", "\(name) must be on a line of its own.", at: call.span, remedy: "Type exit; your work is saved."))
+    Method(
+        name, [.any("code").optional], .computes,
+        "Ends the input and, in a terminal, the script or the shell. A code other than 0 counts as a failed input."
+    ) {
+        (machine, call) throws(Interruption) in
+        var exit = ShellError("", "\(name) is not allowed here.", at: call.span)
+        if machine.rules.isExtended {
+            let code: Double = try machine.number(of: call[0])
+            exit.exitCode = machine.int32(code)
+            exit.isCatchable = false
+        }
+        throw .error(exit)
     }
 }
 
@@ -35,5 +43,36 @@ let shellFunctions: [Method] = [
             ShellError(
                 "", "Password prompts need a terminal and a real cluster.", at: call.span,
                 remedy: "Write it as a string: pwd: \"secret\"."))
+    },
+]
+
+private func word(_ name: String, _ example: String, _ word: @escaping @Sendable (String) -> ShellWord) -> Method {
+    Method(name, [.string("name")], .reads, "The same as `\(name) NAME`.", example: "\(name)(\"\(example)\")") {
+        (machine, call) throws(Interruption) in
+        try machine.run(word(machine.string(call[0])), at: call.span)
+        return machine.completion
+    }
+}
+
+let convertShardKeyToHashed = Method(
+    "convertShardKeyToHashed", [.any("value")], .computes, "The hash of a value in a hashed index.",
+    example: "convertShardKeyToHashed(1)"
+) { (machine, call) throws(Interruption) in
+    let key: BSONValue = try machine.bson(of: call[0], at: call.span)
+    return machine.value(of: .int64(HashedKey.hash(key)))
+}
+
+/// Functions that scripts for mongosh use.
+let scriptFunctions: [Method] = [
+    word("use", "shop") { .use($0) }, word("show", "dbs") { .show($0) }, convertShardKeyToHashed,
+    Method("version", [], .computes, "The version of mongosh that this shell imitates.") {
+        (_, _) throws(Interruption) in .string("2.5.0")
+    },
+    Method("bsonsize", [.document("document")], .computes, "A document's size in bytes.", example: "bsonsize({ a: 1 })")
+    {
+        (machine, call) throws(Interruption) in .int(try machine.bsonDocument(call[0], at: call.span).bytes.count)
+    },
+    Method("disableTelemetry", [], .computes, "Has no effect: this shell sends no telemetry.") {
+        (_, _) throws(Interruption) in .undefined
     },
 ]

@@ -32,3 +32,22 @@ let balancedCollections: [Method] = [
     merging("enableAutoMerger", true, "Lets the AutoMerger merge a collection's chunks."),
     merging("disableAutoMerger", false, "Excludes a collection from automatic merging."),
 ]
+
+private func switchingMerger(_ name: String, _ enabled: Bool, _ summary: String) -> Method {
+    Method(name, [], .writes, summary, example: "sh.\(name)()") { (machine, call) throws(Interruption) in
+        let settings: Value = try machine.collection(named: CollectionName(database: "config", name: "settings"))
+        let update: [BSONValue] = [["_id": "automerge"], ["$set": ["enabled": .bool(enabled)]], ["upsert": true]]
+        let arguments: [Value] = update.map { machine.value(of: $0) }
+        return try machine.callMember(settings, "updateOne", arguments, at: call.span)
+    }
+}
+
+/// The AutoMerger of the whole cluster.
+let autoMerger: [Method] = [
+    switchingMerger("startAutoMerger", true, "Starts the AutoMerger."),
+    switchingMerger("stopAutoMerger", false, "Stops the AutoMerger."),
+    Method("isAutoMergerEnabled", [], .reads, "Whether the AutoMerger may run.", example: "sh.isAutoMergerEnabled()") {
+        (machine, call) throws(Interruption) in
+        .bool(try machine.config("settings", where: ["_id": "automerge"], call).first?["enabled"]?.truthy ?? true)
+    },
+]

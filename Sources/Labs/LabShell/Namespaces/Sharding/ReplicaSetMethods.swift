@@ -127,11 +127,11 @@ private let changing: [Method] = [
         (machine, call) throws(Interruption) in try machine.reconfigureForPSASet(call)
     },
     Method(
-        "add", [.of(.stringOrDocument, "host")], .writes,
+        "add", [.of(.stringOrDocument, "host"), .boolean("arbiterOnly").optional], .writes,
         "Adds a member. Its process starts and copies all data.",
-        example: "rs.add(\"shard-01-d.shardlab.test:27018\")"
+        example: "rs.add(\"shard-01-d.shardlab.test:27018\")", earlierParameters: [.of(.stringOrDocument, "host")]
     ) {
-        (machine, call) throws(Interruption) in try machine.addMember(call, isArbiter: false)
+        (machine, call) throws(Interruption) in try machine.addMember(call, isArbiter: isTruthy(call[1]))
     },
     Method(
         "addArb", [.string("host")], .writes, "Adds an arbiter, which votes and stores nothing.",
@@ -182,15 +182,7 @@ private let reading: [Method] = [
     configuration("config", "An alias of conf."),
     asking("hello", "hello", "The role and state of the node."),
     asking("isMaster", "isMaster", "The old name of hello."),
-    Method(
-        "secondaryOk", [], .computes, "Deprecated and without effect, as in mongosh: set a read preference instead.",
-        example: "rs.secondaryOk()"
-    ) {
-        (_, _) throws(Interruption) in
-        .string(
-            "DeprecationWarning: .setSecondaryOk() is deprecated. Use .setReadPref(\"primaryPreferred\") instead\n"
-                + "Setting read preference from \"primary\" to \"primaryPreferred\"")
-    },
+    secondaryOk("secondaryOk", of: "rs"),
 ]
 
 /// `rs` and `db` both have these.

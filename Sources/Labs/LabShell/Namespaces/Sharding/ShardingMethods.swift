@@ -135,11 +135,21 @@ private func removingRange(_ name: String, _ ignored: [Parameter], _ summary: St
     }
 }
 
+/// As in mongosh, the polling interval of the older shell is ignored.
+private func switching(_ name: String, _ command: String, _ summary: String) -> Method {
+    Method(
+        name, [.number("timeoutMs").optional, .number("interval").optional], .writes, summary, example: "sh.\(name)()",
+        earlierParameters: []
+    ) { (machine, call) throws(Interruption) in
+        var body: [(String, BSONValue)] = [(command, 1)]
+        if !call[0].isNullish { body.append(("maxTimeMS", try machine.bson(of: call[0], at: call.span))) }
+        return try machine.reply(body, on: "admin", call)
+    }
+}
+
 private let balancer: [Method] = [
-    sending("startBalancer", "balancerStart", [], fields: [], "Starts the balancer.", example: "sh.startBalancer()"),
-    sending(
-        "stopBalancer", "balancerStop", [], fields: [], "Stops the balancer after the current migration.",
-        example: "sh.stopBalancer()"),
+    switching("startBalancer", "balancerStart", "Starts the balancer."),
+    switching("stopBalancer", "balancerStop", "Stops the balancer after the current migration."),
     Method(
         "setBalancerState", [.boolean("on")], .writes, "Starts or stops the balancer.",
         example: "sh.setBalancerState(false)"
@@ -161,7 +171,18 @@ private let balancer: [Method] = [
         effect: .reads),
 ]
 
+private let configShard = Method(
+    "isConfigShardEnabled", [], .reads, "Whether the config servers are also a shard.",
+    example: "sh.isConfigShardEnabled()"
+) { (machine, call) throws(Interruption) in
+    let reply = try machine.command(["listShards": 1], on: "admin", at: call.span)
+    let shard: BSONDocument? = reply["shards"]?.array?.compactMap(\.document).first { $0["_id"]?.string == "config" }
+    var result: BSONDocument = ["enabled": .bool(shard != nil)]
+    for field in ["host", "tags"] { result[field] = shard?[field] }
+    return machine.value(of: .document(result))
+}
+
 let shardingTable = namespace(
     "sh", "The sharded cluster, as in mongosh",
     members + ranges + zones + balancer + balancedCollections + reshardingMethods
-        + [clusterConsistency])
+        + [clusterConsistency], additions: autoMerger + [configShard])

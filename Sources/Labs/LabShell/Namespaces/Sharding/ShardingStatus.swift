@@ -17,8 +17,23 @@ extension Machine {
         status.append("shards", .array(shards.map { .document($0) }))
         status.append("active mongoses", .array(try activeRouters(call)))
         status.append("balancer", .document(try balancerStatus(call)))
+        if rules.isExtended, let distribution = try dataDistribution(call) {
+            status.append("shardedDataDistribution", .array(distribution.map(BSONValue.document)))
+        }
         status.append("databases", .array(try databaseStatus(verbose: verbose, call)))
         return try sections(value(of: .document(status)), at: call.span)
+    }
+
+    /// Nil if the server refuses, for example because a shard is down. The other sections need only the config servers.
+    private mutating func dataDistribution(_ call: Call) throws(Interruption) -> [BSONDocument]? {
+        let pipeline: BSONValue = .array([["$shardedDataDistribution": [:]]])
+        do throws(Interruption) {
+            return try documents(
+                [("aggregate", 1), ("pipeline", pipeline), ("cursor", [:])], on: "admin", "$cmd.aggregate", call.span)
+        } catch {
+            guard case .error(let failure) = error, failure.code != nil else { throw error }
+            return nil
+        }
     }
 
     private mutating func activeRouters(_ call: Call) throws(Interruption) -> [BSONValue] {

@@ -1,0 +1,13 @@
+/// The inputs that `quit` has ended. A terminal compares this before and after an input, so a replay never exits it.
+package struct ExitRequests: Sendable {
+    private var count = 0
+    private var lastCode: Int32 = 0
+
+    mutating func record(code: Int32) {
+        count += 1
+        lastCode = code
+    }
+
+    /// The code that was passed to `quit` since an earlier value; nil if it was not called.
+    package func code(since earlier: ExitRequests) -> Int32? { count > earlier.count ? lastCode : nil }
+}
