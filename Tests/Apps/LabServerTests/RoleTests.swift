@@ -21,7 +21,7 @@ struct RoleTests {
     private enum Expected {
         static let everyone: Set<String> = [
             "GET /", "POST /name", "GET /me/{token}", "GET /join", "GET /join/{code}", "POST /join/{code}",
-            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{name}", "GET /files/{version}/{name}",
+            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{version}", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz", "POST /me/{token}",
             "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
         ]

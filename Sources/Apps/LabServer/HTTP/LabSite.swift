@@ -105,8 +105,9 @@ extension Router<SiteContext> {
 
     /// Adds the routes of style sheets, scripts and the icon.
     func addPageFiles() {
-        get("/files/:name") { request, context in
-            try Response.file(named: context.parameters.get("name") ?? "", for: request)
+        // This parameter is the file's name. The router requires one name for the parameters at the same position.
+        get("/files/:version") { request, context in
+            try Response.file(named: context.parameters.get("version") ?? "", for: request)
         }
         get("/files/:version/:name") { request, context in
             try Response.file(

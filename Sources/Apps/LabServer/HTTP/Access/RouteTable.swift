@@ -24,7 +24,7 @@ enum RouteTable {
         (
             .anonymous,
             """
-            GET /files/:name
+            GET /files/:version
             GET /files/:version/:name
             GET /health
             GET /healthz
