@@ -32,7 +32,12 @@ struct CSVImport {
         (self.grid, self.header, self.options) = (grid, header, options)
         // Files that were concatenated repeat the header.
         rows = grid.rows.dropFirst().filter { header.cells.count == 1 || !grid.areEqual($0, header) }
-        names = grid.texts(of: header).map { $0.withValueBytes(\.trimmed.text) }
+        var names = grid.texts(of: header).map { $0.withValueBytes(\.trimmed.text) }
+        // R and pandas write the names of the rows into a first column without a name.
+        if names.first == "", rows.contains(where: { grid.cells[$0.cells.lowerBound].column == 0 }) {
+            names[0] = names.contains("row") ? "_row" : "row"
+        }
+        self.names = names
         missing = MissingValues(options.missing)
     }
 
@@ -72,7 +77,7 @@ struct CSVImport {
     }
 
     private func checkHeader() throws(DataProblem) {
-        if options.header == nil, grid.valueCount(in: header) > 0 {
+        if options.header == nil, grid.valueCount(in: header) > 0, !grid.namesPeriods(inRow: 0) {
             throw DataProblem(
                 line: header.line, "This row has numbers or dates where column names are expected",
                 "Add a row of names above the data, or name the line that has them with `header: \(header.line)`")

@@ -5,7 +5,7 @@ struct CSVLayout {
     /// The number of sampled rows that fit the header.
     private let score: Int
 
-    private static let sampleRows = 50
+    fileprivate static let sampleRows = 50
     private static let maxTitleRows = 10
 
     static func of(_ text: [UInt8], _ options: DataOptions) -> CSVLayout {
@@ -61,6 +61,11 @@ struct CSVLayout {
             guard let widest = counts.last, row.cells.count < widest else {
                 return row.cells.count > 1 || row.width > 1
             }
+            if grid.cells[row.cells.lowerBound].column == 1, row.cells.count == widest - 1,
+                grid.namesPeriods(inRow: index)
+            {
+                return true
+            }
             // Of two columns, the first may lack its name; a title starts at the left.
             if row.cells.count == 1 {
                 return widest == 2 && grid.extent(of: row) == 2 && grid.extent(of: grid.rows[index + 1]) == 2
@@ -74,13 +79,29 @@ struct CSVLayout {
 
 extension CSVGrid {
     /// The number of cells that are numbers or dates, which names rarely are.
-    func valueCount(in row: Row) -> Int {
-        cells[row.cells].count { cell in
-            withBytes(of: cell) { bytes in
-                NumberText(bytes, mark: ASCII.point) != nil || NumberText(bytes, mark: ASCII.comma) != nil
-                    || DateText(bytes) != nil
-            }
+    func valueCount(in row: Row) -> Int { cells[row.cells].count(where: isValue) }
+
+    /// Whether a row is a header such as `town,2023,2024`: its values are years or dates, and those below them are not.
+    func namesPeriods(inRow index: Int) -> Bool {
+        let values = cells[rows[index].cells].filter(isValue)
+        guard values.count < extent(of: rows[index]), values.allSatisfy(isPeriod), index + 1 < rows.count,
+            valueCount(in: rows[index + 1]) > 0
+        else { return false }
+        let columns = Set(values.map(\.column))
+        let below = rows[(index + 1)...].prefix(CSVLayout.sampleRows).flatMap { cells[$0.cells] }
+            .filter { columns.contains($0.column) && isValue($0) }
+        return below.count(where: isPeriod) * 2 < below.count
+    }
+
+    private func isValue(_ cell: Cell) -> Bool {
+        withBytes(of: cell) { bytes in
+            NumberText(bytes, mark: ASCII.point) != nil || NumberText(bytes, mark: ASCII.comma) != nil
+                || DateText(bytes) != nil
         }
+    }
+
+    private func isPeriod(_ cell: Cell) -> Bool {
+        withBytes(of: cell) { DateText($0) != nil || (1_700...2_100).contains(Int($0.text) ?? 0) }
     }
 
     /// The number of cells up to the last one that is not empty.

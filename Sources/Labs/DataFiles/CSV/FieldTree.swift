@@ -43,19 +43,28 @@ struct FieldTree {
     }
 
     private static func path(of name: String, line: Int) throws(DataProblem) -> [Substring] {
-        let path = name.split(separator: ".", maxSplits: maxDepth, omittingEmptySubsequences: false)
+        let path = withoutPunctuationDots(name).split(
+            separator: ".", maxSplits: maxDepth, omittingEmptySubsequences: false)
         guard path.count <= maxDepth else {
             throw DataProblem(line: line, "\(name.quoted) is nested more than \(maxDepth) levels deep", "Rename it")
         }
-        guard !path.contains(where: { $0.isEmpty || $0.first == " " || $0.last == " " }) else {
-            throw DataProblem(
-                line: line, "\(name.quoted) is not a valid column name, because a dot starts a nested field",
-                "Remove the dot")
+        guard !path.contains(where: \.isEmpty) else {
+            throw DataProblem(line: line, "\(name.quoted) is not a valid column name", "Rename it")
         }
         guard !path.contains(where: { $0.first == "$" }) else {
             throw DataProblem(line: line, "\(name.quoted) is not a valid column name", "Remove the $")
         }
         return path
+    }
+
+    /// Drops the dots of `No.` and `Avg. price`. They do not nest, and a query could not name a field that kept them.
+    private static func withoutPunctuationDots(_ name: String) -> String {
+        let padded = Array(" \(name) ".utf8)
+        let isInName = { (index: Int) -> Bool in padded[index] != ASCII.point && padded[index] != ASCII.space }
+        let kept = (1..<padded.count - 1).filter { (index: Int) -> Bool in
+            padded[index] != ASCII.point || isInName(index - 1) && isInName(index + 1)
+        }
+        return String(decoding: kept.map { padded[$0] }, as: UTF8.self)
     }
 
     /// `values` has the cells of a row by column.

@@ -33,6 +33,8 @@ struct ColumnSurvey {
     private var widths = (point: Width.int, comma: Width.int)
     private var numbersNeedingContext = 0
     private var shortYear: Example?
+    /// Whether a date with a two-digit year can only end with it.
+    private var provesYearLast = false
 
     init(name: String, _ options: DataOptions) {
         (self.name, declared, decimal) = (name, options.types[name], options.decimal)
@@ -60,6 +62,7 @@ struct ColumnSurvey {
         }
         if let date = DateText(bytes) {
             if date.hasShortYear, shortYear == nil { shortYear = Example(text: bytes.text, line: line) }
+            if date.hasShortYear, !date.mayStartWithYear { provesYearLast = true }
             if date.dependsOnOrder {
                 let (dayFirst, monthFirst) = (date.milliseconds(.dayFirst), date.milliseconds(.monthFirst))
                 orders.add(
@@ -106,11 +109,13 @@ struct ColumnSurvey {
         // Where semicolons separate the cells, 2.5 may be a version next to numbers with decimal commas.
         if options.separator == .semicolon, marks == [.point] { marks = [] }
         let orders = Set(surveys.filter { $0.kind == .date }.flatMap(\.orders.proven))
+        let isYearLast = surveys.contains { $0.kind == .date && $0.provesYearLast }
         var converters: [ValueConverter] = []
         for survey in surveys {
             switch survey.kind {
             case .number: converters.append(try survey.numberConverter(others: marks))
-            case .date: converters.append(try survey.dateConverter(options.dates, others: orders))
+            case .date:
+                converters.append(try survey.dateConverter(options.dates, others: orders, isYearLast: isYearLast))
             case .bool: converters.append(ValueConverter(name: survey.name, type: .bool))
             case .objectID: converters.append(ValueConverter(name: survey.name, type: .objectId))
             case .code, .text: converters.append(ValueConverter(name: survey.name, type: survey.declared ?? .string))
@@ -135,10 +140,11 @@ struct ColumnSurvey {
     }
 
     private func dateConverter(
-        _ given: DataOptions.DateOrder?, others: Set<DataOptions.DateOrder>
+        _ given: DataOptions.DateOrder?, others: Set<DataOptions.DateOrder>, isYearLast: Bool
     ) throws(DataProblem) -> ValueConverter {
         if let given { return ValueConverter(name: name, type: .date, order: given) }
         let order = try orders.choice(in: name, others: others, subject: "order of day and month")
+        let shortYear = isYearLast ? nil : shortYear
         if let value = shortYear ?? (order == nil ? orders.ambiguous : nil) {
             let reason = shortYear == nil ? "the day or the month may come first" : "its year has only two digits"
             throw DataProblem(

@@ -17,8 +17,10 @@ struct DateText {
     private var day: Int64 = 0
     private var month: Int64 = 0
     private var timeMs: Int64 = 0
-    /// Whether it is only numbers of two digits, of which any could be the year.
+    /// Whether it is only numbers of at most two digits.
     private(set) var hasShortYear = false
+    /// Whether it could also be year, month and day, as `25/02/24` could, but neither `1/2/21` nor `12/28/21`.
+    private(set) var mayStartWithYear = false
 
     private static let months: [[UInt8]] = [
         "january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november",
@@ -67,6 +69,7 @@ struct DateText {
         }
         guard first.count <= 2, let yearDigits = readYear(&cursor) else { return false }
         (form, day, hasShortYear) = (separator == ASCII.point ? .dotted : .open, first.value, yearDigits == 2)
+        mayStartWithYear = hasShortYear && first.count == 2 && month <= 12 && (1...31).contains(year % 100)
         // So is 1.2.24.
         return !hasShortYear || separator == UInt8(ascii: "/") || first.count + second.count == 4
     }
