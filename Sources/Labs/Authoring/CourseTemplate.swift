@@ -5,10 +5,14 @@ import LabLibrary
 /// The course that `shardlab new courses/name` creates.
 enum CourseTemplate {
     /// It lists the folder's labs that are in no course yet, or else a bundled lab.
-    static func text(title: String, in folder: LabsFolder) -> String {
+    static func text(title: String, in folder: LabsFolder, warn: (String) -> Void) -> String {
         let taken = Set(folder.coursesInOrder().flatMap { $0.labs.map(\.lab.name) })
         let labs: [Lab] = folder.ids().filter { !taken.contains($0) }.compactMap { id in
-            try? PlayableLab.edition(folder.texts(ofLab: id)).lab
+            let lab = try? PlayableLab.edition(folder.texts(ofLab: id)).lab
+            if lab == nil {
+                warn("\(id) has errors and was left out. Run shardlab lint, fix them, and add it to the course.")
+            }
+            return lab
         }
         let ids = labs.isEmpty ? ["scale-out/overview"] : labs.map(\.id)
         let shared = Mode.allCases.filter { mode in labs.allSatisfy { $0.modes.contains(mode) } }

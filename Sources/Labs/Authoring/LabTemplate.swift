@@ -6,7 +6,9 @@ import Wording
 /// The lab that `shardlab new` creates. Its text explains each part.
 package enum LabTemplate {
     /// Creates `topic/name.md` or `courses/name.md` in a labs folder without overwriting it, and returns its path.
-    package static func create(_ id: String, in folder: String) throws(AuthoringError) -> String {
+    package static func create(_ id: String, in folder: String, warn: (String) -> Void = { _ in })
+        throws(AuthoringError) -> String
+    {
         let parts = id.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2,
             parts.allSatisfy({ $0.wholeMatch(of: /[a-z0-9][a-z0-9-]*/.matchingSemantics(.unicodeScalar)) != nil }),
@@ -15,7 +17,9 @@ package enum LabTemplate {
         let path = DisplayPath.relative("\(folder)/\(id).md")
         let title = capitalised(String(parts[1]).replacing("-", with: " "))
         let labs = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
-        let text = parts[0] == LabsFolder.courses ? CourseTemplate.text(title: title, in: labs) : text(title: title)
+        let text =
+            parts[0] == LabsFolder.courses
+            ? CourseTemplate.text(title: title, in: labs, warn: warn) : text(title: title)
         do {
             try FileManager.default.createDirectory(
                 atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)

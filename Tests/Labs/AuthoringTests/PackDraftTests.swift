@@ -73,6 +73,13 @@ import Testing
         #expect(try LintPaths.diagnostics([path], in: workspace.library) == [])
     }
 
+    @Test func aNewCourseWarnsAboutLabsWithErrors() throws {
+        try workspace.save("shop/draft.md", replacing: "beginner", with: "easy")
+        var warnings: [String] = []
+        _ = try LabTemplate.create("courses/rest", in: workspace.labs) { warnings.append($0) }
+        #expect(warnings.map { $0.hasPrefix("shop/draft has errors and was left out.") } == [true])
+    }
+
     @Test func aLabThatIsTooLargeIsReportedWithItsSize() throws {
         try write(String(repeating: "\n", count: 200 << 10), to: "shop/draft.md")
         let found = try LintPaths.diagnostics([], in: workspace.library)

@@ -20,7 +20,8 @@ struct New: ParsableCommand {
     func run() throws {
         let folder = try LabSearchPath.folderForNewLab(labs: labs.path)
         let others = LabSearchPath(own: nil, packStores: InstalledPacks.searched(dataPath: nil))
-        let path = try LabTemplate.create(lab, in: folder)
+        var warnings: [String] = []
+        let path = try LabTemplate.create(lab, in: folder) { warnings.append($0) }
         let course = String(lab.trimmingPrefix(LabsFolder.courses + "/"))
         let calls =
             course == lab
@@ -29,6 +30,7 @@ struct New: ParsableCommand {
         let option = labs.path.map { " --labs " + RunCall.quoted($0) } ?? ""
         let next = calls.map { "  shardlab \($0)\(option)" }
         try Console.print((["Created \(path). Edit it, then run:"] + next).joined(separator: "\n"))
+        for warning in warnings { Console.warn(warning) }
         if let (hidden, _) = others.file(named: lab) {
             Console.warn(
                 "It hides " + (hidden.origin.pack.map { "\(lab) of the pack \($0)." } ?? "the bundled \(lab)."))
