@@ -26,6 +26,8 @@ struct InputRules: Sendable {
     var parNeedsPassing: Bool { behaviour >= 9 }
     /// Whether `:reveal` also fills the blank.
     var revealFills: Bool { behaviour >= 9 }
+    /// Whether answers are compared by value instead of by spelling, and may have a unit.
+    var comparesAnswersByValue: Bool { behaviour >= 14 }
     var shell: ShellRules {
         var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)
         rules.reportsMissingCompensation = behaviour >= 11

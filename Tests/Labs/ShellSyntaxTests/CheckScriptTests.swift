@@ -40,7 +40,7 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.message == "A check can contain only const declarations and assertions.")
+        #expect(diagnostic.message == "A check can contain only const declarations, loops and expressions.")
         #expect(diagnostic.span == SourceSpan(start: 2, end: 11))
     }
 }

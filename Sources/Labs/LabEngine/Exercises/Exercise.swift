@@ -1,3 +1,4 @@
+import BSON
 package import LabFormat
 
 /// A blank or a question of an enhancement. It earns no points, and its answers are not recorded.
@@ -55,13 +56,14 @@ extension Session {
         switch expectation(of: exercise) {
         case .code(let code):
             return Answers.same(Self.normalized(text), Self.normalized(code))
+                || AnswerLiteral.value(of: code).map { AnswerLiteral.value(of: text) == $0 } == true
         case .words(let spellings):
-            return Answers.matches(text, anyOf: spellings)
+            return ExpectedAnswer.spellings(spellings).judge(text) == .right
         case .value(let source, let within):
             guard let value = state.evaluator(stepStart).value(source) else { return false }
-            let style = plan.lab.numberStyle
-            return Answers.matches(
-                style == .point ? Answers.ungrouped(text) : text, value, within: within, style: style)
+            let question = if case .question(let quiz) = exercise { plan.replaced(quiz.ask) } else { "" }
+            let expected = ExpectedAnswer.value(value, within: within)
+            return expected.judge(text, question: question, style: plan.lab.numberStyle) == .right
         }
     }
 

@@ -121,7 +121,7 @@ package enum TypedLine: Sendable, Hashable {
     }
 
     /// Option numbers, as in "1,3" or "2".
-    private static func isChoice(_ text: String) -> Bool {
+    static func isChoice(_ text: String) -> Bool {
         text.allSatisfy { $0.isASCII && $0.isNumber || $0 == "," || $0 == " " }
     }
 

@@ -10,6 +10,11 @@ package struct ShellPlan: Sendable, Hashable {
     let solution: [String]
     /// Nil if there is no `output` block.
     let expectedOutput: ExpectedOutput?
+
+    package static let outputLabel = "Expected output:"
+
+    /// The `output` block, which is hidden together with the commands.
+    package var shownOutput: String? { commands.isEmpty ? nil : expectedOutput?.text }
 }
 
 /// A check of a step, parsed.
@@ -20,7 +25,7 @@ package struct CheckPlan: Sendable {
     package let script: CheckScript
     package let line: Int
     var quantity: QuantityPlan?
-    /// Its `const` lines, if its advice contains values that may use them.
+    /// Its `const` lines and actions, if its advice contains values that may use them.
     var constants = ""
 
     package var hasQuantity: Bool { quantity != nil }

@@ -112,7 +112,8 @@ struct StepPlanner {
             line: block.line)
         if TextValues.pieces(source).count > 1 {
             let bytes = Array(source.utf8)
-            for case .constant(let statement) in check.script.lines {
+            for (line, statement) in zip(check.script.lines, check.script.program.statements) {
+                if case .assertion = line { continue }
                 check.constants +=
                     String(decoding: bytes[statement.span.start..<statement.span.end], as: UTF8.self) + ";\n"
             }

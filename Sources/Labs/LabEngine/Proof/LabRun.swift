@@ -83,7 +83,7 @@ struct LabRun {
         if shouldStop { return [] }
         let ends = solve(entries)
         if depth == .full {
-            for end in ends.prefix(1) { results += proof.display(after: end) }
+            for end in ends.prefix(1) { results += proof.display(after: end) + proof.fractions(after: end) }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
             if !shouldStop { results += proof.keeps() + proof.outputs() }

@@ -31,7 +31,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case scene
         /// A picture can be drawn after the solution, and is not empty.
         case picture
-        /// Each `{{= expression}}` of a `passed` block has a value.
+        /// Each `{{= expression}}` of a `passed` block has a value, and a question with a long fraction has `within`.
         case value
 
         /// As reports name it.

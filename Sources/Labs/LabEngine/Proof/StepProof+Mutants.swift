@@ -152,7 +152,7 @@ extension CheckPlan {
 extension CheckScript.Line {
     fileprivate var end: Int {
         switch self {
-        case .constant(let statement): statement.span.end
+        case .constant(let statement), .action(let statement): statement.span.end
         case .assertion(let assertion): assertion.span.end
         }
     }

@@ -121,8 +121,11 @@ struct StepProof {
     }
 
     private static func text(_ verdict: Verdict) -> String {
-        let why = verdict.reasons.map { reason in
-            ([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: ": ")
+        let why = verdict.reasons.map { reason -> String in
+            let text = ([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: ": ")
+            guard text.hasSuffix("it is undefined"), case .call? = try? Parser.expression(reason.assertion).get().kind
+            else { return text }
+            return text + ". If this call is an action, write `void` before it"
         }
         return "\"\(verdict.title)\" (\(why.joined(separator: "; ")))"
     }

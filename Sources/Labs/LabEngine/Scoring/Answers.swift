@@ -1,7 +1,7 @@
 import BSON
 import LabFormat
 
-/// Compares learners' answers with the right ones.
+/// Compares answers by spelling, for blanks in files and for replays of earlier releases. Questions use `ExpectedAnswer`.
 enum Answers {
     /// Compares texts without white space at the ends and case.
     static func same(_ text: String, _ right: String) -> Bool {

@@ -104,9 +104,12 @@ extension Session {
     }
 
     private func isRight(_ text: String, for blank: OpenBlank) -> Bool {
-        switch blank.kind {
-        case .text: Answers.same(text, blank.answer)
-        case .expression: state.value(ofLearner: blank.answer).map { Answers.matches(text, $0, within: nil) } ?? false
-        }
+        let expected: BSONValue? = blank.kind == .text ? .string(blank.answer) : state.value(ofLearner: blank.answer)
+        guard let expected else { return false }
+        if Answers.matches(text, expected, within: nil) { return true }
+        // The text goes into the file as typed, where quotes or a unit would change its meaning.
+        let isLiteral = Double(text.trimmed) != nil || ["{", "["].contains(text.trimmed.prefix(1))
+        return rules.comparesAnswersByValue && isLiteral
+            && ExpectedAnswer.value(expected, within: nil).judge(text) == .right
     }
 }

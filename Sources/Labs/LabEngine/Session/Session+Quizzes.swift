@@ -10,7 +10,13 @@ extension Session {
         if isAnswered(quiz: number) { return [.refused("Question \(number) is already answered.", .check)] }
         switch quiz.response {
         case .options(let options): return choose(text, of: options, in: quiz)
-        case .expression(let source, let within): return give(text, source, within, in: quiz)
+        case .expression(let source, let within) where rules.comparesAnswersByValue:
+            if quiz.isGradedAtCheck { return predict(text, source, in: quiz) }
+            guard let value = state.evaluator(stepStart).value(source) else { return [Self.noValueYet] }
+            return grade(quiz, judge(text, .value(value, within: within), in: quiz))
+        case .text(let spellings) where rules.comparesAnswersByValue:
+            return grade(quiz, judge(text, .spellings(spellings), in: quiz))
+        case .expression(let source, let within): return giveBySpelling(text, source, within, in: quiz)
         case .text(let spellings): return grade(quiz, right: Answers.matches(text, anyOf: spellings), why: [])
         }
     }
@@ -26,16 +32,41 @@ extension Session {
         return grade(quiz, right: chosen == quiz.rightOptions, why: why)
     }
 
-    private mutating func give(
+    private static let noValueYet = Effect.refused("The answer depends on the step's commands. Run them first.", nil)
+
+    private func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
+        let whole = expected.judge(text, question: quiz.ask, style: plan.lab.numberStyle)
+        // Only the right answer tells `:answer 1 server` from `:answer 1 shard-02`, where 1 is the question's number.
+        let rest = String(text.dropFirst(2))
+        guard whole != .right, step.quizzes.count == 1, text.hasPrefix("1 "), !TypedLine.isChoice(rest) else {
+            return whole
+        }
+        let unnumbered = expected.judge(rest, question: quiz.ask, style: plan.lab.numberStyle)
+        return unnumbered.problem == nil ? unnumbered : whole
+    }
+
+    private mutating func predict(_ text: String, _ source: String, in quiz: QuizPlan) -> [Effect] {
+        // Finding the answer's type means playing the solution, which is too slow to do for every plain number.
+        if Double(text) == nil, let value = valueAfterSolution(source) {
+            let judgement = judge(text, .value(value, within: nil), in: quiz)
+            if judgement.problem != nil { return grade(quiz, judgement) }
+        }
+        return wait(for: quiz, with: text)
+    }
+
+    private mutating func grade(_ quiz: QuizPlan, _ judgement: ExpectedAnswer.Judgement) -> [Effect] {
+        if let problem = judgement.problem { return [.refused("\(problem) No points were deducted.", nil)] }
+        return grade(quiz, right: judgement == .right, why: [])
+    }
+
+    private mutating func giveBySpelling(
         _ text: String, _ source: String, _ within: Double?, in quiz: QuizPlan
     ) -> [Effect] {
         let value = state.evaluator(stepStart).value(source)
         let style = plan.lab.numberStyle
         let text = rules.readsGroupedDigits && value?.string == nil && style == .point ? Answers.ungrouped(text) : text
         if quiz.isGradedAtCheck { return wait(for: quiz, with: text) }
-        guard let value else {
-            return [.refused("The answer depends on the step's commands. Run them first.", nil)]
-        }
+        guard let value else { return [Self.noValueYet] }
         if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil, style.readings(of: text).isEmpty {
             return [
                 .refused(
@@ -60,7 +91,14 @@ extension Session {
                 case .expression(let source, let within) = quiz.response,
                 let value = state.evaluator(stepStart).value(source)
             else { continue }
-            _ = grade(quiz, right: Answers.matches(text, value, within: within, style: plan.lab.numberStyle), why: [])
+            if rules.comparesAnswersByValue {
+                // A prediction that turns out to be unreadable is asked again, at no cost.
+                records[current].quizzes[quiz.number - 1].state = .open
+                _ = grade(quiz, judge(text, .value(value, within: within), in: quiz))
+            } else {
+                let isRight = Answers.matches(text, value, within: within, style: plan.lab.numberStyle)
+                _ = grade(quiz, right: isRight, why: [])
+            }
         }
     }
 

@@ -35,10 +35,14 @@ extension Rule {
     static let checkConstant = Rule(
         "check-constant", at: "the assertion",
         "An assertion that is always true, or an assignment used as one.")
+    static let checkAction = Rule(
+        "check-action", at: "the expression",
+        "An action that is written as an assertion, or an assertion inside a loop.",
+        severity: .warning)
     static let plainAnswer = Rule(
         "plain-answer", at: "the expression", "An answer that looks like a date, range or list but is calculated.",
         severity: .warning)
-    static let shellRules = [shellSyntax, shellName, shellOption, checkEmpty, checkConstant, plainAnswer]
+    static let shellRules = [shellSyntax, shellName, shellOption, checkEmpty, checkConstant, checkAction, plainAnswer]
 
     static let variableUndeclared = Rule(
         "variable-undeclared", at: "the ${", "`${x}` refers to an undeclared variable.")

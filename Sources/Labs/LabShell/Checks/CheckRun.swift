@@ -82,11 +82,16 @@ struct CheckMachine {
     /// Constants that could not be evaluated, and why.
     var failed: [String: String] = [:]
     private var missing = MissingValues()
+    /// Why an action failed. The lines after it would judge a sandbox that it has not prepared.
+    private var actionFailure: String?
 
     mutating func run(_ line: CheckScript.Line, in machine: inout Machine) throws(Interruption) -> [AssertionOutcome] {
         switch line {
         case .constant(let statement):
             try declare(statement, in: &machine)
+            return []
+        case .action(let statement):
+            if actionFailure == nil { actionFailure = try failure(ofRunning: statement, in: &machine) }
             return []
         case .assertion(let assertion):
             var outcome = try outcome(of: assertion, in: &machine)
@@ -95,7 +100,20 @@ struct CheckMachine {
         }
     }
 
+    private func failure(ofRunning action: Statement, in machine: inout Machine) throws(Interruption) -> String? {
+        if let reason = reasonOfFailure(in: Set(action.parts.flatMap(\.namesUsed))) { return reason }
+        let (outerScope, outerDepth) = (machine.scope, machine.depth)
+        do {
+            _ = try machine.run(action)
+            return nil
+        } catch {
+            (machine.scope, machine.depth) = (outerScope, outerDepth)
+            return try Explanation.reason(error, in: &machine)
+        }
+    }
+
     func number(_ expression: Expression, in machine: inout Machine) throws(Interruption) -> Double? {
+        guard actionFailure == nil else { return nil }
         guard failed.isEmpty || reasonOfFailure(in: expression.namesUsed) == nil else { return nil }
         let (outerScope, outerDepth) = (machine.scope, machine.depth)
         do {
@@ -143,6 +161,10 @@ struct CheckMachine {
     ) throws(Interruption) -> AssertionOutcome {
         var outcome = AssertionOutcome(
             source: assertion.source, holds: false, findings: [], authorMessage: assertion.message)
+        if let actionFailure {
+            outcome.findings = [.note("an action before it failed: \(actionFailure)")]
+            return outcome
+        }
         let used = assertion.expression.namesUsed
         for (name, reason) in failed.sorted(by: { $0.key < $1.key }) where used.contains(name) {
             outcome.findings = [.note("\(name): \(reason)")]

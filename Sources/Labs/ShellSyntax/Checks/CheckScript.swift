@@ -1,4 +1,4 @@
-/// The parsed source of a check block: `const` lines, assertions with the message for learners, and the author's notes.
+/// The parsed source of a check block: `const` lines, actions, assertions with the message for learners, and the author's notes.
 package struct CheckScript: Sendable {
     package var lines: [Line]
     /// Comments on lines of their own, or after a `const`.
@@ -6,6 +6,8 @@ package struct CheckScript: Sendable {
 
     package enum Line: Sendable {
         case constant(Statement)
+        /// A loop or an expression that runs only for its effect on the check's copy of the sandbox.
+        case action(Statement)
         case assertion(Assertion)
     }
 
@@ -27,7 +29,7 @@ package struct CheckScript: Sendable {
     package var program: Program {
         let statements = lines.map { line in
             switch line {
-            case .constant(let statement): statement
+            case .constant(let statement), .action(let statement): statement
             case .assertion(let assertion):
                 Statement(kind: .expression(assertion.expression), span: assertion.span)
             }
@@ -61,6 +63,8 @@ package struct CheckScript: Sendable {
         for statement in statements {
             switch statement.kind {
             case .declaration(.const, _): lines.append(.constant(statement))
+            case .expression(let expression) where expression.isAction: lines.append(.action(statement))
+            case _ where statement.loopBody != nil: lines.append(.action(statement))
             case .expression(let expression):
                 let comment = trailing[text.line(of: expression.span.end)]
                 if let comment { used.insert(comment.span) }
@@ -71,10 +75,33 @@ package struct CheckScript: Sendable {
             case .empty: break
             default:
                 throw SyntaxDiagnostic(
-                    statement.span, "A check can contain only const declarations and assertions.",
-                    remedy: "Put other statements into a function: const f = () => { ... }.")
+                    statement.span, "A check can contain only const declarations, loops and expressions.",
+                    remedy: "Put other statements into a function, const f = () => { ... }, and run it with void f().")
             }
         }
         return CheckScript(lines: lines, notes: comments.filter { !used.contains($0.span) })
+    }
+}
+
+extension Expression {
+    /// Whether it is `void f()` or a call of `forEach`. Other calls that return undefined, such as `find`, are false assertions.
+    package var isAction: Bool {
+        switch kind {
+        case .unary(.void, _): true
+        case .chain(let inner), .parenthesised(let inner): inner.isAction
+        case .call(let callee, _, _): if case .member(_, "forEach", _, _) = callee.kind { true } else { false }
+        default: false
+        }
+    }
+}
+
+extension Statement {
+    package var loopBody: Statement? {
+        switch kind {
+        case .for(_, _, _, let body), .forOf(_, _, _, let body), .forIn(_, _, _, let body), .while(_, let body),
+            .doWhile(let body, _):
+            body
+        default: nil
+        }
     }
 }

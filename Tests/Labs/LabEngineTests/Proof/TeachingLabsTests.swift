@@ -8,7 +8,7 @@ import Testing
 /// What holds for the project's labs together; `shardlab test --strict` proves each of them.
 @Suite("The labs leave their decisions to learners")
 struct TeachingLabsTests {
-    private static let labs: [Lab] = {
+    static let labs: [Lab] = {
         let folder = Checkout.root.appending(path: "labs")
         let files = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
         return files.sorted().filter {

@@ -16,6 +16,12 @@ enum PlainAnswer {
         }
     }
 
+    /// The remedy for a number with grouped thousands, such as `1,500`.
+    static func numberRemedy(for source: String) -> String? {
+        guard source.wholeMatch(of: /-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?/) != nil else { return nil }
+        return "Write the number without commas: `\(source.filter { $0 != "," })`"
+    }
+
     /// `2026-10-15`, `15/10/2026`, `3-5` and `3 - 5`, but not `1/2` or `10 - 3`.
     private static func isDateOrRange(_ source: String) -> Bool {
         if let numbers = numbers(in: source, separator: "-") {

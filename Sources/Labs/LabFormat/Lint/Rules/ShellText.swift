@@ -14,10 +14,11 @@ enum ShellText: LabRule {
 private struct ShellReader {
     private var linted: LintedLab
     private let samples: [String: String]
-    /// Names declared by the lab's set-ups, which checks may use.
+    /// Names declared by the lab's set-ups and `shell given` blocks, which checks may use.
     private var prepared: Set<String>
     /// Names declared by the set-ups and by learners' commands.
     private var declared: Set<String>
+    private var actions = CheckActions()
 
     init(_ linted: LintedLab) {
         self.linted = linted
@@ -32,13 +33,20 @@ private struct ShellReader {
             reader.linted = source
             names = reader.program(MappedText(block.fragment), declared: reader.declared)
         }
+        prepare(names, of: block)
+    }
+
+    private mutating func prepare(_ names: Set<String>, of block: ShellBlock) {
         prepared.formUnion(names)
         declared.formUnion(names)
+        guard !names.isEmpty else { return }
+        let source = substituted(MappedText(block.fragment)).text
+        if case .success(let program) = Parser.parse(source) { actions.noteFunctions(in: program, source: source) }
     }
 
     mutating func read(_ step: Step) {
         for block in step.setup { setup(block) }
-        for block in step.given { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
+        for block in step.given { prepare(program(MappedText(block.fragment), declared: declared), of: block) }
         let before = declared
         for block in step.shells { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
         var solved = declared
@@ -93,7 +101,7 @@ private struct ShellReader {
             linted.findings.report(
                 problem.isUnknownOption ? .shellOption : warns ? rule.asWarning : rule,
                 at: text.offset(at: problem.span.start), problem.message,
-                remedy ?? problem.remedy)
+                PlainAnswer.numberRemedy(for: excerpt.text) ?? remedy ?? problem.remedy)
         }
         switch Parser.expression(text.text) {
         case .failure(let problem): report(.shellSyntax, problem)
@@ -105,7 +113,8 @@ private struct ShellReader {
             if problems.isEmpty, let plainRemedy,
                 let message = PlainAnswer.misreading(of: excerpt.text, parsed: expression)
             {
-                linted.findings.report(.plainAnswer, at: excerpt.offset, message, plainRemedy)
+                let remedy = PlainAnswer.numberRemedy(for: excerpt.text) ?? plainRemedy
+                linted.findings.report(.plainAnswer, at: excerpt.offset, message, remedy)
             }
         }
     }
@@ -125,6 +134,7 @@ private struct ShellReader {
                 script: script, vocabulary: linted.vocabulary, declared: prepared.union(script.program.declaredNames),
                 truth: AssertionTruth { text.isVerbatim($0.start..<$0.end, in: linted.source) })
             for problem in assertions.problems { report(.checkConstant, problem, text) }
+            for problem in actions.problems(in: script, source: text.text) { report(.checkAction, problem, text) }
             advice(of: block, declared: assertions.declared)
             guard let quantity = block.quantity else { return }
             for part in [quantity.value, quantity.limit] { expression(part, declared: assertions.declared) }

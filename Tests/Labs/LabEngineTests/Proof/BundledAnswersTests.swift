@@ -1,0 +1,64 @@
+import BSON
+import LabFormat
+import LabShell
+import Testing
+
+@testable import LabEngine
+
+@Suite("Answers and advice in the bundled labs")
+struct BundledAnswersTests {
+    private func start(_ id: String) throws -> Session {
+        let lab = try #require(TeachingLabsTests.labs.first { $0.id == id })
+        return try Session(lab, identity: SessionIdentity(lab: id, learner: "learner-1"))
+    }
+
+    private static let labsWithAnswers: [String] = TeachingLabsTests.labs.filter { lab in
+        lab.steps.flatMap(\.quizzes).contains { if case .expression = $0.response { true } else { false } }
+    }.map(\.id)
+
+    @Test("A computed answer is accepted as the shell prints it, and another value is not", arguments: labsWithAnswers)
+    func computed(_ id: String) throws {
+        var session = try start(id)
+        for step in session.plan.steps {
+            for quiz in step.quizzes {
+                guard case .expression(let source, let within) = quiz.response else { continue }
+                try session.solveSteps(before: step.number)
+                if !session.hasPassed(step: step.number) { try session.solveStep() }
+                let isNumber = session.evaluator.value(source)?.isNumber == true
+                let other = "(\(source)) + \(isNumber ? String((within ?? 0) + 0.01) : "'0'")"
+                // Inside an array, the shell prints a string with its quotes.
+                let element = String(session.printed("[\(source)]").dropFirst().dropLast())
+                for (text, isRight) in [
+                    (session.printed(source), true), (element, true), (session.printed(other), false),
+                ] {
+                    var copy = session
+                    copy.records[copy.current].quizzes[quiz.number - 1] = QuizRecord()
+                    copy.type(.answer(quiz.number, text.trimmed))
+                    copy.gradePredictions()
+                    let expected = QuizRecord(state: isRight ? .right : .open, wrongTries: isRight ? 0 : 1, tried: true)
+                    #expect(copy.records[copy.current].quizzes[quiz.number - 1] == expected, "\(quiz.ask) \(text)")
+                }
+            }
+        }
+    }
+
+    @Test("Advice tells wrong routes from a queue that is still draining")
+    func correctedRoutes() throws {
+        var session = try start("patterns/load-balancing")
+        try session.solveSteps(before: 2)
+        for (reports, pages) in [("front", "back"), ("back", "front")] {
+            let routes = "[{ path: report, to: '\(reports)' }, { to: '\(pages)' }]"
+            session.type(.command("traffic.configure('edge', { layer: 7, routes: \(routes) }); wait('3m')"))
+            let advice = session.verdictsOfCheck().flatMap(\.reasons).compactMap(\.message).map(ProseLiteral.unquoted)
+            #expect(Set(advice.map { $0.contains("Your routes are right") }) == [reports == "back"], "\(advice)")
+        }
+    }
+}
+
+extension Session {
+    /// What the shell prints for one of the lab's expressions.
+    func printed(_ expression: String) -> String {
+        var (shell, sandbox) = (state.checker, state.sandbox)
+        return shell.run("(\(expression))", on: &sandbox, start: stepStart.sandbox).text
+    }
+}
