@@ -27,6 +27,15 @@ extension CommandLineTests {
             try till(in: shardlab("run", "sample/shop", option, value, "--script", "-").output)
         }
 
+        @Test("An output block is shown in the handout and in the terminal")
+        func output() throws {
+            let blocks = "\n```shell\n6 * 7007\n```\n\n```output\n42042\n```\n"
+            try shardlab.write(Shardlab.lab + blocks, to: "labs/sample/shop.md")
+            _ = try shardlab("export", "sample/shop")
+            #expect(try shardlab.read("site/index.html").contains("42042"))
+            #expect(try shardlab("run", "sample/shop", "--script", "-").output.contains("42042"))
+        }
+
         @Test("Two processes write the same bytes, however the lab is named")
         func reproducible() throws {
             let first = try shardlab("export", "sample/shop", "--answers", "-o", "one")

@@ -46,7 +46,7 @@ struct StepPage {
         step.nodes.map { node in
             switch node {
             case .prose(let text): prose.lines(text)
-            case .shell(let shell): commands(shell.commands)
+            case .shell(let shell): commands(shell.commands) + output(of: shell)
             case .given(let source, let summary): given(source, summary)
             case .code(let block): prose.code(block.text, language: block.language)
             case .quiz(let quiz): question(quiz)
@@ -63,6 +63,11 @@ struct StepPage {
         }
         let call = isPast ? [] : [surface.paint("Already defined in your shell. See the source with :text given", .dim)]
         return prose.wrapped(summary) + call
+    }
+
+    private func output(of shell: ShellPlan) -> [String] {
+        guard let text = shell.shownOutput else { return [] }
+        return ["", surface.paint(ShellPlan.outputLabel, .dim)] + prose.code(text, language: "text")
     }
 
     private func commands(_ commands: [ShownCommand]) -> [String] {

@@ -28,13 +28,16 @@ struct QuestionBox {
     private func controls(_ quiz: QuizPlan) -> Markup {
         let label = page.live.session.step.quizzes.count == 1 ? "Answer" : "Answer question \(quiz.number)"
         let cost = page.live.session.costOfWrongAnswer(quiz: quiz.number)
+        let refusal = FieldRefusal(of: .question(quiz.number), on: page)
+        let correction: Markup? = refusal.map { " value=\"\($0.typed)\"\($0.fieldAttributes)" }
         let field: Markup = """
-            <input id="value-\(quiz.number)" name="value" aria-label="Your answer" autocomplete="off">
+            <input id="value-\(quiz.number)" name="value" aria-label="Your answer" autocomplete="off"
+              autocapitalize="off" spellcheck="false" required\(correction)>
             """
         let options: [QuizOption]? = if case .options(let options) = quiz.response { options } else { nil }
         return """
             \(options.map { choices($0, of: quiz) })
-            \(mistake(in: quiz.number))
+            \(refusal?.markup ?? mistake(in: quiz.number))
             <div class="answer" id="answer-\(quiz.number)">
               \(if: options == nil, field)
               <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>

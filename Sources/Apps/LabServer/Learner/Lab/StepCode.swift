@@ -16,8 +16,12 @@ struct StepCode {
         guard !shell.commands.isEmpty else { return nil }
         return """
             <ol class="lines" role="list">\(shell.commands.map(line))</ol>
-            \(if: isCurrent, "\(shell.blanks.map(help))")
+            \(if: isCurrent, "\(shell.blanks.map(help))")\(shell.shownOutput.map(output))
             """
+    }
+
+    private func output(_ text: String) -> Markup {
+        "<p class=\"dim\">\(ShellPlan.outputLabel)</p>\(ProseMarkup.code(text, language: "text"))"
     }
 
     private func line(_ command: ShownCommand) -> Markup {
@@ -46,7 +50,8 @@ struct StepCode {
               \(if: !page.isReadOnly, edit)
             </span>
             """)
-        return "<li id=\"line-\(number)\">\(form)\(LineAnswer(page: page).markup(below: number))</li>"
+        let refusals: [Markup] = command.blanks.compactMap { FieldRefusal(of: .blank($0), on: page)?.markup }
+        return "<li id=\"line-\(number)\">\(form)\(refusals)\(LineAnswer(page: page).markup(below: number))</li>"
     }
 
     /// The page with a line in its command field.
@@ -73,10 +78,12 @@ struct StepCode {
     private func field(_ number: Int) -> Markup {
         // The session only knows the values of the current step.
         guard isCurrent else { return "<mark>...</mark>" }
-        let text = page.live.shown.session.state.entered[number] ?? ""
+        let refusal = FieldRefusal(of: .blank(number), on: page)
+        let text = refusal?.typed ?? page.live.shown.session.state.entered[number] ?? ""
         return """
             <input id="blank-\(number)" name="blank-\(number)" value="\(text)" aria-label="Blank \(number)"
-              size="\(min(max(text.count, 10), 40))" autocomplete="off" autocapitalize="off" spellcheck="false">
+              size="\(min(max(text.count, 10), 40))" autocomplete="off" autocapitalize="off"
+              spellcheck="false"\(refusal?.fieldAttributes)>
             """
     }
 

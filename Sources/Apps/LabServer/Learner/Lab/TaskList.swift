@@ -61,7 +61,7 @@ struct TaskList {
               <span class="mark" role="img" aria-label="\(word)">\(if: verdict.holds, .tick)</span>
               \(title(of: verdict))
               \(if: verdict.of > 0, points)
-              \(verdict.quantity.map { quantity($0, isDone: verdict.holds) } ?? note(on: verdict))
+              \(verdict.quantity.map { quantity($0, of: verdict, showsAdvice: showsAdvice) } ?? note(on: verdict))
               \(advice)
             </li>
             """
@@ -78,7 +78,8 @@ struct TaskList {
         return "<a class=\"title\" href=\"#question-\(number)\">\(title)</a>"
     }
 
-    private func quantity(_ quantity: Quantity, isDone: Bool) -> Markup {
+    private func quantity(_ quantity: Quantity, of verdict: Verdict, showsAdvice: Bool) -> Markup {
+        let isDone = verdict.holds
         let meter = quantity.progress.map { progress -> Markup in
             """
             <progress class="meter\(if: isDone, " met")" max="100" value="\(Int(progress * 100))"
@@ -86,8 +87,16 @@ struct TaskList {
             """
         }
         let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
-        let rest = quantity.isMet && !isDone ? ". Another condition is not met." : ""
+        let rest = quantity.isMet && !isDone && !showsAdvice ? ". " + failedCondition(of: verdict) : ""
         return "<div class=\"quantity\">\(sentence)\(rest)\(meter)</div>"
+    }
+
+    /// The first sentence of the advice says what is wrong. The rest, which says what to do, waits for a check.
+    private func failedCondition(of verdict: Verdict) -> String {
+        guard let advice = verdict.advice else { return "This limit is met, but the task is not done yet." }
+        let words = page.prose.plain(advice).split(separator: " ")
+        let last = words.firstIndex { ".?!".contains($0.suffix(1)) && $0 != "e.g." && $0 != "i.e." }
+        return words.prefix(last.map { $0 + 1 } ?? words.count).joined(separator: " ")
     }
 
     /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.

@@ -55,13 +55,17 @@ struct StepSection {
         switch node {
         case .prose(let text): return prose.text(.prose(text))
         case .code(let block): return prose.text(.code(block))
-        case .shell(let shell): return code.commands(shell)
+        case .shell(let shell): return "\(code.commands(shell))\(shell.shownOutput.map(output))"
         case .given(let source, let summary): return given(source, summary: summary)
         case .fill(let fill): return code.file(fill, values: work?.fileValues ?? [:])
         case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
         case .picture(let block): return picture(block)
         case .check, .goal: return ""
         }
+    }
+
+    private func output(_ text: String) -> Markup {
+        "<p>\(ShellPlan.outputLabel)</p>\(Markup.listing(text, language: "text"))"
     }
 
     private func given(_ source: String, summary: String?) -> Markup {
