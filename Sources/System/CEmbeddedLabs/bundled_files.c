@@ -423,6 +423,18 @@ static const unsigned char file_104[] = {
 #embed "released/0.3.0/scale-up/setup.md"
 };
 
+static const unsigned char file_105[] = {
+#embed "released/0.4.0/mongodb/data/parcels.csv"
+};
+
+static const unsigned char file_106[] = {
+#embed "released/0.4.0/mongodb/images/chunk-boundaries.svg"
+};
+
+static const unsigned char file_107[] = {
+#embed "released/0.4.0/mongodb/removing-a-shard.md"
+};
+
 static const struct bundled_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
@@ -529,6 +541,9 @@ static const struct bundled_file files[] = {
     {"released/0.2.0/scale-up/overview.md", file_102, sizeof file_102},
     {"released/0.2.0/scale-up/setup.md", file_103, sizeof file_103},
     {"released/0.3.0/scale-up/setup.md", file_104, sizeof file_104},
+    {"released/0.4.0/mongodb/data/parcels.csv", file_105, sizeof file_105},
+    {"released/0.4.0/mongodb/images/chunk-boundaries.svg", file_106, sizeof file_106},
+    {"released/0.4.0/mongodb/removing-a-shard.md", file_107, sizeof file_107},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }

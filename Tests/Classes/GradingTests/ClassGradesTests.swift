@@ -91,6 +91,7 @@ import Testing
         try classes.setAssignments(["t/more": monday], of: labClass.id)
         #expect(try grades().labs.map(\.id) == ["t/base", "t/more"])
 
+        try classes.setAssignments(["t/more": monday], of: labClass.id)
         var chosen = self
         chosen.labClass.hasAllLabs = false
         #expect(try chosen.grades().labs.map(\.id) == ["t/more"])
@@ -179,10 +180,10 @@ import Testing
         }
     }
 
-    @Test func pointsAreScaledToOneMaximum() throws {
+    @Test func editingALabKeepsTheMaximum() throws {
         try room.play(person.learner)
         try room.write(room.read("labs/t/base.md").replacing("points=3", with: "points=6"), to: "labs/t/base.md")
-        #expect(try grades().gradebook.spreadsheet().rows.dropFirst().map { $0[1] } == ["6", "6"])
+        #expect(try grades().gradebook.spreadsheet().rows.dropFirst().map { $0[1] } == ["3", "3"])
     }
 
     @Test func anAcceptedUploadKeepsItsPointsAfterItsLabIsEdited() throws {

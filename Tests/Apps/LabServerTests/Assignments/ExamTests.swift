@@ -78,7 +78,9 @@ struct ExamTests {
         try lab.age(by: 86_400)
         #expect(try await site.get("/", as: lab.learner).body.contains("Grade: 0 of 8"))
         try await site.post(lab.gradePath, ["do": "minutes", "minutes": "600"])
-        try await lab.insert()
+        // The first server still has the attempt's original start in memory.
+        _ = try await site.site.second().type(
+            "db.items.insertOne({})", ":check", at: AssignedLab.path, headers: lab.learner.headers)
         #expect(try lab.grade() == "6 of 8")
     }
 

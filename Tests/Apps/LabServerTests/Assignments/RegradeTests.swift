@@ -42,7 +42,9 @@ struct RegradeTests {
     /// The first step needs `count` items.
     @discardableResult
     private func upload(count: Int, adding step: String = "") async throws -> Site.Answer {
-        try await site.upload(pack: ManagedSite.pack(["\(Self.id).md": ManagedSite.lab("Items", count: count) + step]))
+        let text = ManagedSite.lab("Items", count: count).replacing(
+            "minutes: 5", with: "minutes: \(step.isEmpty ? 5 : 6)", maxReplacements: 1)
+        return try await site.upload(pack: ManagedSite.pack(["\(Self.id).md": text + step]))
     }
 
     @discardableResult

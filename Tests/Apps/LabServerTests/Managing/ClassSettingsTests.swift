@@ -39,7 +39,9 @@ struct ClassSettingsTests {
     func skippedTime() async throws {
         let page = try await save(["shop"], [("due-sample/shop", "2027-03-28T02:30")])
         #expect(page.status == 400 && page.notice?.contains("“The Shop” does not exist in Europe/Berlin") == true)
-        #expect(page.body.contains("2027-03-28T02:30") && page.body.matches(of: /" checked/).count == 1)
+        #expect(
+            page.body.contains("2027-03-28T02:30")
+                && page.body.matches(of: /name="lab" value="[^"]*" checked/).count == 1)
         #expect(try site.schedule.hasAllLabs)
     }
 

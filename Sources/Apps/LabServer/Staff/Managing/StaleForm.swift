@@ -27,6 +27,9 @@ struct StoredValues {
         values.pairs.map { "\(LabAddress.encoded($0))=\(LabAddress.encoded($1))" }.joined(separator: "&")
     }
 
+    /// The values that a form was loaded with; nil if it does not say.
+    static func shown(in sent: FormFields) -> FormFields? { sent[field].map { FormFields($0) } }
+
     /// - Parameter refused: The form, if the page shows its values again instead of the stored ones.
     func markup(refused: FormFields? = nil) -> Markup { .hidden(Self.field, refused?[Self.field] ?? text) }
 
@@ -40,7 +43,7 @@ struct StoredValues {
     ///
     /// - Parameter checkboxes: A field with several values, each of which is merged by itself.
     func merged(into sent: FormFields, checkboxes: String? = nil) throws -> FormFields {
-        guard let shown = sent[Self.field].map({ Self.sets(FormFields($0)) }) else { return sent }
+        guard let shown = Self.shown(in: sent).map(Self.sets) else { return sent }
         let (stored, edited) = (Self.sets(values), Self.sets(sent))
         let changed: Set<String> = Set(shown.keys).union(stored.keys).filter { shown[$0] != stored[$0] }
         var pairs: [(name: String, value: String)] = sent.pairs.filter { !changed.contains($0.name) }

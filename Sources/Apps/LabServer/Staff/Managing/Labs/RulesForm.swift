@@ -45,7 +45,17 @@ struct RulesForm {
         return schedule
     }
 
-    var storedValues: StoredValues {
+    var storedValues: StoredValues { values(of: stored) }
+
+    /// The rules to merge a form with. Storing the lab's own points as the first maximum is not a conflicting change.
+    private var mergeBase: Assignment {
+        var unscaled: Assignment = stored
+        unscaled.maxPoints = nil
+        let wasEmpty: Bool = StoredValues.shown(in: request.fields)?[Assignment.Field.maxPoints.rawValue] == nil
+        return wasEmpty && stored.maxPoints == unscaled.maximum(for: lab) ? unscaled : stored
+    }
+
+    private func values(of stored: Assignment) -> StoredValues {
         let dates: ClassDate = request.dates
         let texts: [(Assignment.Field, String?)] = [
             (.opens, stored.opens.map(dates.fieldValue)), (.due, stored.due.map(dates.fieldValue)),
@@ -65,7 +75,7 @@ struct RulesForm {
 
     mutating func perform() throws -> Response {
         request = request.with(
-            try storedValues.merged(into: request.fields, checkboxes: Assignment.Field.modes.rawValue))
+            try values(of: mergeBase).merged(into: request.fields, checkboxes: Assignment.Field.modes.rawValue))
         read()
         if let preset = request.fields["preset"].flatMap(Assignment.Preset.init) {
             rules = rules.applying(preset, to: lab, courses: request.catalogue.courses)
