@@ -28,7 +28,7 @@ package enum Grader: Sendable {
         _ items: [Item], progress: @Sendable (Int) -> Void = { _ in },
         _ body: @Sendable (Item, _ grade: (SubmittedFile) -> VerifiedFile) -> Value
     ) -> [Value] {
-        map(items, progress: progress, workers: { makeWorker() }) { item, grade in body(item, grade) }
+        map(items, progress: progress, workers: { makeWorker() }, { item, grade in body(item, grade) })
     }
 
     /// The same with workers of another kind.
