@@ -1,5 +1,8 @@
 """An end-to-end test with Open edX's own platform code, in Chromium without third-party cookies."""
 
+import sqlite3
+from contextlib import closing
+
 from support.first_lab import PATH, Player
 from support.waiting import eventually
 
@@ -47,3 +50,7 @@ def test_whole_path(world, browser, tmp_path, screenshot):
 
     eventually(lambda: listed() == [1] * 30, "each learner to be listed once", interval=0.1)
     assert instructor.faults + framed.faults + learner.faults + direct.faults == []
+
+    with closing(sqlite3.connect(server.program.folder / "data/progress.sqlite")) as db:
+        adopts = db.execute("SELECT adopts_dates FROM class ORDER BY id DESC").fetchone()
+    assert adopts == (0,), "The class follows Open edX's due dates, which Open edX never updates."
