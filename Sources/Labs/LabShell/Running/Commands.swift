@@ -33,15 +33,15 @@ extension Machine {
     mutating func charge(for command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption) {
         let name: String? = command.firstKey
         if name == "insert" { insertCount += 1 }
+        let isWrite: Bool = CommandTable.definition(of: command)?.traits.contains(.changesDocuments) ?? false
         // The server builds the collections of its own databases for each query, and does not meter that.
-        let isMetered: Bool = Self.documentCommands.contains(name) && !Self.serverDatabases.contains(database)
+        let isMetered: Bool = (isWrite || name == "find") && !Self.serverDatabases.contains(database)
         guard isMetered, rules.discountsDocumentCommands else { return try step(ShellLimits.commandSteps, at: span) }
         // A command with a filter may be sent to every shard.
         let shards: Int = name == "insert" ? 0 : world.simulation?.shardCount ?? 0
         try step(min(ShellLimits.documentCommandSteps + shards, ShellLimits.commandSteps), at: span)
     }
 
-    private static let documentCommands: [String?] = ["find", "insert", "update", "delete", "findAndModify"]
     private static let serverDatabases = ["admin", "config", "local"]
 
     /// Calls a method of the platform.
