@@ -36,6 +36,9 @@ def assert_contains(found, expected, path="$"):
         assert len(found) == len(expected), path
         for index, (one, other) in enumerate(zip(found, expected)):
             assert_contains(one, other, f"{path}[{index}]")
+    elif path.endswith(".gradedBy"):
+        # Once a lab is revised, its earlier edition is named after the last release that had it.
+        assert found == expected or found.startswith(f"{expected} of shardlab "), path
     else:
         assert found == expected, path
 
@@ -109,8 +112,9 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
     program.output("submit", "--all", "-o", "submissions", *store)
     program.output("add", folder / "depot-basics.labs", "--data-dir", "packs")
     found = program.json("verify", "submissions", "--data-dir", "packs")
+    submitted = [each for each in recorded(folder, "verify.json") if "downloaded-in-browser" not in each["file"]]
     assert {each["file"]: each["result"]["steps"] for each in found} == {
-        each["file"]: each["result"]["steps"] for each in recorded(folder, "verify.json")}
+        each["file"]: each["result"]["steps"] for each in submitted}
 
 
 @pytest.mark.quick

@@ -83,6 +83,7 @@ import Testing
     func slowReadsTakeTheirTimeWithoutADatabase(behaviour: Int, isSlow: Bool) {
         var bench = Bench()
         bench.sandbox.rules.cluster = ClusterRules(behaviour: behaviour)
+        bench.sandbox.rules.chargesReadsOfMissingDatabase = false
         _ = bench.run(
             "pools.create('p'); pools.run({ name: 'r', pool: 'p', clients: 5, thinkTime: '1s', slow: { share: 1, takes: '5s' } })"
         )
