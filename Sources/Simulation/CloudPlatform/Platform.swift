@@ -3,8 +3,8 @@ package import SimKernel
 
 /// The world around the cluster in virtual time: hosts, Atlas, loads, measurements, files, charts and scripts.
 ///
-/// It is a value: an assignment is a snapshot. What it does to the cluster it does through the `inout` cluster that it
-/// is given, by commands and bulk inserts; when Atlas creates the cluster it replaces that one.
+/// It is a value type, so a copy is a snapshot. It acts on the `inout` cluster that it is given, through commands and
+/// bulk inserts, and replaces that cluster when Atlas creates one.
 package struct Platform: Sendable {
     package let configuration: PlatformConfiguration
     package internal(set) var now: Micros = 0
@@ -60,7 +60,7 @@ package struct Platform: Sendable {
         return queue.nextTime.map { min($0, requests) } ?? requests
     }
 
-    /// Handles, in order, all that happens until `time`, and then it is that time.
+    /// Handles all events up to `time` in order, then sets the clock to `time`.
     package mutating func advance(to time: Micros, cluster: inout Cluster) {
         while let next = queue.nextTime, next <= time, let (due, event) = queue.pop() {
             now = max(now, due)
@@ -119,7 +119,7 @@ package struct Platform: Sendable {
         }
     }
 
-    /// A digest of the whole state, equal for equal states. Takes time in proportion to the state without the series.
+    /// A digest of the whole state, equal for equal states. Linear in the size of the state, excluding metric series.
     package func stateHash() -> UInt64 {
         var hash = TraceHash()
         hash.combine(now)
@@ -130,7 +130,7 @@ package struct Platform: Sendable {
         return hash.value
     }
 
-    /// A digest of the same without the time that it is and the way that led there.
+    /// Like `stateHash`, but without the clock and the history that led to this state.
     package func contentsHash() -> UInt64 {
         var hash = TraceHash()
         combineContents(into: &hash)

@@ -1,8 +1,8 @@
-/// What the world around a cluster has in its queue: small values, so that a copy of the queue is a copy of memory.
+/// An event in the platform's queue. Payloads are plain values, so copying the queue is a memory copy.
 enum PlatformEvent: Sendable, Hashable {
     /// All metrics are sampled.
     case sample
-    /// A client's next batch is due, or its last attempt is to be repeated.
+    /// A client's next batch or retry is due.
     case batchDue(load: Int, client: Int)
     /// The answer to a client's batch arrives.
     case batchDone(load: Int, client: Int)
@@ -24,21 +24,21 @@ enum PlatformEvent: Sendable, Hashable {
     case regionComparison(store: Int)
     /// A probe's next operation is due.
     case probeDue(probe: Int, writes: Bool)
-    /// A probe's operation comes to its target.
+    /// A probe's operation arrives at its target.
     case probeArrival(probe: Int, operation: Int)
-    /// A probe's operation is answered, or is asked after.
+    /// A probe's operation is answered, or polled for its answer.
     case probeAnswer(probe: Int, operation: Int)
     /// A stress test's requests are counted.
     case stressTick(test: Int)
-    /// Something around connection pools.
+    /// A connection pool event.
     case pool(PoolEvent)
     /// Checks for silent nodes.
     case nodeMonitor
-    /// Nodes exchange whom they know.
+    /// Nodes exchange their membership views.
     case gossip
     /// A node's heartbeat; like the following events, it is valid for one incarnation of its process.
     case nodeBeats(node: Int, incarnation: Int)
-    /// A node that was ended is started again.
+    /// A terminated node restarts.
     case nodeStarts(node: Int, incarnation: Int)
     /// A node's process has started.
     case nodeUp(node: Int, incarnation: Int)
@@ -48,9 +48,9 @@ enum PlatformEvent: Sendable, Hashable {
     case scalerDue(scaler: Int, incarnation: Int)
     /// The elastic manager's next tick; valid for one run.
     case elasticTick(incarnation: Int)
-    /// A node that a scaler ordered runs.
+    /// A node that a scaler requested is running.
     case nodeLaunched(launch: Int)
-    /// A partition has arrived.
+    /// A partition has finished moving.
     case moveDone(ticket: Int)
 
     /// The event as a word of the trace.

@@ -1,16 +1,16 @@
 import ShardCluster
 
-/// What the platform reads off a shard: enough for latencies, disks and metrics.
+/// The statistics of a shard that latencies, disk usage and metrics are computed from.
 struct ShardReading {
     let name: String
-    /// Documents that the shard stores, orphans among them.
+    /// Documents that the shard stores, including orphans.
     var documents: Int64 = 0
     var bytes: Int64 = 0
     /// Ranges that the shard owns, over all sharded collections.
     var chunks: Int64 = 0
     let collections: Int
     let migrating: Bool
-    /// The primary's.
+    /// The primary's tier.
     let tier: Tier
 
     init(_ shard: borrowing Shard, in cluster: borrowing Cluster) {
@@ -32,7 +32,7 @@ struct ShardReading {
         self.chunks = chunks
     }
 
-    /// Index entries that a document has on the disk: `_id` and the shard key.
+    /// Disk space for one document's index entries: `_id` and the shard key.
     private static let indexBytes: Int64 = 36
 
     /// Data, indexes and the server's own files, in GB.
@@ -40,7 +40,7 @@ struct ShardReading {
         Self.baseGB + Double(bytes + documents * Self.indexBytes) / Volume.bytesPerGB
     }
 
-    /// Journal, oplog's beginning and diagnostics of an empty member.
+    /// The journal, initial oplog and diagnostic data of an empty member.
     private static let baseGB = 0.35
 }
 

@@ -7,6 +7,9 @@ package struct SimulationRules: Sendable, Hashable {
     package var reusesNames = true
     /// Whether `traffic.configure` also changes global balancers.
     package var configuresGlobalBalancers = true
+    /// Whether `traffic.configure` also changes services and clients, and stopped clients can start again before all
+    /// their requests have ended.
+    package var reconfiguresTraffic = true
     /// Whether namespaces that declare `roundsFigures` round the numbers in their replies.
     package var roundsFigures = true
     package var tierModel = TierModel.atlas

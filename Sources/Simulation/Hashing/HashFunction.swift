@@ -19,7 +19,7 @@ package enum HashFunction: Sendable {
         digest(of: bytes, after: initialState, hashedByteCount: 0)
     }
 
-    /// Hashes the rest of a message after `hashedByteCount` bytes, whole blocks, have led to `state`.
+    /// Hashes the rest of a message, given the `state` after its first `hashedByteCount` bytes, which are whole blocks.
     func digest(of bytes: UnsafeRawBufferPointer, after state: SIMD8<UInt32>, hashedByteCount: Int) -> Digest {
         var state = state
         let wholeBytes = bytes.count & ~63

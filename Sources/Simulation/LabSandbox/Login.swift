@@ -18,6 +18,7 @@ extension Sandbox {
         var client = ScramClient(mechanism, user: user, password: password, nonce: drawNonce())
         let begin: BSONDocument = [
             "saslStart": 1, "mechanism": .string(mechanism.rawValue), "payload": Self.payload(client.firstMessage),
+            "options": ["skipEmptyExchange": true],
         ]
         let first = run(begin, database: database, on: node)
         guard first["ok"]?.truthy == true else { return first }

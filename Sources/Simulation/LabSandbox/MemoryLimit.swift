@@ -4,11 +4,11 @@ import ShardCluster
 
 /// What counts towards a sandbox's memory limit, in bytes.
 struct MemoryUse: Sendable {
-    /// Stored data with their indexes, oplogs and what rollbacks need, when they were last measured.
+    /// Stored data with indexes, oplogs and rollback state, as last measured.
     var stored: Int64 = 0
-    /// The cluster's `writtenBytes` at that time.
+    /// The cluster's `writtenBytes` at the last measurement.
     var written: Int64 = 0
-    /// Commands until they are measured again at the latest.
+    /// The number of commands until the next measurement is due.
     var commandsLeft = 0
     /// The shell's values.
     var shell: Int64 = 0
@@ -27,19 +27,20 @@ extension Sandbox {
         return sum
     }
 
-    /// Sets what the shell and its undo hold, which counts towards the limit as well.
+    /// Sets the memory used by the shell and its undo history, which also counts towards the limit.
     package mutating func setMemory(shell: Int64? = nil, undo: Int64? = nil) {
         memory.shell = shell ?? memory.shell
         memory.undo = undo ?? memory.undo
     }
 
-    /// What is left for the shell's values.
+    /// The bytes still available for the shell's values.
     package mutating func memoryForShell() -> Int64 {
         measureMemory()
         return configuration.memoryLimitBytes - memory.stored - memory.undo
     }
 
-    /// What a command may hold while it runs. A full sandbox leaves a sixteenth of its limit, so that it can still be read.
+    /// The bytes that a command may hold while it runs: at least a sixteenth of the limit, so that a full sandbox can
+    /// still be read.
     var memoryForCommand: Int {
         let limit = configuration.memoryLimitBytes
         return Int(max(limit - memory.stored - memory.shell - memory.undo, limit / 16))
@@ -60,7 +61,8 @@ extension Sandbox {
         }
     }
 
-    /// Measuring takes time in proportion to the collections, so it is done once in many commands, unless much is written.
+    /// Measures the stored data. This takes O(collections), so it runs only once in many commands unless much is
+    /// written.
     mutating func measureMemory() {
         memory.stored = storedBytes
         memory.written = cluster.writtenBytes

@@ -13,8 +13,8 @@ package import SimKernel
 ///     _ = sandbox.run(["insert": "orders", "documents": [["_id": 1]]], database: "shop")
 ///     sandbox = before
 ///
-/// Time moves by the modelled latency of commands and by `wait`. On the way the events of cluster and platform are
-/// handled in order of time; at the same time the cluster's come first.
+/// Time advances by the modelled latency of commands and by `wait`. As it does, the events of the cluster and the
+/// platform are handled in time order; on a tie the cluster's come first.
 package struct Sandbox: Sendable {
     package let configuration: SandboxConfiguration
     package internal(set) var cluster: Cluster
@@ -23,14 +23,19 @@ package struct Sandbox: Sendable {
         get { platform.rules }
         set { platform.setRules(newValue, cluster: &cluster) }
     }
+    /// See `TrafficWorld.fixedNames`.
+    package var fixedTraffic: Set<String> {
+        get { platform.traffic.fixedNames }
+        set { platform.traffic.fixedNames = newValue }
+    }
     package private(set) var now: Micros = 0
-    /// The virtual time at which it was created.
+    /// The virtual time at which the sandbox was created.
     package let start: Micros
     var memory = MemoryUse()
     /// The commands of external clients that have no answer yet, the oldest first.
     var parked: [ParkedCommand] = []
 
-    /// All chance comes from the seed.
+    /// All randomness comes from the seed.
     ///
     /// - Parameter sharded: false for the first shard as a plain replica set, without routers and config servers.
     package init(_ configuration: SandboxConfiguration, seed: UInt64, at start: Micros = 0, sharded: Bool = true) {

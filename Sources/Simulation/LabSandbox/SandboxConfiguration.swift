@@ -15,9 +15,9 @@ package struct SandboxConfiguration: Sendable, Hashable {
     package var tier: String
     /// Region in Atlas' spelling.
     package var region: String
-    /// The region of each member of a replica set, in turn. Without it all are in `region`, where the routers are too.
+    /// The region of each member of a replica set, in order. If nil, all members are in `region`, as the routers are.
     package var regions: [String]?
-    /// The regions of shards that are elsewhere, by name.
+    /// The regions of the shards that specify their own, by shard name.
     package var shardRegions: [String: String] = [:]
     /// The shards' names; by default shard-01, shard-02 and so on.
     package var names: [String]?
@@ -26,9 +26,9 @@ package struct SandboxConfiguration: Sendable, Hashable {
     package var authorization: Bool
     /// Hosts on which the learner builds a cluster; empty if it exists from the start or comes from Atlas.
     package var hosts: [String]
-    /// Above so many stored bytes writes are refused.
+    /// Writes are refused above this many stored bytes.
     package var memoryLimitBytes: Int64
-    /// The sandbox's greatest age in virtual time.
+    /// The sandbox's maximum age in virtual time.
     package var lifeLimit: Micros
 
     package init(
@@ -53,7 +53,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts",
     ]
 
-    /// - Throws: BadValue (2) naming the key and what it may be.
+    /// - Throws: BadValue (2) naming the key and its valid values.
     package init(parameters: BSONDocument) throws(CommandError) {
         self.init()
         for (key, value) in parameters {
@@ -160,7 +160,7 @@ extension SandboxConfiguration {
         return hosts
     }
 
-    /// Such as "cfg-1", "db-1.example.net" and "10.0.0.5".
+    /// Accepts names such as "cfg-1", "db-1.example.net" and "10.0.0.5".
     private static func isHostName(_ name: String) -> Bool {
         let labels = name.split(separator: ".", omittingEmptySubsequences: false)
         guard (1...40).contains(name.utf8.count), labels.allSatisfy(isLabel) else { return false }

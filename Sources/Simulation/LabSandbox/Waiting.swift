@@ -18,7 +18,8 @@ extension Sandbox {
         let end = now + span
         var nextCheck = now
         while now < end, !isStopped() {
-            // Not more often where somebody watches, since the wait must end at the same time then.
+            // The check interval does not depend on `each`, so that the wait ends at the same time with or without an
+            // observer.
             if now >= nextCheck {
                 try checkMemory()
                 nextCheck = (now / Self.memoryCheck + 1) * Self.memoryCheck
@@ -34,7 +35,7 @@ extension Sandbox {
     /// The interval at which stored data are checked against the limit while loads run.
     private static let memoryCheck: Micros = .minutes(1)
 
-    /// - Throws: ExceededTimeLimit (262) if the sandbox would become older than its configuration lets it.
+    /// - Throws: ExceededTimeLimit (262) if the sandbox would exceed its configured maximum age.
     func checkTime(after span: Micros = 0) throws(CommandError) {
         guard now - start <= configuration.lifeLimit - span else {
             throw CommandError(

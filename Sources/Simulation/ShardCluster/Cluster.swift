@@ -22,7 +22,7 @@ package struct Cluster: Sendable {
     /// Digest of every event and command.
     package internal(set) var trace = TraceHash()
     package internal(set) var catalog: Catalog
-    /// All shards that there ever were, by slot.
+    /// Every shard, including removed ones, indexed by slot.
     package internal(set) var shards: [Shard] = []
     package internal(set) var routers: [Router] = []
     package internal(set) var configServers: ReplicaSet
@@ -30,7 +30,7 @@ package struct Cluster: Sendable {
     package internal(set) var migrations = MigrationRegistry()
     package internal(set) var network = Network()
     package internal(set) var timeline = Timeline()
-    /// The server also allows one resharding at a time.
+    /// The running resharding operation. Like the server, the cluster allows only one at a time.
     package internal(set) var resharding: Resharding?
 
     /// The current rolling update or the last one.
@@ -47,7 +47,7 @@ package struct Cluster: Sendable {
     /// For change streams: the changes of the catalog that are in no shard's oplog.
     var catalogChanges = Oplog()
     package var electionLog = ElectionLog()
-    /// Databases that change their primary shard.
+    /// Databases with a movePrimary in progress.
     var movingPrimaries: [MovingPrimary] = []
     /// The statement of the retryable write that is being run.
     var runningStatement: RunningStatement?
@@ -55,7 +55,7 @@ package struct Cluster: Sendable {
     var snapshotReads = SnapshotReads()
     /// The transaction whose statement is being run.
     var active: ActiveTransaction?
-    /// The write that is being run, outside of a transaction, conflicts with a transaction's write.
+    /// Whether the running non-transactional write conflicts with a transaction's write.
     var conflictsWithTransaction = false
     var failPoints: [FailPoint] = []
     var sessionCache = SessionCache()
@@ -65,12 +65,12 @@ package struct Cluster: Sendable {
     var indexUses = NamespaceMap<[IndexUse]>()
     /// When commands that wait for the config servers are retried.
     var nextConfigPoll: Micros = 0
-    /// Violated invariants, in words.
+    /// Descriptions of violated transaction invariants.
     var transactionFaults: [String] = []
     var context = OperationContext()
     /// The first member that the last command used, if it had a read preference or a concern.
     package internal(set) var lastContactedMember: NodeID?
-    /// The number of shards whose replica set is disturbed.
+    /// The number of shards whose replica set is disturbed (simulated event by event; see `disturb`).
     package var disturbedSets = 0
     /// Waiting commands are being retried; see `retryWaitingCommands`.
     var isRetryingCommands = false
@@ -79,7 +79,7 @@ package struct Cluster: Sendable {
     package internal(set) var servers: ServerRegistry
     /// The databases of replica sets that are not shards yet.
     var independentCatalogs: [ShardID: Catalog] = [:]
-    /// The set among them whose command is being run.
+    /// The set in `independentCatalogs` that is running the current command, if any.
     var independentSet: ShardID?
     var nextOrphanID: UInt32 = 1
     var users = UserDirectory()
@@ -133,7 +133,7 @@ package struct Cluster: Sendable {
             if !awaitedBatches.isEmpty { answerAwaitedBatches() }
         }
         now = max(now, time)
-        // Loads write without commands.
+        // Loads write without running commands, so check for new data here too.
         if !awaitedBatches.isEmpty { answerAwaitedBatches() }
     }
 

@@ -17,7 +17,7 @@ package enum ClusterEvent: Sendable, Hashable {
     case tierUpdate
     /// Heartbeats, votes, and the end of faults.
     case election(ElectionEvent)
-    /// A mongos that the learner has started retries to reach its config servers.
+    /// A mongos that the learner has started tries again to reach its config servers.
     case configServerPoll(UInt16, pid: UInt32)
     case transactionStep(UInt32)
     /// transactionLifetimeLimitSeconds has passed.

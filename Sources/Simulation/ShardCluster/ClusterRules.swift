@@ -94,4 +94,25 @@ package struct ClusterRules: Sendable, Hashable {
     var dropsUnusedZoneRanges: Bool { behaviour >= 14 }
     /// Whether `allowPartialResults` has an effect.
     var returnsPartialResults: Bool { behaviour >= 14 }
+    /// Whether a replacement that lacks `_id` counts as a write although it changes nothing.
+    var writesEqualReplacements: Bool { behaviour >= 14 }
+    /// Whether a `$match` runs before the stages that it does not depend on.
+    var movesFiltersForward: Bool { behaviour >= 14 }
+    /// Whether a two-phase commit continues soon after a majority has each step, and is acknowledged without locks.
+    /// Otherwise it checks every 500 ms while a member is down.
+    var commitsWithMajority: Bool { behaviour >= 14 }
+    /// Whether a change of a collection or its indexes can make a transaction's write fail.
+    var conflictsWithCatalogChanges: Bool { behaviour >= 14 }
+    /// Whether dropping a user logs out their connections.
+    var logsOutDroppedUsers: Bool { behaviour >= 14 }
+    /// Whether a connection can log in only once, and SCRAM ends with an empty exchange unless the client skips it.
+    var logsInAsServer: Bool { behaviour >= 14 }
+    /// Whether a transaction locks no key of a sparse or partial unique index for a document that the index omits.
+    var locksOnlyIndexedKeys: Bool { behaviour >= 14 }
+    /// Whether the config database's collections have statistics, and `admin.system.version` has an index.
+    var describesSystemCollections: Bool { behaviour >= 14 }
+    /// Whether a router's `explain` of an aggregation has `splitPipeline` and `shards`.
+    var explainsPipelineSplit: Bool { behaviour >= 14 }
+    /// Whether the server parameters `maxTransactionLockRequestTimeoutMillis` and `notablescan` exist.
+    var hasFixtureParameters: Bool { behaviour >= 14 }
 }

@@ -40,7 +40,7 @@ package enum ShardActivity: Sendable, Hashable {
 }
 
 extension Cluster {
-    /// In the order of joining.
+    /// The names of the active shards, in the order in which they were added.
     package var shardNames: [String] { activeShards.map { self[$0].name } }
 
     package var shardFacts: [ShardFacts] { activeShards.map(facts) }

@@ -1,4 +1,4 @@
-/// Index in `Cluster.shards`, which keeps removed shards; the name is `Shard.name`.
+/// A shard's index in `Cluster.shards`, which keeps removed shards. Its name is `Shard.name`.
 package struct ShardID: Sendable, Hashable, Comparable {
     package let slot: Int
 
@@ -9,14 +9,14 @@ package struct ShardID: Sendable, Hashable, Comparable {
 
 /// A process that sends and receives messages.
 package enum NodeID: Sendable, Hashable {
-    /// Index in `ReplicaSet.members`.
+    /// A replica set member, by its index in `ReplicaSet.members`.
     case member(SetRef, Int)
     case router(Int)
     /// The learner's shell and the drivers, which run in the first router's region.
     case client
 }
 
-/// A stored document of one collection on one shard. Ascending in order of insertion, and never reused.
+/// Identifies a document within one collection on one shard. IDs ascend in insertion order and are never reused.
 package struct RecordID: Comparable, Hashable, Sendable {
     package let raw: Int64
 

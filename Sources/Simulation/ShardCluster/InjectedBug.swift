@@ -2,9 +2,9 @@
 package enum InjectedBug: String, Sendable, Hashable, CaseIterable {
     /// A new primary has lost its newest oplog entry.
     case lostOplogEntry
-    /// A shard takes requests that were routed by an old table.
+    /// A shard accepts requests that were routed with a stale routing table.
     case skippedFence
-    /// A primary acknowledges majority writes alone.
+    /// A primary acknowledges majority writes without waiting for other members.
     case stalePrimary
     /// A donor does not mark a migrated range as orphaned.
     case doubleOwner

@@ -1,7 +1,7 @@
 import BSON
 
 extension Cluster {
-    /// Violated invariants, in words. Seeded tests check them after every step.
+    /// Returns a description of each violated invariant. Seeded tests call it after every step.
     package func checkInvariants() -> [String] {
         var faults: [String] = []
         for (name, entry) in catalog.collections {

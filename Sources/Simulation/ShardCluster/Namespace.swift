@@ -65,9 +65,22 @@ package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertibl
 
     package var description: String { text }
 
-    package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
+    package static func == (left: Self, right: Self) -> Bool { left.text.hasSameBytes(as: right.text) }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(text) }
 
-    package static func < (left: Self, right: Self) -> Bool { left.text < right.text }
+    package static func < (left: Self, right: Self) -> Bool {
+        if left.text < right.text { return true }
+        guard left.text == right.text, left != right else { return false }
+        return left.text.utf8.lexicographicallyPrecedes(right.text.utf8)
+    }
+}
+
+extension String {
+    /// How the server compares names. For `==`, different encodings of an accented letter are the same.
+    func hasSameBytes(as other: String) -> Bool {
+        self == other && (isASCII && other.isASCII || utf8.elementsEqual(other.utf8))
+    }
+
+    private var isASCII: Bool { utf8.count == utf16.count }
 }

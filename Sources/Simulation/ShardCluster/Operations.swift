@@ -1,7 +1,7 @@
 package import BSON
 package import SimKernel
 
-/// A command without a reply yet.
+/// Identifies a command that is waiting for its reply.
 package struct OperationID: Sendable, Hashable, Comparable {
     let number: UInt32
     package static func < (left: Self, right: Self) -> Bool { left.number < right.number }
@@ -18,7 +18,7 @@ package struct OperationTable: Sendable {
         case stoppingBalancer
         /// Waits for a transaction's locks.
         case blocked(BlockedCommand)
-        /// Has waited, and continues as another operation.
+        /// The command was retried after waiting, and continues as the given operation.
         case following(OperationID)
         /// commitTransaction, until the coordinator has decided.
         case committing(UInt32, WriteConcern)
@@ -30,7 +30,7 @@ package struct OperationTable: Sendable {
         case resharding
         /// cleanupOrphaned.
         case cleaningOrphans(Namespace, on: ShardID)
-        /// A move with `waitForDelete` that is committed, until the donor has deleted these orphans.
+        /// A committed move with `waitForDelete`, which waits until the donor has deleted these orphans.
         case deletingRange(orphans: UInt32, on: ShardID, Migration.Reply, startedAt: Micros)
         /// Waits for members of a replica set.
         case waiting(ReplicationWait)
@@ -74,7 +74,7 @@ package struct OperationTable: Sendable {
         return place < entries.count && entries[place].id == id ? place : nil
     }
 
-    /// Most new operations belong at the end.
+    /// The first index whose ID is not less than `id`. Checks the end first, where most new operations belong.
     private func place(notBefore id: OperationID) -> Int {
         guard let last = entries.last, id <= last.id else { return entries.count }
         return entries.indices.partitioningIndex { entries[$0].id >= id }

@@ -12,7 +12,7 @@ extension Cluster {
         return hash.value
     }
 
-    /// The same without the time, so that reads don't change it.
+    /// Like `stateHash`, but without the time, so that reads don't change it.
     package func contentsHash() -> UInt64 {
         var hash = TraceHash()
         combineContents(into: &hash)
@@ -69,7 +69,7 @@ extension Cluster {
         hash.combine(Int64(shard.rollbacks.count))
     }
 
-    /// Terms and roles, unless they are those of a new set.
+    /// Hashes the members' terms and roles, unless the set is still in its initial state.
     private func combineElectionState(of set: ReplicaSet, into hash: inout TraceHash) {
         guard set.isDisturbed || set.term > 1 || set.configVersion > 1 else { return }
         hash.combine(Int64(set.configVersion))

@@ -23,7 +23,7 @@ package struct Topology: Sendable, Hashable {
     /// Hosts on which the learner starts the processes; empty for a cluster that is already running.
     package var hosts: [String]
 
-    /// Shards that a cluster may grow to, as in Atlas.
+    /// The maximum number of shards in a cluster, as in Atlas.
     package static let shardLimit = 50
 
     package init(

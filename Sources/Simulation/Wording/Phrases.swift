@@ -8,7 +8,7 @@ package func inflected(_ word: String, for number: some BinaryInteger, plural: S
     number == 1 ? word : plural ?? word + "s"
 }
 
-/// "a", "a and b", "a, b and c"; "none" without words.
+/// "a", "a and b", "a, b and c"; "none" for an empty list.
 package func listed(_ words: [String], _ conjunction: String = "and") -> String {
     guard let last = words.last else { return "none" }
     if words.count == 1 { return last }

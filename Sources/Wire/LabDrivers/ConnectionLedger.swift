@@ -22,12 +22,13 @@ struct ConnectionLedger {
     private var recorded: [Int] = []
     private var answers: [ClientAnswer] = []
     private var closesAll = false
-    /// When the waiting commands are due, counted from the last batch; nil if there are none.
+    /// The time from the last batch until a waiting command is due; nil if none is waiting.
     private(set) var nextWait: Micros?
 
     var hasConnections: Bool { sockets.values.contains(where: \.isRecorded) }
 
-    /// What to record. Virtual time follows `elapsed`, the wall time since the last batch, only while a command waits.
+    /// The events to record. Virtual time advances by `elapsed`, the wall time since the last batch, only while a
+    /// command is waiting.
     mutating func batch(_ events: [ClientEvent], elapsed: Micros) -> [ExternalEvent] {
         var batch: [ExternalEvent] = nextWait.map { [.wait(min(elapsed, $0))] } ?? []
         for event in events {

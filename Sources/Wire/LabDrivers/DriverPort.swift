@@ -7,7 +7,8 @@ package import WireServer
 
 /// A loopback port on which MongoDB drivers reach a learner's attempt.
 ///
-/// Whatever arrives while one batch is being run and stored forms the next batch. Replies go out afterwards.
+/// Events that arrive while one batch is being run and stored form the next batch. Replies are sent after their batch
+/// is stored.
 package final class DriverPort: WireBackend, @unchecked Sendable {
     /// Runs and stores events. Nil if their outcome is unknown: the connections are then closed, as after a crash.
     package typealias Handler = @Sendable ([ExternalEvent]) -> ExternalResult?
@@ -70,7 +71,7 @@ package final class DriverPort: WireBackend, @unchecked Sendable {
         }
     }
 
-    /// Empty at the deadline and after `refresh`; nil once the port is closed.
+    /// Waits for events. Returns an empty array at the deadline and after `refresh`, and nil once the port is closed.
     private func nextEvents(until deadline: ContinuousClock.Instant?) -> [ClientEvent]? {
         condition.lock()
         defer { condition.unlock() }

@@ -5,7 +5,7 @@ package enum Compressor: UInt8, Sendable, CaseIterable {
     case noop = 0
     case zlib = 2
 
-    /// As in hello's `compression`.
+    /// The name used in the `compression` field of hello.
     package var name: String { self == .zlib ? "zlib" : "noop" }
 
     /// The maximum compression ratio of deflate.

@@ -1,6 +1,6 @@
 import BSON
 
-/// OP_QUERY, with which a driver begins before it knows the server's version.
+/// OP_QUERY, which a driver uses for its first handshake, before it knows the server's version.
 enum LegacyQuery {
     static func command(_ frame: UnsafeRawBufferPointer) -> Result<WireCommand, RequestError> {
         do throws(RequestError) { return .success(try read(frame)) } catch { return .failure(error) }

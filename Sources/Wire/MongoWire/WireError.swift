@@ -5,7 +5,7 @@ package enum FrameError: Error, Sendable, Hashable {
     case badLength(Int)
     case unknownOpCode(Int32)
     case truncated
-    /// A flag among the lower 16, which a receiver must understand.
+    /// An unknown flag among the lower 16 bits, which a receiver is required to understand.
     case unknownFlags(UInt32)
     case badChecksum
     case unknownCompressor(UInt8)

@@ -12,7 +12,7 @@ package struct Envelope: Sendable, Hashable {
     /// OP_QUERY, which is answered with OP_REPLY.
     package var isLegacy = false
     package var compressor: Compressor?
-    /// False for `w: 0`, which does not even get an error.
+    /// False for `w: 0`, which gets no reply, even on an error.
     package var expectsReply = true
     /// Whether several replies may follow.
     package var allowsExhaust = false
@@ -77,7 +77,7 @@ package struct WireRequest: Sendable, Hashable {
         return request
     }
 
-    /// `decode` for closures, which cannot pass on a typed error.
+    /// `decode` as a `Result`, for closures, which cannot propagate a typed error.
     package static func decoding(_ frame: UnsafeRawBufferPointer) -> Result<WireRequest, FrameError> {
         do throws(FrameError) { return .success(try decode(frame)) } catch { return .failure(error) }
     }

@@ -42,7 +42,7 @@ struct CarrierSession {
         library.mongoc_client_session_destroy(session)
     }
 
-    /// False unless both documents are the same apart from the UUID's 16 bytes.
+    /// Overwrites the session's id. False if the documents differ in anything but the UUID's 16 bytes.
     private func overwriteID(with lsid: BSONDocument) -> Bool {
         let own: OpaquePointer? = library.mongoc_client_session_get_lsid(session)
         let (old, new): ([UInt8], [UInt8]) = (library.bytes(of: own), lsid.bytes)

@@ -7,7 +7,7 @@ struct ConnectionString: Sendable, Equatable {
     private var password: String?
     private var hosts: String
     private var database: String
-    /// "name=value".
+    /// Each is "name=value".
     private var options: [String]
 
     private static let secretOptions: Set<String> = [
@@ -24,8 +24,13 @@ struct ConnectionString: Sendable, Equatable {
         let authority: Substring = rest.prefix { $0 != "/" && $0 != "?" }
         let tail: Substring = rest[authority.endIndex...]
         let parts: [Substring] = authority.split(separator: "@", omittingEmptySubsequences: false)
-        // Otherwise a part of the password would be taken for a host, and appear in messages.
-        guard parts.count <= 2, !tail.contains("@"), !text.utf8.contains(0) else {
+        let path: Substring = tail.prefix { $0 != "?" }
+        let given: [Substring] = tail[path.endIndex...].dropFirst().split(separator: "&")
+        // A stray @ probably ends an unescaped password, part of which would be parsed as a host and printed.
+        let hasStrayAt: Bool = path.contains("@") || given.contains { $0.prefix { $0 != "=" }.contains("@") }
+        guard parts.count <= 2, !hasStrayAt, !tail.contains("@") || Self.hasValidPorts(parts[parts.count - 1]),
+            !text.utf8.contains(0)
+        else {
             throw RemoteError(
                 "The connection string is malformed. Percent-encode characters such as @ / ? in passwords and options.")
         }
@@ -36,9 +41,14 @@ struct ConnectionString: Sendable, Equatable {
             user = String(name)
             password = name.endIndex == parts[0].endIndex ? nil : String(parts[0][name.endIndex...].dropFirst())
         }
-        let path: Substring = tail.prefix { $0 != "?" }
         database = String(path.dropFirst())
-        options = tail[path.endIndex...].dropFirst().split(separator: "&").map(String.init)
+        options = given.map { $0.split(separator: "@", omittingEmptySubsequences: false).joined(separator: "%40") }
+    }
+
+    private static func hasValidPorts(_ hosts: Substring) -> Bool {
+        hosts.split(separator: ",").allSatisfy { host in
+            host.last == "]" || host.lastIndex(of: ":").map { UInt16(host[$0...].dropFirst()) != nil } ?? true
+        }
     }
 
     var textForDriver: String {

@@ -5,7 +5,7 @@ import Glibc
 
 /// A client of libmongoc. Its calls block and cannot be interrupted, so it is used only on its own queue.
 final class DriverClient: @unchecked Sendable {
-    /// The session of commands that have none. A cursor must be continued in the session that opened it.
+    /// The session for commands that have none. A cursor must be continued in the session that opened it.
     let defaultSession: BSONDocument = CarrierSession.newID()
 
     private let library: Libmongoc
@@ -15,7 +15,7 @@ final class DriverClient: @unchecked Sendable {
     private var session: CarrierSession?
     /// Transactions and cursors belong to one router, so the same one is used until it fails.
     private var router: UInt32?
-    /// The members of a replica set that have the open cursors.
+    /// The replica set member that holds each open cursor.
     private var cursorServers: [Int64: UInt32] = [:]
     /// Whether to wait for a server, as during an election. An address that has never worked fails at once.
     private var waitsForServer: Bool
@@ -136,7 +136,7 @@ final class DriverClient: @unchecked Sendable {
         return takeKind(of: known) == "Mongos" ? router : id
     }
 
-    /// "Mongos", "RSPrimary", "Standalone", ... Destroys the description.
+    /// The server's type, such as "Mongos", "RSPrimary" or "Standalone". Destroys the description.
     private func takeKind(of description: OpaquePointer) -> String {
         defer { library.mongoc_server_description_destroy(description) }
         return library.mongoc_server_description_type(description).map { String(cString: $0) } ?? ""

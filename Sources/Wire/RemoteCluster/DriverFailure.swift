@@ -32,7 +32,7 @@ struct DriverFailure: Error, Sendable {
         }
     }
 
-    /// As an error reply, with the labels that the drivers' specifications give such a failure.
+    /// The failure as an error reply, with the error labels that the driver specifications require.
     func reply(to command: BSONDocument) -> BSONDocument {
         let (code, name): (Int32, String) =
             switch kind {

@@ -9,11 +9,11 @@ final class Endpoint {
     private let library: Libmongoc
     private(set) var address: ConnectionString
     private var main: DriverClient?
-    /// For commands with a timeout, so that giving up on one does not affect the user's cursors.
+    /// A second client for commands with a timeout, so that abandoning one does not affect the user's cursors.
     private var side: DriverClient?
     private var hasAnswered = false
     private(set) var supportsRetryableWrites = false
-    /// By session: the transaction that has not ended, and what lets another router finish it.
+    /// Each session's open transaction, with the recovery token that lets another router finish it.
     private var transactions: [BSONDocument: (number: BSONValue, recoveryToken: BSONValue?)] = [:]
 
     private static let cleanupTimeout: Micros = .seconds(3 as Int64)
@@ -59,7 +59,7 @@ final class Endpoint {
                 "abortTransaction": 1, "lsid": .document(session), "txnNumber": transaction.number, "autocommit": false,
             ]
             let request = Request(abort, database: "admin")
-            // The router that knows the transaction is that of the main client.
+            // Only the main client's router knows the transaction.
             main?.start(request)
             if main != nil { _ = request.wait(timeout: Self.cleanupTimeout, stop: nil) }
         }
@@ -81,7 +81,7 @@ final class Endpoint {
             (hasAnswered, supportsRetryableWrites) = (true, !answer.isFromStandalone)
             return answer.reply
         case .finished(.failure(let failure)):
-            // libmongoc would not try the address again for five seconds.
+            // Discard the client, because libmongoc would not retry the address for five seconds.
             if !hasAnswered { self[keyPath: slot].take()?.close() }
             return failure.reply(to: command)
         case .abandoned(let wasSent):

@@ -7,8 +7,10 @@ import Synchronization
 typealias Libmongoc = shardlab_mongoc_library
 
 extension Libmongoc {
-    /// The library reports an unknown option only in its log.
-    private static let unknownOption = Mutex<String?>(nil)
+    /// Collects unknown URI options during `validate`, since the library reports them only in its log.
+    private static let unknownOptions = Mutex<[String]?>(nil)
+    /// Ignoring a misspelled option that contains one of these would weaken the connection's security.
+    private static let securityWords: [String] = ["tls", "tsl", "ssl", "auth"]
 
     private static let shared: Libmongoc? = {
         var library = Libmongoc()
@@ -18,7 +20,8 @@ extension Libmongoc {
                 guard let text = message.map({ String(cString: $0) }), text.hasPrefix("Unsupported URI option") else {
                     return
                 }
-                Libmongoc.unknownOption.withLock { $0 = text }
+                let name = String(text.split(separator: "\"").dropFirst().first ?? "")
+                Libmongoc.unknownOptions.withLock { $0?.append(name) }
             }, nil)
         library.mongoc_init()
         return library
@@ -33,8 +36,11 @@ extension Libmongoc {
         return shared
     }
 
-    func validate(_ address: ConnectionString) throws(RemoteError) {
-        Self.unknownOption.withLock { $0 = nil }
+    /// Returns the names of the options that the library ignores.
+    @discardableResult
+    func validate(_ address: ConnectionString) throws(RemoteError) -> [String] {
+        Self.unknownOptions.withLock { $0 = [] }
+        defer { Self.unknownOptions.withLock { $0 = nil } }
         var error = bson_error_t()
         guard let uri = mongoc_uri_new_with_error(address.textForDriver, &error) else {
             // The library's message may quote the whole string.
@@ -42,10 +48,14 @@ extension Libmongoc {
             throw RemoteError("\(address.textWithoutSecrets) is not a valid connection string\(reason).")
         }
         mongoc_uri_destroy(uri)
-        if let warning = Self.unknownOption.withLock({ $0 }) { throw RemoteError(warning + ".") }
+        let ignored: [String] = Self.unknownOptions.withLock { $0 ?? [] }
+        for name in ignored where Self.securityWords.contains(where: { name.lowercased().contains($0) }) {
+            throw RemoteError("Unsupported URI option \"\(name)\".")
+        }
+        return ignored
     }
 
-    /// The caller destroys it.
+    /// Copies a document into a `bson_t`, which the caller must destroy.
     func bson(_ document: BSONDocument) -> OpaquePointer? { bson_new_from_data(document.bytes, document.bytes.count) }
 
     func bytes(of bson: OpaquePointer?) -> [UInt8] {
@@ -54,7 +64,7 @@ extension Libmongoc {
         return Array(UnsafeBufferPointer(start: data, count: max(Int(count), 0)))
     }
 
-    /// From `$readPreference`. The caller destroys it.
+    /// Converts a `$readPreference` document. The caller must destroy the result.
     func readPreference(_ preference: BSONDocument) throws(DriverFailure) -> OpaquePointer? {
         let modes: [String: mongoc_read_mode_t] = [
             "primary": 1, "secondary": 2, "primaryPreferred": 5, "secondaryPreferred": 6, "nearest": 10,

@@ -10,6 +10,9 @@ package final class MongoCluster: RemoteCluster {
     private var others: [String: Endpoint] = [:]
     private let readPassword: () -> String?
 
+    /// The options of the connection string that the driver does not know.
+    package let ignoredOptions: [String]
+
     /// Does not connect yet.
     ///
     /// - Parameters:
@@ -18,7 +21,9 @@ package final class MongoCluster: RemoteCluster {
     package init(uri: String, password: String?, readPassword: @escaping () -> String?) throws(RemoteError) {
         library = try Libmongoc.load()
         self.readPassword = readPassword
-        first = Endpoint(library, try Self.address(uri, library) { password ?? readPassword() })
+        let address: ConnectionString = try Self.address(uri, library) { password ?? readPassword() }
+        ignoredOptions = try library.validate(address)
+        first = Endpoint(library, address)
     }
 
     private static func address(
@@ -80,7 +85,7 @@ package final class MongoCluster: RemoteCluster {
 
     package func run(_ command: BSONDocument, database: String, on node: String?, timeout: Micros?) -> BSONDocument {
         guard let endpoint = endpoint(node) else { return Self.unknownNode }
-        // libmongoc would log in again on its next connection.
+        // Drop the credentials, or libmongoc would log in again on its next connection.
         if command.firstKey == "logout" { return endpoint.reconnect(to: endpoint.address.withoutCredentials) }
         return endpoint.run(command, database: database, timeout: timeout)
     }

@@ -1,6 +1,6 @@
 package import LabSandbox
 
-/// What runs the commands that arrive at a `WireListener`.
+/// Runs the commands that arrive at a `WireListener`.
 package protocol WireBackend: Sendable {
     /// Called on the network thread, so slow work must move to another thread.
     ///
@@ -12,6 +12,6 @@ package protocol WireBackend: Sendable {
 /// The limits of a listener.
 package enum ListenerLimits {
     package static let connections = 2_000
-    /// Incomplete requests, running commands and unread replies of all connections together.
+    /// The total for incomplete requests, running commands and unread replies across all connections.
     package static let bufferedBytes = 512 << 20
 }

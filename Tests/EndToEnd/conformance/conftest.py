@@ -11,4 +11,5 @@ def pytest_addoption(parser):
     add("--seeds", type=seed_range, help="the generated scenarios to compare, such as 7 or 1000-1039")
     add("--answers", type=Path, help="a folder that records MongoDB's answers to scenarios, for later runs")
     add("--pymongo-tests", metavar="TEXT", help="run pymongo's tests whose names contain this, instead of a sample")
-    add("--recheck", action="store_true", help="run pymongo's tests that fail or are skipped again on MongoDB")
+    add("--application-tests", metavar="EXPRESSION", default="", help="select tests of Eve and the others, like -k")
+    add("--recheck", action="store_true", help="run other projects' tests that do not pass again on MongoDB")

@@ -30,6 +30,17 @@ def test_ttl_index_expires_documents_with_client_dates(sandbox, client):
     assert client.db.a.count_documents({}) == 0
 
 
+def test_waits_longer_than_a_lab_may(start):
+    sandbox = start("--shards", 0, "--replicas", 1)
+    documents = sandbox.client().db.a
+    documents.create_index("at", expireAfterSeconds=90 * 86_400)
+    documents.insert_one({"at": datetime.now(UTC)})
+    sandbox.admin("wait", "89d")
+    assert documents.count_documents({}) == 1
+    sandbox.admin("wait", "2d")
+    assert documents.count_documents({}) == 0
+
+
 def test_a_fault_ends_while_no_client_sends_anything(sandbox, connect):
     connection = connect(sandbox)
     assert connection.run({"shardlab": "faults.pause", "arguments": ["mongos", "300ms"]})["ok"] == 1
@@ -83,6 +94,20 @@ def test_restore_interrupts_a_waiting_command(sandbox, client, connect):
     assert writer.run({"count": "a"}, "db")["n"] == 1
 
 
+def test_lists_what_has_happened(sandbox, client):
+    client.admin.command("enableSharding", "db", primaryShard="shard-01")
+    client.admin.command("shardCollection", "db.a", key={"_id": 1})
+    with client.start_session() as session, session.start_transaction():
+        client.db.a.insert_one({"_id": 1}, session=session)
+    client.admin.command("moveChunk", "db.a", find={"_id": 1}, to="shard-02")
+    sandbox.admin("faults.kill", "shard-01")
+    sandbox.admin("wait", "30s")
+    assert [each["set"] for each in sandbox.admin("cluster.events") if each["event"] == "election won"] == ["shard-01"]
+    assert [(each["to"], each["documents"]) for each in sandbox.admin("cluster.migrations")] == [("shard-02", 1)]
+    assert [each["state"] for each in sandbox.admin("cluster.transactions")] == ["committed"]
+    assert sandbox.admin("cluster.rollbacks") == []
+
+
 def test_a_fixed_date(start):
     client = start("--date", "2030-05-06").client()
     assert str(server_time(client).date()) == "2030-05-06"
@@ -98,7 +123,8 @@ def test_mistakes_are_explained(sandbox, connect):
         ({"shardlab": "faults.kill", "arguments": "shard-01"}, "must be an array"),
         ({"shardlab": "faults.kill", "arguments": ["shard-09"]}, "shard-01"),
         ({"shardlab": "wait"}, "one argument"),
-        ({"shardlab": "wait", "arguments": ["8d"]}, "at most 7 days"),
+        ({"shardlab": "wait", "arguments": ["1001d"]}, "at most 1000 days old"),
+        ({"shardlab": "cluster.events", "arguments": [{"last": "5m"}]}, "no arguments"),
         ({"shardlab": "restore"}, 'Use "save" first'),
     ]:
         assert text in connection.run(command)["errmsg"]

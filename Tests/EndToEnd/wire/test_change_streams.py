@@ -3,8 +3,11 @@
 import threading
 
 import pytest
+from bson import Int64
 from pymongo.errors import OperationFailure
-from support.waiting import TIMEOUT
+from support.waiting import TIMEOUT, eventually
+
+from . import raw
 
 pytestmark = pytest.mark.quick
 
@@ -28,6 +31,56 @@ def test_a_waiting_stream_survives_a_failover_and_a_migration(start):
     reader.join(TIMEOUT)
     assert not reader.is_alive()
     assert seen == [{"_id": 1}, {"_id": 2}, {"_id": 3}, None, None]
+
+
+def next_id(stream):
+    return eventually(stream.try_next, "an event")["documentKey"]["_id"]
+
+
+@pytest.mark.parametrize("shards", [0, 2])
+@pytest.mark.parametrize("is_opened_before_save", [True, False])
+def test_a_stream_continues_with_the_writes_after_a_restore(start, shards, is_opened_before_save):
+    sandbox = start("--shards", shards)
+    collection = sandbox.client().db.a
+    collection.insert_one({"_id": "saved"})
+    stream = collection.watch() if is_opened_before_save else None
+    sandbox.admin("save")
+    stream = stream or collection.watch()
+    for _ in range(2):
+        sandbox.admin("wait", "1h")
+        collection.insert_one({"_id": "read"})
+        assert next_id(stream) == "read"
+        collection.insert_one({"_id": "unread"})
+        sandbox.admin("restore")
+        collection.insert_one({"_id": "new"})
+        assert next_id(stream) == "new"
+
+
+def test_a_waiting_stream_continues_after_a_restore(sandbox, client, connect):
+    client.db.a.insert_one({"_id": "saved"})
+    reader = connect(sandbox)
+    cursor = reader.run({"aggregate": "a", "pipeline": [{"$changeStream": {}}], "cursor": {}}, "db")["cursor"]
+    get_more = {"getMore": Int64(cursor["id"]), "collection": "a", "maxTimeMS": 600_000}
+    reader.send(raw.message(get_more, "db"))
+    assert reader.is_silent()
+    sandbox.admin("save")
+    sandbox.admin("restore")
+    assert reader.receive().document["cursor"]["nextBatch"] == []
+    client.db.a.insert_one({"_id": "new"})
+    assert [event["documentKey"] for event in reader.run(get_more, "db")["cursor"]["nextBatch"]] == [{"_id": "new"}]
+
+
+@pytest.mark.parametrize("option", ["resume_after", "start_after"])
+def test_a_resume_token_from_the_discarded_future_is_refused(sandbox, client, option):
+    sandbox.admin("save")
+    sandbox.admin("wait", "1h")
+    with client.db.a.watch() as stream:
+        client.db.a.insert_one({})
+        token = next(stream)["_id"]
+    sandbox.admin("restore")
+    with pytest.raises(OperationFailure, match="discarded by restore") as caught:
+        client.db.a.watch(**{option: token})
+    assert caught.value.has_error_label("NonResumableChangeStreamError")
 
 
 def test_a_user_watches_only_what_it_may_read(start):

@@ -18,7 +18,9 @@ import Testing
         #expect(try Pattern(pattern, options: options).matches(text) == expected)
     }
 
-    @Test(arguments: ["(a", "a)", "*a", "[a", "(?=a)", "(?<=a)b", "(a)\\1", "a{5,2}", "(?>a)", "\\"])
+    @Test(arguments: [
+        "(a", "a)", "*a", "[a", "(?=a", "(?<=a+)b", "\\p{Nope}", "\\p{L", "\\p", "(a)\\1", "a{5,2}", "(?>a)", "\\",
+    ])
     func refusesWhatItCannotHonour(_ pattern: String) {
         #expect(code { _ = try Pattern(pattern) } == 51091)
     }
@@ -28,6 +30,19 @@ import Testing
         let text = String(repeating: "a", count: 60) + "b"
         #expect(try !Pattern("^(a+)+$").matches(text))
         #expect(try !Pattern("^(a|aa)+$").matches(text))
+        #expect(try !Pattern("(?=(?!(a+)+c)(a+)+$)").matches(text))
+    }
+
+    @Test func limitsLookarounds() throws {
+        #expect(try Pattern(String(repeating: "(?=a)", count: 32)).matches("a"))
+        #expect(code { _ = try Pattern(String(repeating: "(?=a)", count: 33)) } == 51091)
+        #expect(code { _ = try Pattern(String(repeating: "(?=a{1000})", count: 20)) } == 51091)
+    }
+
+    @Test func allowsALookbehindOfAnyLengthInJavaScript() throws {
+        let search = PatternSearch(try Pattern("(?<=(a+))b", isJavaScript: true), in: "bxaab".scalarValues)
+        #expect(search.firstMatch() == 4..<5)
+        #expect(search.captures(of: 4..<5) == [2..<4])
     }
 
     @Test func findsATextThatRepeatsItself() {
@@ -47,9 +62,9 @@ import Testing
 
     @Test func prefersTheLeftmostAsPCREDoes() throws {
         let text = Array("xaaay".unicodeScalars.map(\.value))
-        #expect(try Pattern("a+").firstMatch(in: text) == 1..<4)
-        #expect(try Pattern("a+?").firstMatch(in: text) == 1..<2)
-        #expect(try Pattern("a|aa").firstMatch(in: text) == 1..<2)
-        #expect(try Pattern("a").firstMatch(in: text, from: 2) == 2..<3)
+        #expect(try PatternSearch(Pattern("a+"), in: text).firstMatch() == 1..<4)
+        #expect(try PatternSearch(Pattern("a+?"), in: text).firstMatch() == 1..<2)
+        #expect(try PatternSearch(Pattern("a|aa"), in: text).firstMatch() == 1..<2)
+        #expect(try PatternSearch(Pattern("a"), in: text).firstMatch(from: 2) == 2..<3)
     }
 }

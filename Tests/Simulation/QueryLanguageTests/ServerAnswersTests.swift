@@ -12,7 +12,7 @@ import Testing
 @Suite struct ServerAnswersTests {
     private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
 
-    @Test(arguments: ["expressions", "finds", "updates", "pipelines", "zones"])
+    @Test(arguments: ["expressions", "finds", "updates", "pipelines", "patterns", "zones"])
     func answersAsTheServerDoes(_ name: String) throws {
         let text = try String(contentsOf: Self.folder.appending(path: name + ".json"), encoding: .utf8)
         var documents: [BSONDocument] = []

@@ -39,6 +39,14 @@ import Testing
         #expect(get("orphanCleanupDelaySecs", on: .member(ShardID(0), 0)) == 900, "a process keeps nothing")
     }
 
+    @Test mutating func notablescanRefusesAFilterWithoutAnIndex() {
+        _ = harness.run(["insert": "items", "documents": [["_id": 1, "a": 1]]], in: "shop")
+        for shard in [first, .primary(ShardID(1))] { #expect(set("notablescan", true, on: shard)["was"] == false) }
+        #expect(harness.run(["find": "items", "filter": ["a": 1]], in: "shop")["code"] == 291)
+        #expect(harness.run(["count": "items", "query": ["_id": 1]], in: "shop")["n"] == 1)
+        #expect(harness.run(["count": "items"], in: "shop")["n"] == 1)
+    }
+
     @Test mutating func refusesWhatTheServerRefuses() {
         let cases: [(BSONDocument, NodeAddress, Int64, String)] = [
             (

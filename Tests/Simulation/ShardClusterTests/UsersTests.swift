@@ -38,7 +38,10 @@ struct Guarded {
         guard case .binary(let message) = first["payload"], let proof = try? side.answer(message.bytes) else {
             return first
         }
-        return run(["saslContinue": 1, "conversationId": 1, "payload": payload(proof)], in: database, as: client)
+        let second = run(["saslContinue": 1, "conversationId": 1, "payload": payload(proof)], in: database, as: client)
+        guard second["ok"]?.double == 1 else { return second }
+        #expect(second["done"] == false)
+        return run(["saslContinue": 1, "conversationId": 1, "payload": payload([])], in: database, as: client)
     }
 
     private func payload(_ bytes: [UInt8]) -> BSONValue { .binary(BSONBinary(subtype: 0, bytes: bytes)) }
@@ -46,6 +49,48 @@ struct Guarded {
 
 @Suite struct UsersTests {
     private var guarded = Guarded()
+
+    @Test mutating func aNewUserDoesNotInheritTheLoginOfADroppedOne() {
+        _ = guarded.add("root", roles: ["root"])
+        guarded.logIn("root")
+        _ = guarded.add("app", roles: ["readAnyDatabase"])
+        guarded.logIn("app", as: 1)
+        #expect(guarded.run(["find": "items"], in: "shop", as: 1)["ok"]?.double == 1)
+        #expect(guarded.run(["dropUser": "app"])["ok"]?.double == 1)
+        _ = guarded.add("app", roles: ["readAnyDatabase"])
+        #expect(guarded.run(["find": "items"], in: "shop", as: 1)["code"]?.int64 == 13)
+    }
+
+    @Test mutating func aDriversConnectionHasOneUser() {
+        _ = guarded.add("root", roles: ["root"])
+        guarded.logIn("root")
+        _ = guarded.add("app", roles: ["read"], in: "shop")
+        let driver = ClientID(connection: 1).number
+        #expect(guarded.logIn("app", in: "shop", as: driver)["done"] == true)
+        #expect(guarded.logIn("app", in: "shop", as: driver)["done"] == true)
+        #expect(guarded.logIn("root", as: driver)["code"]?.int64 == 18)
+    }
+
+    @Test(arguments: [("n,a=root,n=root,r=abc", nil), ("n,a=app,n=root,r=abc", 2)] as [(String, Int64?)])
+    mutating func theAuthorizationIDMustBeTheUser(message: String, code: Int64?) {
+        _ = guarded.add("root", roles: ["root"])
+        let payload = BSONValue.binary(BSONBinary(subtype: 0, bytes: Array(message.utf8)))
+        #expect(guarded.run(["saslStart": 1, "mechanism": "SCRAM-SHA-256", "payload": payload])["code"]?.int64 == code)
+    }
+
+    @Test mutating func nestedPipelinesNeedPrivileges() {
+        _ = guarded.add("root", roles: ["root"])
+        guarded.logIn("root")
+        let privilege: BSONValue = ["resource": ["db": "shop", "collection": "items"], "actions": ["find"]]
+        _ = guarded.run(["createRole": "items", "privileges": [privilege], "roles": []])
+        _ = guarded.add("app", roles: ["items"])
+        guarded.logIn("app")
+        for (collection, expected) in [("items", 0), ("salaries", 13)] {
+            let stage: BSONValue = ["$facet": ["all": [["$unionWith": .string(collection)]]]]
+            let found = code(["aggregate": "items", "pipeline": [stage], "cursor": [:]])
+            #expect(found == Int64(expected))
+        }
+    }
 
     private mutating func code(_ command: BSONDocument, in database: String = "shop") -> Int64 {
         guarded.run(command, in: database)["code"]?.int64 ?? 0

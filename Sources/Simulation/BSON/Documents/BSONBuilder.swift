@@ -6,7 +6,7 @@ package struct BSONBuilder {
 
     /// - Parameter capacity: An estimate of the size in bytes; the buffer grows if needed.
     package init(reservingCapacity capacity: Int) {
-        // 16 more for the closing bytes, which estimates tend to forget.
+        // Reserves 16 extra bytes for the terminators, which estimates tend to omit.
         storage = []
         storage.reserveCapacity(capacity + 16)
         storage.append(contentsOf: repeatElement(0, count: capacity + 16))

@@ -1,5 +1,5 @@
 extension BSONDocument {
-    /// A copy with values at the end of an array; nil if the field is no array.
+    /// A copy with values at the end of an array; nil if the field is not an array.
     ///
     /// Copies the bytes, which is much faster than decoding a long array.
     package func appending(_ values: [BSONValue], toArray name: String) -> BSONDocument? {

@@ -110,7 +110,7 @@ enum BSONLayout {
     private static func array(base: UnsafeRawPointer, at offset: Int, length: Int) -> [BSONValue] {
         var cursor = BSONCursor(base: base, offset: offset, length: length)
         var elements: [BSONValue] = []
-        // An element has at least a type byte, one digit and the name's zero byte; most arrays are short.
+        // Reserves capacity only for short arrays, the common case, assuming 7 bytes per element as for an int32.
         elements.reserveCapacity(length <= 64 ? (length - 5) / 7 : 0)
         while cursor.next() { elements.append(cursor.value) }
         return elements

@@ -7,7 +7,7 @@ package enum ExtendedJSON {
         return String(decoding: writer.bytes, as: UTF8.self)
     }
 
-    /// The form for readers: plain numbers, and dates of the years 1970 to 9999 as ISO 8601.
+    /// The human-readable form: plain numbers, and dates of the years 1970 to 9999 as ISO 8601.
     package static func relaxed(_ value: BSONValue) -> String {
         var writer = ExtendedJSONWriter(isRelaxed: true)
         writer.write(value)

@@ -1,4 +1,5 @@
-/// A 12-byte identifier: seconds since 1970 (4 bytes), the maker (5) and a counter (3), all big-endian.
+/// A 12-byte identifier: seconds since 1970 (4 bytes), a value that identifies the generator (5) and a counter (3), all
+/// big-endian.
 package struct ObjectID: Sendable, Hashable, Comparable {
     /// Bytes 0 to 7 as a big-endian number.
     package let high: UInt64
@@ -24,7 +25,7 @@ package struct ObjectID: Sendable, Hashable, Comparable {
         self.init(bytes: bytes)
     }
 
-    /// An identifier from its three parts; `maker` counts in its low 40 bits, `counter` in its low 24.
+    /// An identifier from its three parts; only the low 40 bits of `maker` and the low 24 of `counter` are used.
     package init(seconds: UInt32, maker: UInt64, counter: UInt32) {
         let maker40 = maker & 0xFF_FFFF_FFFF
         high = UInt64(seconds) << 32 | maker40 >> 8

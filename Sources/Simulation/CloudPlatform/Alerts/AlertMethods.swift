@@ -17,7 +17,7 @@ extension Platform {
         return .document(status(of: watched))
     }
 
-    /// The rule, the worst state of its alerts, and each of them.
+    /// The rule, the worst state of its alerts, and the state of each alert.
     func status(of watched: AlertRegistry.RuleState) -> BSONDocument {
         var document = watched.rule.document
         let worst = watched.worst

@@ -3,11 +3,11 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The rules, the alerts that they raised, and what happened to those.
+/// Alert rules, their alerts, and the history of state changes.
 struct AlertRegistry: Sendable {
     enum State: Sendable, Hashable {
         case inactive
-        /// Beyond the bound, not yet for long enough.
+        /// Beyond the bound, but not yet long enough to fire.
         case pending(since: Micros)
         case firing(since: Micros)
         case resolved(at: Micros)
@@ -21,7 +21,7 @@ struct AlertRegistry: Sendable {
             }
         }
 
-        /// For the worst of several: firing before pending before resolved.
+        /// Orders states from best to worst: inactive, resolved, pending, firing.
         var rank: Int {
             switch self {
             case .inactive: 0
@@ -48,7 +48,7 @@ struct AlertRegistry: Sendable {
 
     struct RuleState: Sendable, Hashable {
         let rule: AlertRule
-        /// One for each series that there was, in the order of their first samples.
+        /// One alert per series seen so far, in the order of their first samples.
         var alerts: [Alert] = []
 
         var worst: State {
@@ -64,7 +64,7 @@ struct AlertRegistry: Sendable {
     }
 
     static let ruleLimit = 100
-    /// The newest that are kept, at least; twice as many at most.
+    /// The history is trimmed to this many changes when it reaches twice this size.
     static let historyLimit = 1_000
 
     var rules: [RuleState] = []
@@ -75,7 +75,7 @@ struct AlertRegistry: Sendable {
         history.append(change)
     }
 
-    /// - Throws: BadValue (2) naming the rules that there are.
+    /// - Throws: BadValue (2), listing the existing rules.
     func index(of name: String) throws(CommandError) -> Int {
         guard let index = rules.firstIndex(where: { $0.rule.name == name }) else {
             let names = rules.map(\.rule.name).joined(separator: ", ")

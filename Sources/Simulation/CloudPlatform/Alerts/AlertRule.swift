@@ -2,19 +2,19 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// When an alert is raised: a metric beyond a bound for some time.
+/// The condition for an alert: a metric stays beyond a bound for some time.
 struct AlertRule: Sendable, Hashable {
     enum Severity: String, Sendable, CaseIterable {
         case info, warning, critical
     }
 
-    /// What is compared, by the metric's kind.
+    /// The value that is compared with the bound; it depends on the metric's kind.
     enum Reading: Sendable, Hashable {
-        /// A gauge as it stands.
+        /// A gauge's current value.
         case value
         /// A gauge's mean over a window.
         case mean(Micros)
-        /// A counter's rise a second over a window.
+        /// A counter's increase per second over a window.
         case rate(Micros)
         /// A summary's percentile over a window.
         case percentile(Double, Micros)
@@ -23,10 +23,10 @@ struct AlertRule: Sendable, Hashable {
     let name: String
     let selector: MetricSelector
     let reading: Reading
-    /// Else under it.
+    /// True if the rule fires above the bound, false if below.
     let isOver: Bool
     let bound: Double
-    /// So long it must be beyond the bound before the alert fires.
+    /// How long the value must stay beyond the bound before the alert fires.
     let hold: Micros
     let severity: Severity
 

@@ -15,7 +15,7 @@ extension AlertRegistry.RuleState {
 }
 
 extension Platform {
-    /// Compares every rule with what was sampled now.
+    /// Evaluates every rule against the latest samples.
     mutating func evaluateAlerts() {
         for index in alerts.rules.indices {
             let rule = alerts.rules[index].rule
@@ -39,7 +39,7 @@ extension Platform {
         return alerts.rules[index].alerts.count - 1
     }
 
-    /// Records a change, and publishes it unless the alert only ceased to be pending.
+    /// Records a state change, and publishes it unless a pending alert just became inactive.
     private mutating func publish(
         _ rule: AlertRule, _ label: String?, from old: AlertRegistry.State, to new: AlertRegistry.State, value: Double?
     ) {
@@ -64,8 +64,8 @@ extension Platform {
 }
 
 extension AlertRule {
-    /// As Prometheus has it: pending from the first sample beyond the bound, firing once that has lasted for the rule's
-    /// time, and resolved by the first sample that is not.
+    /// The next state, as in Prometheus: pending from the first sample beyond the bound, firing after `hold`, and
+    /// resolved by the first sample within the bound.
     func next(_ state: AlertRegistry.State, isBeyond: Bool, at now: Micros) -> AlertRegistry.State {
         switch state {
         case .inactive, .resolved:

@@ -6,7 +6,7 @@ import SimKernel
 extension AlertRule {
     /// Reads a rule as a learner writes it: `{ name, metric, over: 80, for: "1m", severity: "critical" }`.
     ///
-    /// - Throws: BadValue (2) for what is unknown, missing, or can never be.
+    /// - Throws: BadValue (2) for an unknown or missing option, or an impossible condition.
     init(_ options: Options) throws(CommandError) {
         selector = try MetricSelector(options)
         let metric = selector.metric
@@ -78,6 +78,6 @@ extension AlertRule {
 }
 
 extension MetricUnit {
-    /// The largest value that a share can have; nil for what has no end.
+    /// The largest value of a ratio or percentage; nil for unbounded units.
     var top: Double? { self == .ratio ? 1 : self == .percent ? 100 : nil }
 }

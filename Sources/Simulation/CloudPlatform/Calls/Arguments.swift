@@ -3,9 +3,9 @@ import QueryLanguage
 import ShardCluster
 import ShellSyntax
 
-/// What a shell's method was called with.
+/// The arguments of a call to a shell method.
 struct Arguments {
-    /// The method's whole name, such as "load.start".
+    /// The method's qualified name, such as "load.start".
     let method: String
     let parameters: [Parameter]?
     let values: [BSONValue]
@@ -24,7 +24,7 @@ struct Arguments {
         }
     }
 
-    /// Undefined counts as left out.
+    /// The argument at `index`; nil if it is omitted or undefined.
     func value(_ index: Int) -> BSONValue? {
         guard values.indices.contains(index), values[index] != .undefined else { return nil }
         return values[index]
@@ -45,9 +45,9 @@ struct Arguments {
         return text
     }
 
-    /// The document at a position, empty if it was left out.
+    /// The document at a position; empty if it is omitted.
     ///
-    /// - Parameter refusesUnknown: false if the caller names unknown options itself, since what it takes depends.
+    /// - Parameter refusesUnknown: False if the valid options depend on the call, so the caller checks them itself.
     func options(_ index: Int, refusesUnknown: Bool = true) throws(CommandError) -> Options {
         let declared = parameters.flatMap { $0.indices.contains(index) ? $0[index].options : nil }
         guard let value = value(index) else { return Options(BSONDocument(), of: method, declared) }
@@ -59,7 +59,7 @@ struct Arguments {
         return options
     }
 
-    /// A text, or the field of this name in a document: `atlas.apiKeys("p")` and `atlas.apiKeys({project: "p"})`.
+    /// A string, or the field `name` of a document: `atlas.apiKeys("p")` and `atlas.apiKeys({project: "p"})`.
     func named(_ index: Int, _ name: String) throws(CommandError) -> String {
         if let document = value(index)?.document {
             return try Options(document, of: method).required(name)

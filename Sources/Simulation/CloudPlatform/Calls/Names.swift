@@ -1,19 +1,19 @@
 import QueryLanguage
 
-/// Names for a message.
+/// Lists and suggests names in error messages.
 enum Names {
     static func list(_ names: [String]) -> String {
         names.count <= 12
             ? names.joined(separator: ", ") : names.prefix(12).joined(separator: ", ") + " and \(names.count - 12) more"
     }
 
-    /// Why something that measures cannot begin: its name is free again when the one before has ended.
+    /// The error for a name that a running probe, run or test still uses.
     static func inUse(_ what: String, _ name: String) -> CommandError {
         .illegalOperation("The \(what) \(name) is still running. Wait for it to finish, or choose another name.")
     }
 
-    /// The name that was most likely meant: the fewest letters to change, at most a third of them, or else the first in
-    /// which the word stands; nil where none is like it.
+    /// The name that was most likely meant: the one with the smallest edit distance, up to a third of the word's
+    /// length, or else the first that contains the word. Nil if none is similar.
     static func nearest(_ word: String, in names: [String]) -> String? {
         let letters = Array(word.lowercased().utf8.prefix(64))
         var best: (changes: Int, name: String)?
@@ -41,7 +41,7 @@ enum Names {
 }
 
 extension Array {
-    /// Without those that a later one of the same name has replaced.
+    /// Keeps only the last element of each name.
     func latest(by name: (Element) -> String) -> [Element] {
         var seen: Set<String> = []
         return reversed().filter { seen.insert(name($0)).inserted }.reversed()

@@ -4,12 +4,12 @@ import ShardCluster
 import ShellSyntax
 import SimKernel
 
-/// The fields of a document that a learner passes, read one by one by their declarations, with errors that name them.
+/// Reads a document of options against their declarations, with errors that name the option.
 struct Options {
     let document: BSONDocument
     /// The method or part that the document belongs to, for messages.
     let owner: String
-    /// Types and ranges; nil if the fields are the learner's own.
+    /// Types and ranges; nil if the learner chooses the field names.
     let declared: [MethodOption]?
 
     init(_ document: BSONDocument, of owner: String, _ declared: [MethodOption]? = nil) {
@@ -18,7 +18,7 @@ struct Options {
         self.declared = declared
     }
 
-    /// The same fields, read by other declarations.
+    /// The same document with different declarations.
     func reading(_ declared: [MethodOption]) -> Options { Options(document, of: owner, declared) }
 
     func refuseUndeclared() throws(CommandError) {
@@ -26,8 +26,8 @@ struct Options {
         try refuseUnknown(declared.map(\.name))
     }
 
-    /// Type and range of an option. Reading one that is not declared is a mistake of ours that any test of the method
-    /// finds: it would be accepted nowhere.
+    /// The type and range of an option. Reading an undeclared option is a bug, because no caller could pass it; the
+    /// assertion makes any test of the method catch that.
     private func kind(_ key: String) -> MethodOption.Kind? {
         guard let declared else { return nil }
         guard let option = declared.first(where: { $0.name == key }) else {
@@ -43,12 +43,15 @@ struct Options {
         }
     }
 
-    /// Null and undefined count as left out.
+    /// The value of an option; nil if it is omitted, null or undefined.
     func value(_ key: String) -> BSONValue? {
         _ = kind(key)
         guard let value = document[key], value != .null, value != .undefined else { return nil }
         return value
     }
+
+    /// Unlike `value`, this counts null, which turns a setting off.
+    func has(_ key: String) -> Bool { value(key) != nil || document[key] == .null }
 
     func string(_ key: String) throws(CommandError) -> String? {
         guard let value = value(key) else { return nil }
@@ -122,7 +125,7 @@ struct Options {
         return span
     }
 
-    /// "90s", "250ms".
+    /// Formats a duration, such as "90s" or "250ms".
     static func text(_ span: Micros) -> String {
         if span >= 3_600_000_000, span % 3_600_000_000 == 0 { return "\(span / 3_600_000_000)h" }
         if span >= 1_000_000, span % 1_000_000 == 0 { return "\(span / 1_000_000)s" }
@@ -153,7 +156,7 @@ struct Options {
         return flag
     }
 
-    /// - Parameter refusesUnknown: false if the caller names unknown options itself, since what it takes depends.
+    /// - Parameter refusesUnknown: False if the valid options depend on the call, so the caller checks them itself.
     func options(_ key: String, refusesUnknown: Bool = true) throws(CommandError) -> Options? {
         guard let value = value(key) else { return nil }
         guard let document = value.document else {
@@ -171,7 +174,7 @@ struct Options {
         return options
     }
 
-    /// What the documents in an option may hold; nil if the learner names their fields.
+    /// The declarations for an option's nested documents; nil if the learner chooses the field names.
     private func inner(_ key: String) -> [MethodOption]? {
         switch kind(key) {
         case .document(let options)?, .documents(let options)?: options
@@ -184,7 +187,7 @@ struct Options {
         try list(key) { $0.string }
     }
 
-    /// Name and text of each field of a document of texts, such as tags.
+    /// The key-value pairs of a document of strings, such as tags.
     func pairs(_ key: String) throws(CommandError) -> [(String, String)] {
         guard let inner = try options(key) else { return [] }
         var pairs: [(String, String)] = []

@@ -3,7 +3,7 @@ package import QueryLanguage
 package import ShardCluster
 
 extension Platform {
-    /// In the order of the reference.
+    /// All namespaces, in the order in which the reference lists them.
     package static let namespaces: [PlatformNamespace] = [
         clusterNamespace, loadNamespace, metricsNamespace, alertsNamespace, atlasNamespace, ec2Namespace,
         filesNamespace, chartsNamespace, regionsNamespace, poolsNamespace, trafficNamespace, stressNamespace,
@@ -11,7 +11,7 @@ extension Platform {
         eventsNamespace,
     ]
 
-    /// By whole name, such as "databases.create".
+    /// All methods by qualified name, such as "databases.create".
     private static let methods: [String: PlatformMethod] = Dictionary(
         uniqueKeysWithValues: namespaces.flatMap { namespace in
             namespace.methods.map { ("\(namespace.name).\($0.name)", $0) }
@@ -34,7 +34,7 @@ extension Platform {
         return method.roundsFigures && rules.roundsFigures ? value.withRoundedFigures : value
     }
 
-    /// Runs a command on the cluster as a driver would, without waiting for what takes time.
+    /// Runs a command on the cluster as a driver would, without waiting for long-running operations.
     mutating func execute(_ command: BSONDocument, database: String, cluster: inout Cluster) -> BSONDocument {
         switch cluster.begin(command, database: database) {
         case .reply(let reply, _): reply

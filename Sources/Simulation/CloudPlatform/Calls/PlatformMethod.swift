@@ -20,13 +20,13 @@ package struct PlatformMethod: Sendable {
     package let example: String
     /// The unit of the number that it returns, for explanations: "s".
     package var unit: String?
-    /// Whether it is read like a field, without brackets.
+    /// Whether it is read like a field, without parentheses.
     package var isProperty = false
     /// What the shell shows in place of the returned document.
     package var caption: String?
-    /// Whether only our own code calls it; the shell has no such method then.
+    /// Whether only our own code calls it. The shell does not expose such a method.
     package var isInternal = false
-    /// For a method whose arguments decide if it writes, as with a command line: whether a call only reads.
+    /// Tells whether a call is read-only, for a method where that depends on the arguments, such as a command line.
     package var onlyReads: (@Sendable ([BSONValue]) -> Bool)?
     var roundsFigures = false
     let body: Body
@@ -57,7 +57,7 @@ package struct PlatformMethod: Sendable {
     }
 }
 
-/// A name of the shell, such as `databases`, whose methods the platform answers.
+/// A shell object, such as `databases`, whose methods the platform implements.
 package struct PlatformNamespace: Sendable {
     package let name: String
     package let summary: String

@@ -1,7 +1,7 @@
 import BSON
 
 extension BSONValue {
-    /// The same value with three decimals in its numbers, or four in those below 1.
+    /// The value with its numbers rounded to three decimals, or four if they are below 1.
     var withRoundedFigures: BSONValue {
         switch self {
         case .double(let number): .double(Self.rounded(figure: number))
@@ -11,7 +11,7 @@ extension BSONValue {
         }
     }
 
-    /// A share gets more decimals rather than become 0 or 1, which mean "none" and "all".
+    /// A fraction keeps more decimals if it would otherwise round to 0 or 1, which mean "none" and "all".
     private static func rounded(figure: Double) -> Double {
         guard abs(figure) < 1e9 else { return figure }
         guard abs(figure) < 1 else { return (figure * 1e3).rounded() / 1e3 }

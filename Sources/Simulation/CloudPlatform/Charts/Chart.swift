@@ -3,7 +3,7 @@ import QueryLanguage
 package import ShardCluster
 import SimKernel
 
-/// A chart as it was built: what it draws, and how. Its points are read again each time.
+/// A chart's definition. Its points are recomputed each time it is drawn.
 package struct Chart: Sendable, Hashable {
     package enum Source: Sendable, Hashable {
         case documents(DocumentSource)
@@ -33,7 +33,7 @@ package struct Chart: Sendable, Hashable {
 package struct DocumentSource: Sendable, Hashable {
     package let namespace: Namespace
     package let filter: BSONDocument
-    /// Dotted paths of arrays, outer before inner: each gives a row for each of its elements.
+    /// Dotted paths of the arrays to unwind, outermost first. Each element becomes a row.
     package let unwind: [String]
     package let x: String
     package let y: String

@@ -3,13 +3,12 @@ import QueryLanguage
 import ShardCluster
 
 extension Chart {
-    /// More points than a chart can show.
+    /// The maximum number of points in a chart.
     static let pointLimit = 100_000
 
-    /// The chart's points from the documents that its filter gave, sorted by x and then by series.
+    /// The chart's points from the documents that match its filter, sorted by x and then by series.
     ///
-    /// - Throws: BadValue (2) naming what is missing: an array that was not unwound, a path that is nowhere, an axis that
-    ///   has no numbers.
+    /// - Throws: BadValue (2) for an array that was not unwound, a path that no document has, or a non-numeric y.
     func points(of documents: [BSONDocument], _ source: DocumentSource) throws(CommandError) -> [BSONDocument] {
         guard !documents.isEmpty else {
             throw problem(
@@ -43,7 +42,7 @@ extension Chart {
         return points.map(\.document)
     }
 
-    /// The value that an axis shows; nil where the row has none.
+    /// The row's value for an axis; nil if it has none.
     private func axis(_ path: String, _ name: String, in row: ChartRow) throws(CommandError) -> BSONValue? {
         let steps = Self.steps(path)
         for length in 1...steps.count {

@@ -1,9 +1,9 @@
 import BSON
 
-/// A document on its way to a chart, with the array elements that stand for their arrays.
+/// One row of a chart's data: a document, and the current element of each unwound array.
 struct ChartRow {
     let document: BSONDocument
-    /// By path, outer before inner.
+    /// The current elements by array path, outermost first.
     private var elements: [(path: [String], value: BSONValue)] = []
 
     init(_ document: BSONDocument) {
@@ -19,7 +19,7 @@ struct ChartRow {
         return document.value(at: path)
     }
 
-    /// A row for each element of the array at the path; none where nothing is there; itself if it is not an array.
+    /// One row per element of the array at `path`. A missing value gives no rows, and a non-array gives this row.
     func unwound(_ path: [String]) -> [ChartRow] {
         guard let value = value(at: path) else { return [] }
         guard let array = value.array else { return [self] }

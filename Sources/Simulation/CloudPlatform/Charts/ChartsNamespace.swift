@@ -38,10 +38,10 @@ extension Platform {
 }
 
 extension Chart {
-    /// A chart is of documents or of a metric; the rest belongs to the one or to the other.
+    /// The options of both kinds of chart. A chart takes either the document options or the metric options.
     static let options = options(DocumentSource.options + MetricSource.options)
 
-    /// What every chart takes, and `own`.
+    /// The options common to all charts, plus `own`.
     static func options(_ own: [MethodOption]) -> [MethodOption] {
         [MethodOption("title", .text, "The title, which also identifies the chart.")] + own
             + [MethodOption("type", .choice(types), "The chart type.", default: "\"line\"")]

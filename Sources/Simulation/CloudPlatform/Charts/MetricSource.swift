@@ -7,9 +7,9 @@ import SimKernel
 /// A metric, or one of its series, over a window of time.
 package struct MetricSource: Sendable, Hashable {
     let selector: MetricSelector
-    /// The window's options as they were given: read against the time at which it is drawn.
+    /// The window's options as given. They are resolved each time the chart is drawn.
     let window: BSONDocument
-    /// Drawn is a total's rise a second from each sample to the next.
+    /// Whether to draw a counter's increase per second between consecutive samples.
     let isRate: Bool
 
     func append(to document: inout BSONDocument) {
@@ -23,7 +23,7 @@ package struct MetricSource: Sendable, Hashable {
 }
 
 extension MetricSource {
-    /// `{ metric: "traffic_p99", label: "web", last: "10m" }`
+    /// Reads options such as `{ metric: "traffic_p99", label: "web", last: "10m" }`.
     init(_ options: Options) throws(CommandError) {
         try options.refuseUnknown(Chart.options(Self.options).map(\.name))
         selector = try MetricSelector(options)
@@ -40,9 +40,9 @@ extension MetricSource {
 }
 
 extension Platform {
-    /// Points in the order of time; at one time, in the order of labels.
+    /// The chart's points, sorted by time and then in label order.
     ///
-    /// - Throws: BadValue (2) where the series has never had a sample, naming those that have.
+    /// - Throws: BadValue (2) if the series has no samples, listing the series that do.
     func points(of chart: Chart, _ source: MetricSource) throws(CommandError) -> [BSONDocument] {
         let window = try Window(.document(source.window), now: now)
         let drawn = series(source.selector)
@@ -64,7 +64,7 @@ extension Platform {
         return points.map(\.document)
     }
 
-    /// A fall is a new beginning at 0.
+    /// The increase per second between samples. A decrease counts as a counter reset.
     private static func rises(_ samples: [Series.Point]) -> [(Micros, Double)] {
         zip(samples, samples.dropFirst()).compactMap { before, after in
             guard after.time > before.time else { return nil }

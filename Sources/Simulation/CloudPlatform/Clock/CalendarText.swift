@@ -1,9 +1,9 @@
 import BSON
 package import SimKernel
 
-/// A date of the sandbox as a log writes it.
+/// Formats virtual time as a log timestamp.
 package enum CalendarText {
-    /// "2026-01-01 00:07:12".
+    /// For example, "2026-01-01 00:07:12".
     package static func text(_ time: Micros) -> String {
         let second = floorDivided(VirtualDate.ms(time), by: 1_000)
         let day = floorDivided(second, by: 86_400)
@@ -13,7 +13,7 @@ package enum CalendarText {
             + "\(padded(rest / 3_600)):\(padded(rest / 60 % 60)):\(padded(rest % 60))"
     }
 
-    /// "2026-01-01T00:07:12", for names.
+    /// A form without spaces for use in names: "2026-01-01T00:07:12".
     package static func stamp(_ time: Micros) -> String {
         String(text(time).map { $0 == " " ? "T" : $0 })
     }

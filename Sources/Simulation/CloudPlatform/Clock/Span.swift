@@ -6,7 +6,7 @@ package import SimKernel
 /// A length of virtual time as a learner writes it: "250ms", "10s", "15m", "2h", "1d", several of them as in "1h30m", or a
 /// number of milliseconds.
 package enum Span {
-    /// Nothing a sandbox does takes longer than a century.
+    /// The longest duration accepted: a century.
     package static let limit: Micros = .hours(24 * 36_525)
 
     package static func parse(_ value: BSONValue, named name: String) throws(CommandError) -> Micros {
@@ -18,14 +18,14 @@ package enum Span {
         return .seconds(ms / 1_000)
     }
 
-    /// What to write instead of a number that is out of range if it was meant as seconds; empty for other values.
+    /// A hint for an out-of-range number that would be valid as seconds; empty for other values.
     static func remedy(for value: BSONValue, in range: ClosedRange<Micros>) -> String {
         guard let number = value.double, number <= limit.inSeconds, range.contains(.seconds(number)) else { return "" }
         let text = Exposition.number(number)
         return " \(text) means \(text) milliseconds; for seconds write \"\(text)s\"."
     }
 
-    /// As Prometheus has it: larger units before smaller ones, each at most once; only the last number may have a fraction.
+    /// Follows Prometheus: larger units first, each at most once. Only the last number may have a fraction.
     private static func parse(_ text: String, named name: String) throws(CommandError) -> Micros {
         var rest = text[...]
         var seconds = 0.0

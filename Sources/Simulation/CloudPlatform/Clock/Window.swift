@@ -7,9 +7,9 @@ package import SimKernel
 /// A span of virtual time: `{last: "5m"}`, `{since: Date, for: "5m"}`, `{until: Date, for: "5m"}`, or
 /// `{since: Date, until: Date}` with each end optional.
 package struct Window: Sendable, Hashable {
-    /// Included.
+    /// The start, inclusive.
     package let from: Micros
-    /// Excluded.
+    /// The end, exclusive.
     package let to: Micros
 
     package init(from: Micros = .min, to: Micros = .max) {
@@ -17,7 +17,7 @@ package struct Window: Sendable, Hashable {
         self.to = to
     }
 
-    /// No moment at all: what an end that is null gives, so that a percentile before a join that never was is null too.
+    /// The window for a null `since` or `until`. For example, a percentile before a join that never happened is null.
     static let empty = Window(from: 0, to: 0)
 
     package init(_ value: BSONValue?, now: Micros) throws(CommandError) {
@@ -67,20 +67,20 @@ package struct Window: Sendable, Hashable {
         return VirtualDate.time(ms: ms)
     }
 
-    /// The window's length in seconds, cut to what has happened between `start` and `now`.
+    /// The window's length in seconds, clamped to the time between `start` and `now`.
     func seconds(start: Micros, now: Micros) -> Double {
         max(0, min(to, now) &- max(from, start)).inSeconds
     }
 }
 
 extension Parameter {
-    /// A window that a method looks at; all time if it is left out.
+    /// A method's optional time window; all time by default.
     static let window = Parameter.options(windowOptions, "window").optional
 
     static let windowOptions = [
-        MethodOption("last", .span(0 ... .max), "How far back it reaches."),
-        MethodOption("since", .date, "Its start."),
-        MethodOption("until", .date, "Its end, which is not included."),
+        MethodOption("last", .span(0 ... .max), "Length of a window that ends now."),
+        MethodOption("since", .date, "Start of the window."),
+        MethodOption("until", .date, "End of the window, exclusive."),
         MethodOption("for", .span(0 ... .max), "Its length, together with since or until."),
     ]
 }

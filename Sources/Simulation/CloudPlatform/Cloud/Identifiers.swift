@@ -1,7 +1,7 @@
 import SimKernel
 
 extension Generator {
-    /// Lower-case hexadecimal digits, as cloud identifiers are made of.
+    /// Random lowercase hexadecimal digits, as used in cloud identifiers.
     mutating func hexadecimal(_ count: Int) -> String {
         characters(count, from: Array("0123456789abcdef"))
     }
@@ -10,7 +10,7 @@ extension Generator {
         characters(count, from: Array("abcdefghijklmnopqrstuvwxyz"))
     }
 
-    /// In the form of a UUID.
+    /// A random string in UUID format.
     mutating func uuidText() -> String {
         [8, 4, 4, 4, 12].map { hexadecimal($0) }.joined(separator: "-")
     }

@@ -2,20 +2,20 @@ import BSON
 import QueryLanguage
 import ShardCluster
 
-/// The same machines, bought or rented.
+/// Compares the cost of buying machines with that of renting them.
 struct BuyVersusRent: Sendable {
     var count = 1.0
     let size: MachineSize
     /// Years that the machines are needed.
     var years = 3.0
-    /// The part of the hours for which rented machines run; own ones are there all the time.
+    /// The fraction of hours in which rented machines run. Owned machines cost money all the time.
     var use = 1.0
-    /// Dollars a machine.
+    /// The purchase price of one machine, in dollars.
     var purchase: Double
     var lifetimeYears = Prices.lifetimeYears
     var watts: Double
     var machinesPerAdministrator = Prices.machinesPerAdministrator
-    /// What part of the rent a commitment saves.
+    /// The discount for a commitment, as a fraction of the rent.
     var discount = 0.0
 
     init(_ options: Options) throws(CommandError) {
@@ -32,7 +32,7 @@ struct BuyVersusRent: Sendable {
         if let value = try options.number("discount") { discount = value }
     }
 
-    // Dollars a month of all machines.
+    // The electricity for all machines, in dollars per month.
     var power: Double {
         count * watts / 1_000 * Prices.hoursPerMonth * Prices.powerUsageEffectiveness * Prices.electricity.price
     }
@@ -43,14 +43,15 @@ struct BuyVersusRent: Sendable {
     var rentAtFullUse: Double { count * size.rentPerHour * (1 - discount) * Prices.hoursPerMonth }
     var rent: Double { rentAtFullUse * use }
 
-    /// Dollars over the years: machines are bought again when their lifetime is over.
+    /// The total cost of ownership in dollars. Machines are replaced at the end of their lifetime.
     var ownTotal: Double { (years / lifetimeYears).rounded(.up) * count * purchase + running * years * 12 }
     var rentTotal: Double { rent * years * 12 }
 
-    /// Months after which what was bought is paid for by what is not rented; nil if that never comes.
+    /// Months until the saved rent pays for the purchase; nil if it never does.
     var breakEvenMonths: Double? { rent > running ? count * purchase / (rent - running) : nil }
 
-    /// The use at which a month costs the same, written off against rented. Above 1: rented is cheaper at any use.
+    /// The utilization at which owning (with depreciation) and renting cost the same per month. Above 1, renting is
+    /// always cheaper.
     var breakEvenUse: Double { (running + depreciation) / rentAtFullUse }
 
     var document: BSONDocument {

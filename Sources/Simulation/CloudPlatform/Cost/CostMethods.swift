@@ -17,7 +17,7 @@ extension Platform {
         ]
     }
 
-    /// The cost of what has passed of a window.
+    /// The cost of the elapsed part of a window.
     ///
     /// - Throws: BadValue (2) for a window in which no time has passed.
     func report(_ window: Window, _ method: String, _ cluster: Cluster) throws(CommandError) -> CostReport {
@@ -31,7 +31,7 @@ extension Platform {
         return CostReport(book, from: from, to: to)
     }
 
-    /// Whether what runs, or what a window cost, is within a limit.
+    /// Checks the current running cost, or the cost of a window, against a limit.
     func budget(_ arguments: Arguments, _ cluster: Cluster) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         let limits = ["perHour", "perMonth", "total"].filter { options.value($0) != nil }

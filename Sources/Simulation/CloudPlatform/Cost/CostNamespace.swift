@@ -88,6 +88,6 @@ extension Platform {
 extension ScalabilityPoint {
     static let options = [
         MethodOption("size", .number(1...1e6), "How many machines or processors."),
-        MethodOption("throughput", .number(1e-9...1e15), "What was measured."),
+        MethodOption("throughput", .number(1e-9...1e15), "The measured throughput."),
     ]
 }

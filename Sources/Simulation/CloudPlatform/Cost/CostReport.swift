@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What a stretch of time cost, by what was rented.
+/// The cost of a time window, itemized by resource.
 struct CostReport: Sendable {
     struct Line: Sendable {
         let kind: String
@@ -16,9 +16,9 @@ struct CostReport: Sendable {
     let from: Micros
     let to: Micros
     private(set) var lines: [Line] = []
-    /// Dollars an hour of what runs now.
+    /// The current cost in dollars per hour.
     let running: Double
-    /// False if the window begins before what is still known.
+    /// False if the window starts before the retained history.
     let isComplete: Bool
 
     init(_ book: RentalLedger, from: Micros, to: Micros) {
@@ -38,7 +38,7 @@ struct CostReport: Sendable {
         }
     }
 
-    /// What makes two stretches one line.
+    /// Rentals with the same key share a line.
     private struct Key: Hashable {
         let kind: Rental.Kind
         let resource: String
@@ -46,7 +46,7 @@ struct CostReport: Sendable {
         let quantity: Double
     }
 
-    /// Two stretches of the same thing are one line, with their hours together.
+    /// Adds a line for the rental, or adds its hours and cost to the existing line.
     private mutating func add(_ rental: Rental, hours: Double, _ places: inout [Key: Int]) {
         let cost = hours * rental.perHour
         let key = Key(kind: rental.kind, resource: rental.resource, item: rental.item, quantity: rental.quantity)
@@ -93,7 +93,7 @@ extension CostReport.Line {
 }
 
 extension BSONValue {
-    /// An amount to a millionth, so that it reads well.
+    /// An amount rounded to six decimals for display.
     static func dollars(_ amount: Double) -> BSONValue {
         abs(amount) < 1e9 ? .double((amount * 1e6).rounded() / 1e6) : .double(amount)
     }

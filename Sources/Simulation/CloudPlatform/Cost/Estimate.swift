@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import ShellSyntax
 
-/// `cost.estimate`: what something would cost that does not run.
+/// `cost.estimate`: the price of resources that are not running.
 extension Platform {
     func estimate(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let all = try arguments.options(0, refusesUnknown: false)
@@ -41,7 +41,7 @@ extension Platform {
         }
     }
 
-    /// Dollars an hour of a machine by its size: as a rented one, or as what it is to be.
+    /// The hourly price of a machine of the given size, for the kind of resource that `as` names.
     private func machine(_ options: Options) throws(CommandError) -> Double {
         let size = try MachineSize(options)
         let kind = try options.string("as") ?? "machine"
@@ -65,7 +65,7 @@ extension Platform {
         Double(try options.integer("count") ?? 1)
     }
 
-    /// Replica sets of a tier, each with a disk of its own size where one is named.
+    /// The price of replica sets of a tier, including disk space and IOPS beyond the tier's defaults.
     private func database(_ options: Options) throws(CommandError) -> BSONDocument {
         let name = try options.required("tier")
         guard let tier = Tier.named(name), let price = Prices.member(tier: name) else {
@@ -88,7 +88,7 @@ extension Platform {
     }
 }
 
-/// A machine that is not of a list.
+/// A custom machine size.
 struct MachineSize: Sendable {
     let cpus: Double
     let memoryGB: Double
@@ -102,7 +102,7 @@ struct MachineSize: Sendable {
 
     var rentPerHour: Double { Prices.machine(cpus: cpus, memoryGB: memoryGB, diskGB: diskGB) }
 
-    /// Dollars for one of one's own.
+    /// The purchase price in dollars.
     var purchase: Double {
         Prices.chassis.price + cpus * Prices.ownCPU.price + memoryGB * Prices.ownMemory.price
             + diskGB * Prices.ownDisk.price

@@ -1,11 +1,11 @@
 import ShellSyntax
 
-/// What `cost.estimate` takes: one of five things, each with options of its own.
+/// The options of `cost.estimate`: one set for each of the five kinds of estimate.
 extension Platform {
     static let tierEstimate = [
         MethodOption("tier", .text, "A tier of replica sets, such as \"M40\"."),
         MethodOption("shards", .integer(1...10_000), "How many replica sets.", default: "1"),
-        MethodOption("members", .integer(1...50), "Members of each.", default: "3"),
+        MethodOption("members", .integer(1...50), "Members per replica set.", default: "3"),
         MethodOption("diskGB", .integer(1...1_000_000), "Disk of each member, in GB; depends on the tier by default."),
         MethodOption("iops", .integer(1...10_000_000), "Disk operations per second of each member."),
     ]

@@ -3,13 +3,13 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// What goes from one region to another one is noted; within a region nothing is paid.
+    /// Records traffic between regions. Traffic within a region is free.
     mutating func noteTraffic(_ bytes: Int, from: String, to: String, for resource: String) {
         guard from != to, RegionLatency.index(of: from) ?? -1 != RegionLatency.index(of: to) ?? -1 else { return }
         rentals.send(Int64(bytes), for: resource)
     }
 
-    /// What a probe sends to a leader of a store and gets back: its key and number, or the leader's state of the key.
+    /// The bytes that a probe exchanges with a store's leader: the key and a version, or the leader's state of the key.
     func storeBytes(_ probe: Int, _ operation: Int, of store: Int, at site: Int) -> Int {
         let entry = regions.probes[probe].operations[operation]
         let key = regions.probes[probe].specification.key(entry.key)
@@ -22,10 +22,10 @@ extension Platform {
 }
 
 extension MultiLeaderStore {
-    /// What a version number and its clock take in a message.
+    /// The size of a version number and its clock in a message.
     static let versionBytes = 16
 
-    /// A key's state as a leader sends it: the key, and for each value that it holds the value and its version.
+    /// The size of a key's state in a message: the key, its values and their versions.
     func bytes(of state: KeyState, key: Int) -> Int {
         let held: [Int] =
             switch state {

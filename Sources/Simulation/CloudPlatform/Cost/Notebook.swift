@@ -7,7 +7,7 @@ import ShellSyntax
 ///
 /// Only scenes read this, so it is not part of any hash, and methods that only read may write to it.
 struct Notebook: Sendable {
-    /// The oldest first.
+    /// Ordered from oldest to newest.
     private(set) var measurements: [CapacityMeasurement] = []
     /// The last result of `cost.usl`, with the first of its points.
     var fit: (law: UniversalScalability, points: [ScalabilityPoint])?
@@ -45,7 +45,7 @@ package struct CapacityMeasurement: Sendable, Hashable {
 
     static let options = [
         MethodOption("label", .text, "Its name in the picture. A measurement with the same label is replaced."),
-        MethodOption("throughput", .number(0...1e15), "What was measured."),
+        MethodOption("throughput", .number(0...1e15), "The measured throughput."),
         MethodOption("perHour", .number(0...1e9), "Dollars per hour."),
         MethodOption("size", .number(1...1e6), "How many machines, as in cost.usl.", default: "1"),
     ]

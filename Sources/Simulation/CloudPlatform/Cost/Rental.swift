@@ -1,24 +1,24 @@
 import SimKernel
 
-/// Something that is paid for by the hour, whether it is used or not.
+/// A resource that is billed by the hour, whether it is used or not.
 struct Rental: Sendable, Hashable {
     enum Kind: String, Sendable, CaseIterable {
-        /// A server of a service, and a balancer before them; a database of any kind, and what its disk costs.
+        /// `server` is a server of a service, `database` a database of any kind, and `storage` a database's disk.
         case database, storage, instance, node, server, balancer
     }
 
     let kind: Kind
-    /// Whose it is, such as a shard.
+    /// The name of the billed resource, such as a shard.
     let resource: String
-    /// What the price is of, such as a tier.
+    /// The price list item, such as a tier.
     let item: String
     var quantity: Double
-    /// Dollars of all of them.
+    /// Dollars per hour for the whole quantity.
     let perHour: Double
-    /// When it began, where that is known better than by looking; else it counts from when it was first seen.
+    /// The exact start time, if known. Otherwise billing starts when the rental is first observed.
     var since: Micros?
 
-    /// The same thing in the same quantity.
+    /// Compares everything except `since`.
     func isSame(as other: Rental) -> Bool {
         kind == other.kind && resource == other.resource && item == other.item && quantity == other.quantity
             && perHour == other.perHour

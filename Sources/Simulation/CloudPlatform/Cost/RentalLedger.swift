@@ -1,15 +1,15 @@
 import SimKernel
 
-/// What was rented when.
+/// The history of rentals and of traffic between regions.
 struct RentalLedger: Sendable {
     struct Entry: Sendable {
         let rental: Rental
         let from: Micros
-        /// Nil as long as it runs.
+        /// Nil while the rental is active.
         var to: Micros?
     }
 
-    /// It was gone at this time; the next check closes its line at that time.
+    /// Records when a resource was released. The next `observe` closes its entry at that time.
     mutating func end(_ resource: String, at time: Micros) {
         ends.append((resource, time))
         isStale = true
@@ -19,26 +19,26 @@ struct RentalLedger: Sendable {
     struct Flow: Sendable {
         let resource: String
         var sent = Series()
-        /// Sent since then, in bytes.
+        /// Bytes sent since the last sample in `sent`.
         var open: Int64 = 0
     }
 
-    /// The newest that are kept of those that are over; the older half goes when there are twice as many.
+    /// Closed entries are trimmed to this many when there are twice as many.
     static let kept = 10_000
 
     private(set) var open: [Entry] = []
     private var closed = PersistentArray<Entry>()
-    /// Before this time nothing is known any more.
+    /// The history before this time has been discarded.
     private(set) var knownSince: Micros = 0
-    /// Bytes sent from region to region, by who sent them, in the order of their first.
+    /// Traffic between regions by sender, in the order of first use.
     private(set) var flows: [Flow] = []
-    /// Something may have come or gone since the last check.
+    /// Whether rentals may have changed since the last `observe`.
     var isStale = false
-    /// What has gone since then, and when.
+    /// Resources released since the last `observe`.
     private var ends: [(resource: String, at: Micros)] = []
     private var sizes: [(shard: String, bytes: Int64)] = []
 
-    /// Begins what is new and ends what is gone. Takes time in proportion to what runs.
+    /// Opens entries for new rentals and closes those that have ended. The cost grows with the number of rentals.
     mutating func observe(_ rentals: [Rental], at time: Micros) {
         let ends = self.ends
         isStale = false
@@ -66,7 +66,7 @@ struct RentalLedger: Sendable {
         closed.append(entry)
     }
 
-    /// All that ran at some time in the window, oldest first, and the hours that it did.
+    /// The rentals that were active during the window, oldest first, with their hours in it.
     func spans(from: Micros, to: Micros) -> [(rental: Rental, hours: Double)] {
         (Array(closed) + open).compactMap { entry in
             let span = min(entry.to ?? to, to) &- max(entry.from, from)
@@ -74,7 +74,7 @@ struct RentalLedger: Sendable {
         }
     }
 
-    /// What grew on a shard, in bytes, since the last check.
+    /// How many bytes a shard has grown by since the last call.
     mutating func growth(of shard: String, to bytes: Int64) -> Int64 {
         guard let index = sizes.firstIndex(where: { $0.shard == shard }) else {
             sizes.append((shard, bytes))
@@ -94,7 +94,7 @@ struct RentalLedger: Sendable {
         flows[index].open = overflow ? .max : sum
     }
 
-    /// What was sent since it was last settled counts as of now.
+    /// Records the bytes sent since the last call as a sample at `time`.
     mutating func settleTraffic(at time: Micros) {
         for index in flows.indices where flows[index].open > 0 {
             flows[index].sent.append(at: time, Double(flows[index].open))

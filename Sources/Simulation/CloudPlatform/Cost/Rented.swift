@@ -1,19 +1,19 @@
 import ShardCluster
 import SimKernel
 
-/// What runs now and has a price.
+/// Collects the billable resources that are running now.
 extension Platform {
-    /// Notices what is new and what is gone: with each sample, and after each call that succeeds.
+    /// Updates the ledger. Called at each sample and after each successful call.
     mutating func observeRentals(_ cluster: Cluster) {
         rentals.observe(rented(cluster), at: now)
     }
 
-    /// What comes and goes between two samples is paid for from and until then.
+    /// Updates a stale ledger, so that resources that start or stop between samples are billed for the exact time.
     mutating func observeChanges(_ cluster: Cluster) {
         if rentals.isStale { observeRentals(cluster) }
     }
 
-    /// Notes what members in other regions than their primary's had to be sent.
+    /// Records replication traffic to members outside their primary's region.
     mutating func observeTraffic(_ cluster: Cluster) {
         guard hasCluster else { return rentals.settleTraffic(at: now) }
         cluster.forEachPresentShard { shard in
@@ -54,7 +54,7 @@ extension Platform {
         return rentals
     }
 
-    /// The shard's members by tier, and what its disks have beyond the tier's own.
+    /// Appends the shard's members by tier, and any disk space and IOPS beyond the tier's defaults.
     private func append(_ shard: Shard, to rentals: inout [Rental]) {
         let set = shard.replicaSet
         var tiers: [(name: String, members: Int)] = []

@@ -1,6 +1,6 @@
-/// What runs beside the cluster and has a price: services, balancers, replicated databases, leaders of stores.
+/// Billable resources outside the cluster: services, balancers, replicated databases and store leaders.
 extension Platform {
-    /// Servers are paid for from their order until they have left; balancers as long as they are there, down or not.
+    /// A server is billed from when it is requested until it is removed. A balancer is billed even while it is down.
     func appendServices(to rentals: inout [Rental]) {
         for (place, service) in traffic.services.enumerated() {
             let isStore = traffic.services.contains { $0.store == Int32(place) }
@@ -30,11 +30,11 @@ extension Platform {
         }
     }
 
-    /// The gigabytes by which a managed disk grows, and the fewest that one has (Amazon RDS: 20).
+    /// A managed disk grows in steps of this size, from a minimum of 20 GB as in Amazon RDS.
     private static let diskStepGB = 10.0
     private static let minDiskGB = 20.0
 
-    /// Each member is a server of its own, whatever its state; PostgreSQL's have disks that grow with the data.
+    /// Each member is billed as a server, whatever its state. PostgreSQL members also have disks sized to the data.
     func appendDatabases(to rentals: inout [Rental]) {
         let gigabyte = Double(1 << 30)
         for database in databases.all {
@@ -76,10 +76,10 @@ extension Platform {
 }
 
 extension ServiceSettings {
-    /// Gigabytes for a vCPU where nothing is said: the least that AWS Fargate has.
+    /// The default memory per vCPU: the minimum on AWS Fargate.
     private static let gigabytesPerCPU = 2.0
 
-    /// A server of the service: what it requests, or else a vCPU for each worker.
+    /// The billed size of one server: its resource requests, or by default one vCPU per worker.
     var rentedSize: (cpus: Double, memoryGB: Double) {
         let cpus = resources.cores ?? Double(workers)
         return (cpus, resources.gibibytes ?? cpus * Self.gigabytesPerCPU)

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The balancer's checks, one list for reads and one for writes, as HAProxy beside Patroni has them.
+/// The balancer's health checks, one for reads and one for writes, as in HAProxy with Patroni.
 extension ReplicatedDatabase {
     mutating func checkServers(_ now: Micros) {
         guard now % settings.checkInterval == 0 else { return }
@@ -22,7 +22,7 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// HAProxy's word for a server's state among those that read.
+    /// The server's status in the read backend, as HAProxy reports it.
     func status(_ index: Int) -> String {
         let member = members[index]
         if !member.answers.isUp { return "DOWN" }

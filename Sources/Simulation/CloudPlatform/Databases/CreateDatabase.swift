@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a learner may say of a database, as it is made and later.
+/// `databases.create` and `databases.configure`.
 extension Platform {
     mutating func createDatabase(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
@@ -17,7 +17,8 @@ extension Platform {
             )
         }
         guard !databases.all.contains(where: { $0.name == name }) else {
-            throw .illegalOperation("Database \(name) already exists. Choose another name.")
+            throw .illegalOperation(
+                "Database \(name) already exists. Choose another name, or change it with databases.configure.")
         }
         guard databases.all.count < ReplicatedDatabase.limit else {
             throw .badValue("A sandbox can have at most \(ReplicatedDatabase.limit) databases.")
@@ -61,7 +62,7 @@ extension Platform {
 }
 
 extension DatabaseSettings {
-    /// What stays as it is made, with defaults for a small server of the engine.
+    /// Reads the settings that are fixed at creation. The defaults describe a small server of the engine.
     init(_ options: Options) throws(CommandError) {
         let word = try options.required("engine")
         guard let engine = Engine(rawValue: word) else {
@@ -87,7 +88,7 @@ extension DatabaseSettings {
             backlogBytes: isPostgres ? 1_073_741_824 : 1_048_576)
     }
 
-    /// What may be changed while it runs.
+    /// Applies the settings that can change while the database runs.
     mutating func change(_ options: Options) throws(CommandError) {
         let owner = options.owner
         delay = try options.length("delay") ?? delay
@@ -138,7 +139,7 @@ extension DatabaseSettings {
         minimumReplicasLag = try options.length("minimumReplicasLag") ?? minimumReplicasLag
     }
 
-    /// Commits that can never be confirmed are refused as they are asked for.
+    /// Rejects settings under which no commit could ever be confirmed.
     func checkStandbys(_ replicas: Int, _ owner: String) throws(CommandError) {
         guard synchronous.count <= replicas, minimumReplicas <= replicas else {
             throw .badValue(

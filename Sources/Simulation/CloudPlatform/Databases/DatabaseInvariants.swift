@@ -1,6 +1,6 @@
-/// What holds after every tick, whatever has failed.
+/// Invariants that hold after every tick, under any failure.
 extension ReplicatedDatabase {
-    /// What is broken; empty when all holds.
+    /// The violated invariants; empty if all hold.
     func violations() -> [String] {
         var found: [String] = []
         func must(_ holds: Bool, _ what: String) { if !holds { found.append(what) } }

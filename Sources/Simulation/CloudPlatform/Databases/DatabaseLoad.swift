@@ -1,8 +1,8 @@
 import SimKernel
 
-/// What clients ask for a second; within a tick the requests come evenly.
+/// Client requests per second, spread evenly within a tick.
 struct DatabaseLoad: Sendable, Hashable {
-    /// More than a member can do is allowed, more than can be counted is not.
+    /// High enough to overload a member, and low enough that the counters cannot overflow.
     static let limit: Int64 = 1_000_000
 
     var reads: Int64 = 0
@@ -10,7 +10,7 @@ struct DatabaseLoad: Sendable, Hashable {
     private var readsOwed: Int64 = 0
     private var writesOwed: Int64 = 0
 
-    /// The requests of one tick; rests are carried on.
+    /// The requests of one tick. Fractions carry over to the next tick.
     mutating func next(_ tick: Micros) -> (reads: Int64, writes: Int64) {
         let second = Micros.seconds(1 as Int64)
         readsOwed += reads * tick

@@ -1,18 +1,18 @@
 package import SimKernel
 
-/// One server of a replicated database: its process, its place in the log, and the work that waits there.
+/// One server of a replicated database: its process, its log position and its queued requests.
 package struct DatabaseMember: Sendable {
     package enum State: Sendable, Hashable {
-        /// Its container starts.
+        /// Its container is starting.
         case starting(until: Micros)
-        /// A base backup or full synchronisation from the primary; bytes still to come.
+        /// It receives a base backup or full synchronisation from the primary; `rest` is the bytes remaining.
         case copying(rest: Int64)
-        /// It throws away what the others do not have (pg_rewind).
+        /// It discards the log that diverged from the new timeline (pg_rewind).
         case rewinding(until: Micros)
         case running
-        /// It replays what it has and then takes writes.
+        /// It replays the rest of its log before it accepts writes.
         case promoting
-        /// It restarts then, or on request.
+        /// It restarts at `until`, or on request.
         case down(until: Micros?)
 
         package var name: String {
@@ -30,18 +30,18 @@ package struct DatabaseMember: Sendable {
     package let id: Int
     package let name: String
     package var state: State
-    /// Cut off from the other members and from who watches over them; clients still reach it.
+    /// Whether it is partitioned from the other members and the operator or Sentinels. Clients still reach it.
     package var isCutOff = false
-    /// Since when it was last cut off.
+    /// When it was last cut off.
     var cutOffAt: Micros = 0
-    /// Of the clients, the part that is cut off with it and knows no other primary.
+    /// The fraction of clients that are cut off with it and do not learn of a new primary.
     var strandedClients = 0.0
-    /// The balancer sends it nothing new.
+    /// Whether the balancer has stopped sending it new reads.
     var isDraining = false
 
     /// End of the log that it has on disk (PostgreSQL's flush_lsn) or has applied (Redis's offset).
     package var position: Int64 = 0
-    /// The same a tick ago.
+    /// `position` one tick ago.
     var positionBefore: Int64 = 0
     package var replayed: Int64 = 0
     /// The last timeline that it followed.
@@ -53,22 +53,22 @@ package struct DatabaseMember: Sendable {
     package var writesWaiting: Int64 = 0
     /// The fraction of a connection that writes carry into the next tick, so that rounding does not starve rare writes.
     var writeSlotRemainder = 0.0
-    /// Processor time left over that was too short for one more request.
+    /// Leftover processor time, too short for another request, that carries over to the next tick.
     var credit = 0.0
-    /// Means of the last tick.
+    /// Mean latencies in the last tick.
     var readLatency: Micros = 0
     var writeLatency: Micros = 0
     var inFlight: Int64 = 0
     var memoryBytes: Int64 = 0
     var oomKills = 0
 
-    /// Processor time used since it was last sampled, and since when.
+    /// Processor time used since `sampledAt`.
     var busy = 0.0
     var sampledAt: Micros = 0
-    /// Of 100, over the last full interval between samples.
+    /// CPU usage in percent over the last full sampling interval.
     var cpu = 0.0
 
-    /// For reads: whether it answers. For writes: whether it is the primary.
+    /// The health checks: `answers` tests whether it can serve reads, `leads` whether it is the primary.
     var answers = HealthCheck()
     var leads = HealthCheck()
     var sessions: Int64 = 0
@@ -83,11 +83,11 @@ package struct DatabaseMember: Sendable {
 
     package var isRunning: Bool { state == .running }
     package var isUp: Bool { state == .running || state == .promoting }
-    /// Whether the others reach it.
+    /// Whether the other members can reach it.
     var isReachable: Bool { isUp && !isCutOff }
     var isCopying: Bool { if case .copying = state { true } else { false } }
 
-    /// What a stop of its process leaves: the log, and nothing that waited.
+    /// Stops the process. The log survives; queued requests are dropped.
     mutating func stop(until: Micros?) {
         state = .down(until: until)
         (readsWaiting, writesWaiting, inFlight, memoryBytes, credit) = (0, 0, 0, 0, 0)

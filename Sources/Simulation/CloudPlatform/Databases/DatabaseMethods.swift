@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 import SimKernel
 
-/// A member of a database, by positions.
+/// The indices of a database and one of its members.
 struct MemberPlace {
     let database: Int
     let member: Int

@@ -1,10 +1,10 @@
 package import SimKernel
 
-/// What is sampled of a member that runs.
+/// The metrics sampled from a running member.
 struct DatabaseMemberSample: Sendable {
     let cpu: Double
     let memory: Double
-    /// Of a replica: bytes, and time.
+    /// The replication lag; nil for a primary.
     let lag: (bytes: Int64, time: Micros)?
 
     static let meter = Meter<DatabaseMemberSample>(
@@ -78,17 +78,17 @@ extension Platform {
 }
 
 extension DatabaseSettings {
-    /// Of 100.
+    /// The member's memory use as a percentage of its limit.
     func memoryShare(_ member: DatabaseMember) -> Double {
         100 * Double(member.memoryBytes) / Double(memoryBytes)
     }
 }
 
 extension ReplicatedDatabase {
-    /// Log that it has not replayed.
+    /// Bytes of log that the member has not replayed.
     func lagBytes(_ index: Int) -> Int64 { max(0, end - members[index].replayed) }
 
-    /// How long ago the primary was where it is.
+    /// How long ago the primary was at the position that the member has replayed.
     package func lag(_ index: Int, at now: Micros) -> Micros {
         pace.lag(of: members[index].replayed, end: end, at: now)
     }

@@ -5,7 +5,7 @@ extension DatabaseSettings {
     static let name = MethodOption(
         "name", .text, "Its name: lowercase letters, digits, - and _. Members are name-1, name-2 and so on.")
 
-    /// What stays as it was created.
+    /// Options that are fixed at creation.
     static let fixed: [MethodOption] = [
         name,
         MethodOption("engine", .choice(Engine.allCases.map(\.rawValue)), "The kind of server."),
@@ -25,7 +25,7 @@ extension DatabaseSettings {
             "Requests that a member takes at once: 100 in PostgreSQL, 1000 in Redis."),
     ]
 
-    /// What may change while the database runs.
+    /// Options that can change while the database runs.
     static let changeable: [MethodOption] =
         [
             MethodOption(
@@ -60,7 +60,7 @@ extension DatabaseSettings {
             MethodOption("fall", .integer(1...100), "Failed checks until a server is down.", default: "3"),
         ]
 
-    /// What belongs to PostgreSQL's operator, and to Redis's Sentinels.
+    /// Options of PostgreSQL's operator and Redis's Sentinels.
     private static let watch: [MethodOption] = [
         MethodOption("lease", long, "PostgreSQL: how long the primary's lock lasts.", default: "\"30s\""),
         MethodOption("loopWait", long, "PostgreSQL: time between two rounds of the operator.", default: "\"10s\""),

@@ -5,15 +5,15 @@ import SimKernel
 /// The replicated databases of a sandbox and the hosts that they run on.
 package struct DatabaseRegistry: Sendable {
     package var all: [ReplicatedDatabase] = []
-    /// What the hosts have for all members together.
+    /// The hosts' total capacity, shared by all members.
     var cpus = 16.0
     var memoryBytes: Int64 = 68_719_476_736
-    /// How many were ever made.
+    /// The number of databases ever created.
     var made = 0
-    /// The next tick is in the queue.
+    /// Whether the next tick is scheduled.
     var isTicking = false
 
-    /// - Throws: BadValue (2) naming the databases that there are.
+    /// - Throws: BadValue (2), listing the existing databases.
     func index(named name: String) throws(CommandError) -> Int {
         guard let index = all.firstIndex(where: { $0.name == name }) else {
             let names = all.map(\.name).joined(separator: ", ")
@@ -27,7 +27,7 @@ package struct DatabaseRegistry: Sendable {
     var cpusInUse: Double { all.reduce(0) { $0 + $1.settings.cpus * Double($1.members.count) } }
     var memoryInUse: Int64 { all.reduce(0) { $0 + $1.settings.memoryBytes * Int64($1.members.count) } }
 
-    /// Why so many members more cannot be placed; nil if they can.
+    /// Why the hosts cannot fit this many more members; nil if they can.
     func shortage(of members: Int, _ settings: DatabaseSettings) -> String? {
         let cpusFree = cpus - cpusInUse
         let memoryFree = memoryBytes - memoryInUse

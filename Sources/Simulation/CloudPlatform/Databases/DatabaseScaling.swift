@@ -1,11 +1,11 @@
 import BSON
 import SimKernel
 
-/// Replicas more and fewer.
+/// Adds and removes replicas.
 extension Platform {
-    /// Sets the number of replicas; who is new gets a copy before it serves.
+    /// Sets the number of replicas. A new replica copies the data before it serves.
     ///
-    /// - Returns: why it cannot be; then nothing has changed.
+    /// - Returns: The reason for a refusal, in which case nothing has changed; nil on success.
     mutating func resizeDatabase(_ index: Int, to count: Int, because reason: String) -> String? {
         let (name, before) = (databases.all[index].name, databases.all[index].replicaCount)
         guard ReplicatedDatabase.replicas.contains(count) else {
@@ -32,10 +32,10 @@ extension Platform {
 }
 
 extension ReplicatedDatabase {
-    /// Whether commits would wait without end with so many replicas.
+    /// Whether commits would wait forever with this many replicas.
     func wouldHang(with count: Int) -> Bool { settings.synchronous.count > count }
 
-    /// Takes away one that does not serve, or else the newest; the primary stays.
+    /// Removes a replica that is not up, or else the newest one. The primary is never removed.
     mutating func removeReplica(_ now: Micros) {
         let replicas = members.indices.filter { members[$0].id != primary }
         guard let index = replicas.last(where: { !members[$0].isUp }) ?? replicas.last else { return }

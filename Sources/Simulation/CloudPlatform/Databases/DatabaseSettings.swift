@@ -1,12 +1,12 @@
 import SimKernel
 
-/// How a replicated database is set up. What a learner may change later is `var`.
+/// The settings of a replicated database. Those that a learner can change later are `var`.
 package struct DatabaseSettings: Sendable, Hashable {
     package enum Engine: String, Sendable, CaseIterable {
         case postgres, redis
     }
 
-    /// Where reads go, and who stands by for them.
+    /// Which members serve reads, and which are backups.
     enum Reads: String, Sendable, CaseIterable {
         /// Round robin over the replicas; the primary is the backup.
         case replicas
@@ -17,32 +17,32 @@ package struct DatabaseSettings: Sendable, Hashable {
     }
 
     enum FailOver: String, Sendable, CaseIterable {
-        /// Only `databases.promote`.
+        /// Failover happens only through `databases.promote`.
         case manual
-        /// An operator with a lease, as Patroni is, or Sentinels.
+        /// Failover by an operator with a lease, like Patroni, or by Sentinels.
         case automatic
     }
 
     package let engine: Engine
-    // Each member's limits, as a container has them.
+    // Each member's container limits.
     var cpus: Double
     var memoryBytes: Int64
     let dataBytes: Int64
-    /// What a write adds to the data.
+    /// Bytes that each write adds to the data.
     let growthBytes: Int64
-    /// Log that a write makes.
+    /// Bytes of log that each write generates.
     let writeBytes: Int64
     // Processor time of each kind of work.
     let readCost: Micros
     let writeCost: Micros
     let replayCost: Micros
-    /// One way between two members.
+    /// One-way latency between two members.
     var delay: Micros
-    /// Of the primary's link to its replicas.
+    /// The bandwidth of the primary's link to its replicas.
     var bytesPerSecond: Int64
-    /// Requests that a member takes at once.
+    /// The maximum number of concurrent requests per member.
     let connections: Int64
-    /// What a reconnecting replica can still be sent: WAL kept for its slot, or the replication backlog.
+    /// The log retained for a reconnecting replica: the WAL kept for its slot, or Redis's replication backlog.
     var backlogBytes: Int64
 
     var synchronous = SynchronousStandbys.off
@@ -68,10 +68,10 @@ package struct DatabaseSettings: Sendable, Hashable {
     var rise = 2
     var fall = 3
 
-    /// A write on the primary waits so long for its disk; Redis writes to its disk later.
+    /// How long a write on the primary waits for the disk. Redis flushes in the background.
     var flushTime: Micros { engine == .postgres ? .milliseconds(1) : 0 }
 
-    /// Processor time that one member has for requests in a tick; Redis works on them with one thread.
+    /// A member's processor time for requests in a tick. Redis uses a single thread.
     func capacity(of tick: Micros) -> Double {
         (engine == .redis ? min(1, cpus) : cpus) * Double(tick)
     }

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A database as what a scaler scales: the size is the number of replicas, the instances are all members.
+/// A database as a scaling target.
 extension Platform {
     /// What a scaler sees: its size is the number of replicas, its instances are all members.
     func databaseScalingMetrics(_ name: String) -> ScalingMetrics? {
@@ -20,7 +20,7 @@ extension Platform {
             isSettled: database.members.allSatisfy { $0.id == database.primary || $0.answers.isUp })
     }
 
-    /// - Returns: why it cannot be; then nothing has changed.
+    /// - Returns: The reason for a refusal, in which case nothing has changed; nil on success.
     mutating func resizeDatabase(_ name: String, to count: Int, because reason: String) -> String? {
         guard let index = databases.all.firstIndex(where: { $0.name == name }) else {
             return "database/\(name) is gone"
@@ -28,7 +28,7 @@ extension Platform {
         return resizeDatabase(index, to: count, because: reason)
     }
 
-    /// Takes back replicas that have not come to serve.
+    /// Removes the newest replicas that are not up, keeping at least one replica.
     mutating func abandonDatabaseResize(_ name: String) {
         guard let index = databases.all.firstIndex(where: { $0.name == name }) else { return }
         while databases.all[index].replicaCount > 1, let last = databases.all[index].members.last, !last.isUp {

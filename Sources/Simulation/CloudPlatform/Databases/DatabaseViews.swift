@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// A place in the log as PostgreSQL writes it: two halves of 32 bits in hexadecimal digits.
+/// Formats a log position as a PostgreSQL LSN: two 32-bit halves in hexadecimal.
 enum LogPosition {
     /// Where a new cluster's log begins.
     static let start: Int64 = 0x0300_0000
@@ -81,7 +81,7 @@ extension ReplicatedDatabase {
         ]
     }
 
-    /// Further behind than the link brings in a tick.
+    /// Whether the member lags by more than the link can transfer in one tick.
     private func isCatchingUp(_ index: Int) -> Bool { end - members[index].position > settings.bytesPerSecond / 10 }
 
     private func syncState(_ index: Int, _ place: Int?) -> String {
@@ -115,7 +115,7 @@ extension ReplicatedDatabase {
         return document
     }
 
-    /// HAProxy's statistics of the servers that read, under its names; `backup`, `reads` and `writes` are our own.
+    /// HAProxy's statistics for the read backend, with its field names. We add `backup`, `reads` and `writes`.
     func balancerView(at now: Micros) -> [BSONDocument] {
         let active = readServers
         return members.indices.map { index in

@@ -1,11 +1,11 @@
 import BSON
 import SimKernel
 
-/// How a member comes to follow the primary: base backup, rewind, catching up.
+/// How a member starts to follow the primary: base backup, rewind and catch-up.
 extension ReplicatedDatabase {
-    /// PostgreSQL's rewind looks through the log since the fork before it copies blocks.
+    /// The time that pg_rewind takes to scan the log since the fork, before it copies blocks.
     private static let rewindTime: Micros = .seconds(5 as Int64)
-    /// Forks that are remembered; who is older than all begins with a copy.
+    /// The number of forks kept. A member on an older timeline needs a full copy.
     static let forkLimit = 1_000
 
     mutating func addMember(_ state: DatabaseMember.State, at now: Micros) -> Int {
@@ -36,7 +36,7 @@ extension ReplicatedDatabase {
             [("member", .string(members[index].name)), ("state", .string(members[index].state.name))])
     }
 
-    /// All data, and the log from where the primary is as the copy begins.
+    /// Starts a full copy of the data. Streaming will begin at the primary's current position.
     mutating func beginCopy(_ index: Int, _ now: Micros) {
         members[index].stop(until: nil)
         members[index].state = .copying(rest: bytesOfData)
@@ -55,18 +55,19 @@ extension ReplicatedDatabase {
         catchUp(index, now)
     }
 
-    /// While it copied or rewound another timeline may have begun.
+    /// Follows the current timeline, which may have changed during a copy or rewind.
     private mutating func catchUp(_ index: Int, _ now: Micros) {
         guard members[index].timeline != timeline, !members[index].isCutOff else { return }
         follow(index, now)
     }
 
-    /// What a member holds of data, without its buffers.
+    /// The size of a member's data, excluding buffers.
     var bytesOfData: Int64 { settings.dataBytes + settings.growthBytes * (end / settings.writeBytes) }
 
-    /// A process is there again, with all that it had: Redis writes its log before it answers.
+    /// Restarts a member with all its data: Redis writes its log before it answers.
     ///
-    /// A Redis that was ended has a new replication id, so its replicas, or it itself, start a full synchronisation.
+    /// A restarted Redis has a new replication id, so it (or, for a primary, each replica) starts a full
+    /// synchronisation.
     mutating func restart(_ index: Int, _ now: Micros) {
         members[index].state = .running
         telling(index)
@@ -80,7 +81,7 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// Up to where a member's history is the present one.
+    /// The position up to which a member's log matches the current timeline.
     func common(with member: DatabaseMember) -> Int64 {
         forks.reduce(.max) { $1.timeline >= member.timeline ? min($0, $1.position) : $0 }
     }
@@ -113,9 +114,9 @@ extension ReplicatedDatabase {
         members[index].timeline = timeline
     }
 
-    /// Bytes of the present history beyond a position that were never acknowledged.
+    /// The bytes of the current timeline beyond `position` that were never acknowledged.
     ///
-    /// A later fork cuts what lies beyond it from what an earlier one left.
+    /// A later fork truncates what an earlier fork kept.
     private func unacknowledgedBytes(beyond position: Int64) -> Int64 {
         var bytes: Int64 = 0
         var top = Int64.max
@@ -127,7 +128,7 @@ extension ReplicatedDatabase {
         return bytes
     }
 
-    /// The history continues from `position`, where `index` is: what lies beyond is gone.
+    /// Starts a new timeline at `position`, where member `index` is. The log beyond it is lost.
     mutating func fork(at position: Int64, by index: Int, _ now: Micros) {
         let kept = whole(position)
         let size = settings.writeBytes

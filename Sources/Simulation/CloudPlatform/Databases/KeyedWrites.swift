@@ -14,10 +14,10 @@ package struct KeyedWrites: Sendable {
         package let number: Int
         package let key: String
         let value: String
-        /// Where it ends in the log of its timeline.
+        /// The write's end position in the log of its timeline.
         let position: Int64
         let timeline: Int
-        /// The member that took it as a primary beside the primary; nil for all others.
+        /// The id of the rival primary that accepted it during a split brain; nil otherwise.
         let rival: Int?
         package var fate: Fate
     }
@@ -25,7 +25,7 @@ package struct KeyedWrites: Sendable {
     static let limit = 1_000
     static let textLimitBytes = 1_024
     package private(set) var all: [Write] = []
-    /// Those from here on may still change.
+    /// The index from which `acknowledge(to:)` looks for waiting writes.
     private var settled = 0
 
     mutating func append(
@@ -38,7 +38,7 @@ package struct KeyedWrites: Sendable {
                 fate: isAcknowledged ? .acknowledged : .waiting))
     }
 
-    /// What a rival took is gone.
+    /// Marks the writes that a rival primary accepted as lost.
     mutating func lose(on rival: Int) {
         for index in all.indices where all[index].rival == rival {
             switch all[index].fate {
@@ -58,7 +58,7 @@ package struct KeyedWrites: Sendable {
         }
     }
 
-    /// Those beyond are lost; earlier unacknowledged ones are kept, and are never acknowledged.
+    /// Marks writes beyond `position` as lost. Earlier waiting writes are kept but never acknowledged.
     mutating func fork(at position: Int64) {
         for index in all.indices where all[index].rival == nil {
             let isBeyond = all[index].position > position
@@ -72,7 +72,7 @@ package struct KeyedWrites: Sendable {
         settled = all.count
     }
 
-    /// The last value of a key on the disk of a rival: its own writes, and all of its timeline before.
+    /// A key's last value on a rival primary, which has its own writes and the earlier history of its timeline.
     func value(_ key: String, ofRival rival: Int, timeline: Int, _ forks: [ReplicatedDatabase.Fork]) -> String? {
         all.last { write in
             guard write.key == key, write.timeline <= timeline else { return false }
@@ -83,7 +83,7 @@ package struct KeyedWrites: Sendable {
         }?.value
     }
 
-    /// The last value of a key among the first bytes of the log; nil if there is none.
+    /// A key's last value in the log up to `position`; nil if there is none.
     func value(_ key: String, to position: Int64) -> String? {
         all.last { write in
             write.key == key && write.rival == nil && write.position <= position && write.fate != .lost

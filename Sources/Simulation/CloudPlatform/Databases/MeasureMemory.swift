@@ -1,10 +1,10 @@
 import BSON
 import SimKernel
 
-/// What members keep in memory, and what happens at a container's limit.
+/// Members' memory use, and out-of-memory kills at the container's limit.
 extension ReplicatedDatabase {
     private static let mebibyte: Int64 = 1_048_576
-    /// A killed container is started again so much later, and recovers.
+    /// The delay before a killed container restarts.
     static let restartTime: Micros = .seconds(5 as Int64)
 
     mutating func measureMemory(_ now: Micros) {
@@ -18,12 +18,12 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// A process of its own for each connection, and shared buffers of a quarter of the limit at most.
+    /// One process per connection, plus shared buffers of at most a quarter of the limit.
     private func postgresMemory(_ index: Int) -> Int64 {
         64 * Self.mebibyte + min(bytesOfData, settings.memoryBytes / 4) + 8 * Self.mebibyte * members[index].inFlight
     }
 
-    /// All data, 20 KB for each connection, what replicas have not read yet, and while one copies the pages that change.
+    /// The data, 20 KB per connection, the replicas' unread log, and copy-on-write pages during a full synchronisation.
     private func redisMemory(_ index: Int) -> Int64 {
         var bytes = 10 * Self.mebibyte + bytesOfData + 20_480 * members[index].inFlight
         guard members[index].id == primary else { return bytes }
@@ -37,7 +37,7 @@ extension ReplicatedDatabase {
         return bytes
     }
 
-    /// Its process ends; a copy that it took has to start over.
+    /// Kills a member's process. A copy in progress has to start over.
     mutating func fail(member index: Int, until: Micros?, _ now: Micros) {
         let wasCopying = members[index].isCopying
         if members[index].state == .promoting { isFenced = false }

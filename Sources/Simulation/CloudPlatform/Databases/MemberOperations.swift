@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension ReplicatedDatabase {
-    /// - Throws: BadValue (2) naming the members that there are.
+    /// - Throws: BadValue (2), listing the existing members.
     func place(_ name: String) throws(CommandError) -> Int {
         guard let place = member(named: name) else {
             let names = members.map(\.name).joined(separator: ", ")
@@ -13,7 +13,7 @@ extension ReplicatedDatabase {
         return place
     }
 
-    /// A member that is reached again finds its way back.
+    /// Resumes replication for a member that is reachable again.
     mutating func rejoin(_ index: Int, _ now: Micros) {
         if members[index].id == primary {
             for other in members.indices where other != index && members[other].timeline != timeline {
@@ -83,7 +83,7 @@ extension ReplicatedDatabase {
         return keyed.all[keyed.all.count - 1].document
     }
 
-    /// What a member shows; without one, what the balancer's next server does.
+    /// Reads a key from the named member, or else from the balancer's next server.
     func read(_ key: String, _ name: String?) throws(CommandError) -> String? {
         let index: Int
         if let name {

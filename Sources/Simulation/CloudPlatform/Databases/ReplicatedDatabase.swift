@@ -1,23 +1,23 @@
 import BSON
 package import SimKernel
 
-/// A primary with one to three replicas behind a balancer, in PostgreSQL's way or in Redis's.
+/// A PostgreSQL or Redis primary with one to three replicas behind a balancer.
 ///
-/// Time goes in ticks; within a tick rates are even. All writes of a database take the same number of bytes of log, so
-/// that a position divided by it is the number of writes before it.
+/// Time advances in ticks, and rates are constant within a tick. Every write adds the same number of bytes to the log,
+/// so a position divided by that size is the number of writes before it.
 package struct ReplicatedDatabase: Sendable {
     package static let tick: Micros = .milliseconds(100)
     static let limit = 8
     static let nameLimitBytes = 40
     static let replicas = 1...3
-    /// From the start of a container to its process taking connections.
+    /// The time from a container's start until its process accepts connections.
     static let startTime: Micros = .seconds(4 as Int64)
 
-    /// Where a timeline ended: what a member has beyond it, the others do not.
+    /// The end of a timeline. Any log that a member has beyond it has diverged.
     struct Fork: Sendable, Hashable {
         let timeline: Int
         let position: Int64
-        /// Up to here the old history was acknowledged: later writes are kept, but were never acknowledged.
+        /// The old timeline was acknowledged up to here. Later writes are kept, but were never acknowledged.
         let acknowledgedUpTo: Int64
     }
 
@@ -40,13 +40,13 @@ package struct ReplicatedDatabase: Sendable {
     package var settings: DatabaseSettings
     /// In the order of joining.
     package var members: [DatabaseMember] = []
-    /// How many have ever joined.
+    /// The number of members that have ever joined.
     var numbered = 0
-    /// Who takes writes, by id. It stays that until another one is promoted, down or not.
+    /// The primary's id. It changes only on promotion, even if the primary is down.
     package var primary = 0
-    /// The primary takes no more writes: its lease has run out, or it hands over.
+    /// Whether the primary rejects writes because its lease has expired or it is handing over.
     package var isFenced = false
-    /// Old primaries that do not know that they are.
+    /// Former primaries that do not know they have been replaced.
     var rivals: [RivalPrimary] = []
     package var timeline = 1
     var forks: [Fork] = []
@@ -54,15 +54,14 @@ package struct ReplicatedDatabase: Sendable {
     var load = DatabaseLoad()
     var watch = PrimaryWatch()
     package var keyed = KeyedWrites()
-    /// The primary's positions, one a second.
     var pace = Pace()
-    /// Whose turn it is.
+    /// The round-robin position for reads.
     var turn = 0
     var generator: Generator
     var pendingEvents: [PendingEvent] = []
     /// An injected bug: commits are acknowledged without asking the standbys.
     package var forgetsStandbys = false
-    /// Another one: a fenced primary takes writes.
+    /// An injected bug: a fenced primary accepts writes.
     package var ignoresFence = false
     /// The most recent loss of writes; not part of the state hash.
     var lastLoss: Loss?
@@ -79,7 +78,7 @@ package struct ReplicatedDatabase: Sendable {
         self.generator = generator
     }
 
-    /// All that happens in a tick.
+    /// Runs one tick.
     mutating func run(until now: Micros, sharesConnections: Bool) {
         advanceMembers(now)
         takeRequests(now, sharesConnections: sharesConnections)
@@ -99,13 +98,13 @@ package struct ReplicatedDatabase: Sendable {
 
     func member(named name: String) -> Int? { members.firstIndex { $0.name == name } }
 
-    /// The primary's place among the members: there always is one.
+    /// The primary's index in `members`. There is always a primary.
     package var primaryIndex: Int { index(of: primary) ?? 0 }
 
-    /// The end of the present history.
+    /// The end of the log on the current timeline.
     package var end: Int64 { members[primaryIndex].position }
 
-    /// Those that are starting or copying among them.
+    /// Includes replicas that are still starting or copying.
     var replicaCount: Int { members.count - 1 }
 
     mutating func publish(_ name: NoticeLog.Name, _ fields: [(String, BSONValue)]) {
@@ -127,7 +126,7 @@ package struct ReplicatedDatabase: Sendable {
     }
 }
 
-/// A mean of latencies, each with its count.
+/// A running mean of latencies.
 struct MeanTime: Sendable, Hashable {
     private var sum = 0.0
     private var count: Int64 = 0
@@ -156,7 +155,7 @@ struct Pace: Sendable {
         points.append(point)
     }
 
-    /// Positions beyond a fork are of another history.
+    /// Drops the points beyond a fork, which belong to the old timeline.
     mutating func cut(at position: Int64) {
         while let last = points.last, last.position > position { points.removeLast() }
     }

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The databases in the platform's time.
+/// Drives the databases from the platform's clock.
 extension Platform {
     /// All databases advance by one tick.
     mutating func runDatabases() {
@@ -21,7 +21,7 @@ extension Platform {
         for item in pendingEvents { notify(item.name, item.fields) }
     }
 
-    /// What is broken in any database; empty when all holds.
+    /// The violated invariants of all databases; empty if all hold.
     package var databaseViolations: [String] {
         databases.all.flatMap { database in database.violations().map { "\(database.name): \($0)" } }
     }

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The log's way from the primary to its replicas, and the acknowledgement of what they have.
+/// Log shipping from the primary to its replicas, and the acknowledgement of commits.
 extension ReplicatedDatabase {
     /// Each replica gets what the primary had one delay ago, within its share of the link.
     mutating func ship(_ now: Micros) {
@@ -21,7 +21,7 @@ extension ReplicatedDatabase {
             members[index].position += min(share, max(0, target - members[index].position))
             members[index].heard = now
             if settings.engine == .redis {
-                // Its offset is what it has applied: a command that waits in its buffer dies with the link.
+                // Redis's offset counts only applied commands: buffered ones are lost with the link.
                 members[index].position = min(members[index].position, members[index].replayed + redisReach)
             }
         }
@@ -31,7 +31,7 @@ extension ReplicatedDatabase {
         members[source].positionBefore = members[source].position
     }
 
-    /// The link's bytes of a tick in equal parts; what one does not need, the others have.
+    /// Divides the link's bytes per tick equally. A share that one replica does not need goes to the others.
     private func shares(of open: [Int], _ target: Int64) -> [(index: Int, bytes: Int64)] {
         let wanted = open.map { index -> (index: Int, bytes: Int64) in
             if case .copying(let rest) = members[index].state { return (index, rest) }
@@ -49,7 +49,7 @@ extension ReplicatedDatabase {
         for index in members.indices { members[index].positionBefore = members[index].position }
     }
 
-    /// What a Redis replica can apply in a tick at best.
+    /// The most bytes that a Redis replica can apply in one tick.
     private var redisReach: Int64 {
         Int64(settings.replayCapacity(of: Self.tick) / Double(settings.replayCost) + 1) * settings.writeBytes
     }
@@ -61,14 +61,14 @@ extension ReplicatedDatabase {
         return member.isCopying || (member.isUp && member.timeline == timeline)
     }
 
-    /// Where a member was one delay ago, the tick's growth being even.
+    /// A member's position one delay ago, assuming linear growth during the tick.
     private func position(of index: Int, ago delay: Micros) -> Int64 {
         let member = members[index]
         let growth = max(0, member.position - member.positionBefore)
         return member.position - Int64(Double(growth) * min(1, Double(delay) / Double(Self.tick)))
     }
 
-    /// It is too far behind to be sent the rest: it starts over with a full copy.
+    /// Drops a replica that is too far behind to catch up. It starts over with a full copy.
     private mutating func drop(_ index: Int, _ now: Micros) {
         publish(.databaseMember, [("member", .string(members[index].name)), ("state", .string("dropped"))])
         beginCopy(index, now)
@@ -95,7 +95,7 @@ extension ReplicatedDatabase {
         keyed.acknowledge(to: counts.acknowledgedTo)
     }
 
-    /// The connected standbys, and what the primary knows that each has.
+    /// The connected standbys, with their positions as the primary knows them.
     private var standbys: [(name: String, position: Int64)] {
         members.indices.filter { members[$0].isRunning && isFed($0) }.map { index in
             let known = position(of: index, ago: settings.delay)
@@ -103,7 +103,7 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// Execution and, where a standby is waited for, there and back, its disk, and the commits before in the queue.
+    /// Execution time plus, for a synchronous commit, the longer of the standby's confirmation and the queueing time.
     private func commitTime(_ done: Int64) -> Micros {
         let own = members[primaryIndex].writeLatency
         guard !settings.synchronous.isOff else { return own }
@@ -111,6 +111,6 @@ extension ReplicatedDatabase {
         return own + max(2 * settings.delay + settings.flushTime, Micros(min(queue, 3.6e9)))
     }
 
-    /// Down to the end of a write.
+    /// Rounds a position down to the end of a complete write.
     func whole(_ position: Int64) -> Int64 { position - position % settings.writeBytes }
 }

@@ -1,19 +1,20 @@
 import BSON
 import SimKernel
 
-/// A primary that was cut off, and does not know that another one was promoted: it keeps taking writes of the clients
-/// on its side, and all of them are thrown away when it follows the new one (pg_rewind, or Redis's full synchronisation).
+/// A primary that was cut off and does not know that another member was promoted. It keeps accepting writes from the
+/// clients on its side, and all of them are discarded when it follows the new primary (pg_rewind, or Redis's full
+/// synchronisation).
 struct RivalPrimary: Sendable, Hashable {
     /// The member, by id.
     let member: Int
-    /// Of the clients, the part that knows no other primary.
+    /// The fraction of clients that know no other primary.
     let clients: Double
-    /// Until when its own lease holds, which it cannot renew; nil without an operator.
+    /// When its lease expires, since it cannot renew it; nil without an operator.
     let leaseUntil: Micros?
-    /// Executed and acknowledged since then.
+    /// Writes that it has executed and acknowledged since the promotion.
     var written: Int64 = 0
     var acknowledged: Int64 = 0
-    /// The part of a write that is still to be handed to it.
+    /// The fraction of a write that carries over to the next tick.
     var rest = 0.0
 
     func hash(into trace: inout TraceHash) {
@@ -25,17 +26,17 @@ struct RivalPrimary: Sendable, Hashable {
 extension ReplicatedDatabase {
     func rival(_ index: Int) -> Int? { rivals.firstIndex { $0.member == members[index].id } }
 
-    /// Whether it takes itself for the primary and works on writes.
+    /// Whether the member considers itself the primary and executes writes.
     func actsAsPrimary(_ index: Int) -> Bool { members[index].id == primary || rival(index) != nil }
 
-    /// Those that take writes now.
+    /// The indices of the members that accept writes now.
     func writers(_ now: Micros) -> [Int] {
         members.indices.filter { index in
             room(forWrites: index, now) != nil || rival(index).map { room(forRival: $0, now) != nil } ?? false
         }
     }
 
-    /// The old primary of a promotion continues if it could not be notified: it runs, is cut off, and was not fenced.
+    /// After a promotion, makes the old primary a rival if it is running, cut off and not fenced.
     mutating func leaveRival(_ index: Int, instead: String) {
         members[index].replayed = members[index].position
         guard members[index].isRunning, members[index].isCutOff, !isFenced else { return }
@@ -48,7 +49,7 @@ extension ReplicatedDatabase {
         publish(.databaseSplitBrain, [("member", .string(members[index].name)), ("instead", .string(instead))])
     }
 
-    /// Its history has ended: what it took since the promotion is gone.
+    /// Ends a split brain. The writes that the rival accepted since the promotion are lost.
     mutating func endRival(_ index: Int, _ now: Micros) {
         guard let place = rival(index) else { return }
         let rival = rivals.remove(at: place)
@@ -67,7 +68,7 @@ extension ReplicatedDatabase {
             ])
     }
 
-    /// Writes of the clients on the other side of a cut; the rest of them is for the primary.
+    /// Sends each rival its clients' share of the writes, and returns the number left for the primary.
     mutating func takeRivalWrites(_ count: Int64, among reads: Int64, _ now: Micros) -> Int64 {
         var left = count
         for place in rivals.indices {
@@ -84,8 +85,8 @@ extension ReplicatedDatabase {
         return left
     }
 
-    /// How many writes it may take now; nil where it takes none, as when its lease has run out. It hears of no replica: with min-replicas-to-write it
-    /// stops when the lag that is allowed has passed since the cut.
+    /// How many writes a rival can accept now; nil if it rejects writes, as after its lease has expired. It hears from
+    /// no replica, so with min-replicas-to-write it stops once the allowed lag has passed since it was cut off.
     private func room(forRival place: Int, _ now: Micros) -> Int64? {
         guard let index = index(of: rivals[place].member), members[index].isRunning,
             now < rivals[place].leaseUntil ?? .max
@@ -97,7 +98,7 @@ extension ReplicatedDatabase {
         return max(0, settings.connections - waiting - (rivals[place].written - rivals[place].acknowledged))
     }
 
-    /// What it has executed is acknowledged, unless a commit waits for standbys: it reaches none.
+    /// Acknowledges a rival's writes, unless commits are synchronous: it cannot reach any standby.
     mutating func finishRivalWrites(_ place: Int, _ index: Int, _ done: Int64) {
         rivals[place].written += done
         guard settings.synchronous.isOff else { return }

@@ -3,12 +3,12 @@
 /// `FIRST 1 (a, "b-2")`, `ANY 2 (*)`, `2 (a, b)` and `a, b`. A name that is more than letters, digits and underscores
 /// stands in double quotes.
 struct StandbyNames {
-    /// What the text says; without a count and a method it is `FIRST 1`.
+    /// The parsed setting. Without a count and a method it is `FIRST 1`.
     private(set) var isQuorum = false
     private(set) var count = 1
     private(set) var names: [String] = []
 
-    /// PostgreSQL's words for what is wrong.
+    /// A syntax error in PostgreSQL's wording.
     struct Problem: Error, Hashable {
         let message: String
     }
@@ -18,7 +18,7 @@ struct StandbyNames {
         case method(String)
         case name(String)
         case number(String)
-        /// A bracket, a comma, or a character that belongs nowhere.
+        /// A parenthesis, a comma, or an unexpected character.
         case mark(String)
 
         var text: String {
@@ -97,7 +97,7 @@ struct StandbyNames {
         return tokens
     }
 
-    /// Up to the closing quote; two quotes in a row are one in the name.
+    /// Reads up to the closing quote. Two quotes in a row are an escaped quote.
     private static func quoted(_ rest: inout Substring.UnicodeScalarView) throws(Problem) -> String {
         var name = String.UnicodeScalarView()
         while let next = rest.popFirst() {

@@ -1,19 +1,19 @@
 import QueryLanguage
 import ShardCluster
 
-/// Whom a commit waits for, as PostgreSQL's synchronous_standby_names says; Redis's WAIT n is `ANY n (*)`.
+/// The standbys that a commit waits for, as in PostgreSQL's synchronous_standby_names. Redis's WAIT n is `ANY n (*)`.
 struct SynchronousStandbys: Sendable, Hashable {
     enum Method: Sendable, Hashable {
-        /// The first so many of the list that are connected.
+        /// The first `count` connected standbys in the list.
         case first
-        /// Any so many of the list.
+        /// Any `count` standbys in the list.
         case any
     }
 
-    /// As it was written, which is what PostgreSQL's SHOW prints.
+    /// The setting as written, which is what PostgreSQL's SHOW prints.
     let text: String
     let method: Method
-    /// How many must have a commit; 0 for asynchronous replication.
+    /// How many standbys must confirm a commit; 0 for asynchronous replication.
     let count: Int
     private let names: [String]
 
@@ -23,7 +23,7 @@ struct SynchronousStandbys: Sendable, Hashable {
 
     var isOff: Bool { count == 0 }
 
-    /// The place in the list from 1; nil for a standby that is not waited for. Case does not matter, and `*` is everyone.
+    /// The standby's 1-based position in the list; nil if it is not listed. Case is ignored, and `*` matches any name.
     func priority(of name: String) -> Int? {
         names.firstIndex { $0 == "*" || $0 == name.lowercased() }.map { $0 + 1 }
     }
@@ -46,7 +46,7 @@ struct SynchronousStandbys: Sendable, Hashable {
 
     /// Reads PostgreSQL's syntax; an empty string means asynchronous replication.
     ///
-    /// - Throws: BadValue (2) with PostgreSQL's words for what is wrong.
+    /// - Throws: BadValue (2) with PostgreSQL's error message.
     init(_ text: String, of owner: String) throws(CommandError) {
         guard !text.isEmpty else {
             self = .off

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// The way of requests: clients, balancer, members.
+/// Routes client requests through the balancer to the members.
 extension ReplicatedDatabase {
     mutating func takeRequests(_ now: Micros, sharesConnections: Bool) {
         let (reads, writes) = load.next(Self.tick)
@@ -9,7 +9,7 @@ extension ReplicatedDatabase {
         takeReads(reads)
     }
 
-    /// Writes go to the server that the balancer takes for the primary.
+    /// Writes go to the server that the balancer considers the primary.
     private mutating func takeWrites(_ count: Int64, among reads: Int64, _ now: Micros) {
         guard count > 0 else { return }
         guard let index = members.firstIndex(where: { $0.leads.isUp }), let room = room(forWrites: index, now) else {
@@ -50,10 +50,10 @@ extension ReplicatedDatabase {
         return member.readsWaiting + member.writesWaiting + (member.id == primary ? waitingCommits : 0)
     }
 
-    /// Executed and not yet acknowledged.
+    /// Writes that are executed but not yet acknowledged.
     package var waitingCommits: Int64 { (end - counts.acknowledgedTo) / settings.writeBytes }
 
-    /// Replicas that the primary has heard from lately enough (min-replicas-max-lag).
+    /// The number of replicas that the primary has heard from within min-replicas-max-lag.
     func goodReplicas(_ now: Micros) -> Int {
         members.count { $0.id != primary && $0.isRunning && now - $0.heard <= settings.minimumReplicasLag }
     }
@@ -73,14 +73,14 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// Round robin: who gets one more changes from tick to tick.
+    /// Splits reads by round robin. The remainder rotates among the servers from tick to tick.
     private func readShares(of count: Int64) -> [(index: Int, count: Int64)] {
         let servers = readServers
         let (each, rest) = count.quotientAndRemainder(dividingBy: Int64(max(1, servers.count)))
         return servers.indices.map { (servers[(turn + $0) % servers.count], $0 < Int(rest) ? each + 1 : each) }
     }
 
-    /// A server that is down and still counts as up fails its part.
+    /// A server that is down but still marked as up fails its share of the reads.
     private mutating func takeReads(_ count: Int64) {
         guard count > 0 else { return }
         let shares = readShares(of: count)

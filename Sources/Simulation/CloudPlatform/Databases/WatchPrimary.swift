@@ -1,17 +1,17 @@
 import BSON
 import SimKernel
 
-/// What monitors the primary: an operator's lease, or Sentinels.
+/// The state of the primary's failure detection: an operator's lease, or Sentinels.
 struct PrimaryWatch: Sendable, Hashable {
-    /// The primary holds its lease until then.
+    /// When the primary's lease expires.
     var leaseUntil: Micros = 0
-    /// Where it was when it last renewed it.
+    /// The primary's log position when it last renewed the lease.
     var knownPosition: Int64 = 0
-    /// Since when it does not answer.
+    /// When the primary stopped answering.
     var silentSince: Micros?
-    /// When each Sentinel that runs asks next after a second: its part of a second.
+    /// For each running Sentinel, the offset within a second at which it polls.
     var phases: [Micros] = []
-    /// When the Sentinels' leader begins.
+    /// When the Sentinels' leader starts the failover.
     var beginsAt: Micros?
     /// It has been reported that no replica can be promoted.
     var hasReportedNoCandidate = false
@@ -34,8 +34,8 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// As Patroni does: the primary renews its lease in each loop; when it has run out, the one that has most takes over,
-    /// if it is not too far behind what the primary had when it last renewed.
+    /// As in Patroni, the primary renews its lease in each loop. When the lease expires, the most advanced replica
+    /// takes over, unless it lags too far behind the primary's position at the last renewal.
     private mutating func watchLease(_ now: Micros) {
         let index = primaryIndex
         if members[index].isReachable, now % settings.loopWait == 0 || watch.leaseUntil == 0 {
@@ -50,8 +50,8 @@ extension ReplicatedDatabase {
         promoteBest(now) { member in member.position >= least }
     }
 
-    /// A Sentinel takes the primary for down when it has not answered for down-after; when a quorum does and a majority of
-    /// all Sentinels runs, they choose a leader, and it promotes the replica that has most.
+    /// A Sentinel considers the primary down after down-after without an answer. When a quorum agrees and a majority of
+    /// all Sentinels is running, they elect a leader, which promotes the most advanced replica.
     private mutating func askSentinels(_ now: Micros) {
         if members[primaryIndex].isReachable {
             (watch.silentSince, watch.beginsAt) = (nil, nil)
@@ -86,8 +86,7 @@ extension ReplicatedDatabase {
         beginPromotion(chosen, now)
     }
 
-    /// A primary that is reached hands over and takes no more writes; one that is cut off continues, unless its own lease
-    /// has run out.
+    /// A reachable primary hands over and rejects writes. One that is cut off continues until its lease expires.
     mutating func beginPromotion(_ index: Int, _ now: Micros) {
         members[index].state = .promoting
         let old = members[primaryIndex]
@@ -95,7 +94,7 @@ extension ReplicatedDatabase {
         publish(.databaseMember, [("member", .string(members[index].name)), ("state", .string("promoting"))])
     }
 
-    /// A member that is promoted first replays all that it has; where the primary still reaches it, all that there is.
+    /// Completes a promotion once the member has replayed its log, or the primary's whole log if that is reachable.
     mutating func finishPromotion(_ index: Int, _ now: Micros) {
         let isHandedOver = members[primaryIndex].isReachable && !members[index].isCutOff
         if isHandedOver, members[index].position < whole(end) { return }

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A member's processor in a tick: reads, writes and replay share it.
+/// Divides a member's processor time in a tick among reads, writes and replay.
 extension ReplicatedDatabase {
     mutating func work(member index: Int) {
         guard members[index].isUp else { return }
@@ -28,8 +28,8 @@ extension ReplicatedDatabase {
             + (members[index].id == primary ? waitingCommits : 0)
     }
 
-    /// Where there is not enough for all, PostgreSQL's replay is one process among those of the requests in flight, and
-    /// gets what a fair scheduler gives to each, or what they leave; Redis's one thread takes all in proportion.
+    /// The processor time for replay. Under overload, PostgreSQL's replay process gets a fair share alongside the
+    /// requests in flight, or whatever they leave unused. Redis's single thread divides its time proportionally.
     private func replayShare(_ index: Int, _ wanted: Double, requests: Double, capacity: Double) -> Double {
         guard wanted + requests > capacity else { return wanted }
         if settings.engine == .redis { return wanted * capacity / (wanted + requests) }
@@ -69,9 +69,9 @@ extension ReplicatedDatabase {
         if let place = rival(index) { finishRivalWrites(place, index, done) }
     }
 
-    /// Service, the mean wait of M/M/c at this load, and what is left over from the tick, by Little's law.
+    /// Service time, plus the mean M/M/c wait at this load, plus the wait for the tick's backlog by Little's law.
     ///
-    /// c is the number of whole processors; a limit between two numbers makes each of them slower or faster.
+    /// c is the number of whole processors; a fractional CPU limit scales their speed.
     private func time(of cost: Micros, load: Double, waiting: Int64, done: Int64) -> Micros {
         let cores = settings.engine == .redis ? min(1, settings.cpus) : settings.cpus
         let servers = max(1, Int(cores))

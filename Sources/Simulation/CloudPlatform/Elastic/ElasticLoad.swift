@@ -3,20 +3,20 @@ import SimKernel
 /// A load that changes: requests per second as a function of the time since it began.
 enum ElasticLoad: Sendable, Hashable {
     case steady(rate: Double)
-    /// From `low` at the trough, twelve hours before and after `peakHour`, to `high` and back, each day.
+    /// A daily cycle between `high` at `peakHour` and `low` twelve hours later.
     case daily(low: Double, high: Double, peakHour: Double)
-    /// `peak` instead of `base` for a while.
+    /// `base`, except for `peak` during `length`, starting at `after`.
     case spike(base: Double, peak: Double, after: Micros, length: Micros)
-    /// Evenly from one rate to another, which stays.
+    /// Changes linearly from one rate to the other, then stays constant.
     case ramp(from: Double, to: Double, over: Micros)
-    /// Up within `rise`, then back: what is over `base` halves every `halfLife`.
+    /// Climbs to `peak` within `rise`, then decays: the excess over `base` halves every `halfLife`.
     case flashCrowd(base: Double, peak: Double, after: Micros, rise: Micros, halfLife: Micros)
 
     static let shapes = ["steady", "daily", "spike", "ramp", "flashCrowd"]
 
     /// - Parameters:
-    ///   - elapsed: since the load began.
-    ///   - now: the time of day counts for a daily curve.
+    ///   - elapsed: The time since the load began.
+    ///   - now: The current time, from which a daily curve takes the time of day.
     func rate(_ elapsed: Micros, now: Micros) -> Double {
         switch self {
         case .steady(let rate): return rate
@@ -38,7 +38,7 @@ enum ElasticLoad: Sendable, Hashable {
         }
     }
 
-    /// From 0 to 1 with level ends: 3 x^2 - 2 x^3, a cosine to within a fiftieth.
+    /// Smoothstep, 3x^2 - 2x^3, which is within 0.02 of a cosine curve from 0 to 1.
     private static func smooth(_ x: Double) -> Double { x * x * (3 - 2 * x) }
 
     func hash(into trace: inout TraceHash) {

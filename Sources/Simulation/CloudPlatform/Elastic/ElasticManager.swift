@@ -10,41 +10,41 @@ struct ElasticManager: Sendable {
         case error = "ERROR"
     }
 
-    /// What is promised to users.
+    /// The service level objective.
     struct Objective: Sendable, Hashable {
         var seconds = 0.05
-        /// Of the requests.
+        /// The fraction of requests that must be answered within `seconds`.
         var part = 0.99
     }
 
-    /// Between ticks.
+    /// The interval between ticks.
     static let tick: Micros = .seconds(5 as Int64)
     static let rateLimit: Double = 100_000_000
 
     var load = ElasticLoad.steady(rate: 0)
     var loadSince: Micros = 0
     var objective = Objective()
-    /// Of the requests, those that write.
+    /// The fraction of requests that are writes.
     var writes = 0.1
-    /// Deviation of the logarithm of the rate from one tick to the next.
+    /// The standard deviation of the logarithm of each tick's random rate factor.
     var noise = 0.0
-    /// For an hour of a node.
+    /// Dollars per node-hour.
     var price = 0.1
     var isRunning = false
-    /// Appointments of an earlier run are void.
+    /// Incremented for each run, so that ticks scheduled by an earlier run are ignored.
     var incarnation = 0
     var state = State.idle
     /// Requests per second, as of the last tick.
     var rate = 0.0
-    /// Requests per second that one more node would take.
+    /// Requests per second that one new node can serve within the objective.
     var sustainable = 1.0
     var needed = 0
-    /// By the node's id; those beyond have none yet.
+    /// Indexed by node id, and extended on demand.
     private var queues: [NodeQueue] = []
     var tally = ElasticTally()
     var lastOutcome = NodeQueue.Outcome()
 
-    /// Lets a node's requests of a tick come.
+    /// Runs one tick of requests through a node's queue.
     mutating func accept(_ node: Int, rate: Double, cores: Double, span: Double) -> NodeQueue.Outcome {
         if node >= queues.count {
             queues += [NodeQueue](repeating: NodeQueue(), count: node + 1 - queues.count)

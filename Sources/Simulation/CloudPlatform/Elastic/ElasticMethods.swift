@@ -58,7 +58,7 @@ extension Platform {
         ]
     }
 
-    /// `{ shape: "spike", base: 500, peak: 5000, after: "10m", length: "20m" }`
+    /// Reads a load such as `{ shape: "spike", base: 500, peak: 5000, after: "10m", length: "20m" }`.
     static func elasticLoad(_ options: Options) throws(CommandError) -> ElasticLoad {
         let shape = try options.required("shape")
         func rate(_ key: String) throws(CommandError) -> Double {

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// What is sampled of the elastic manager.
+/// The metrics sampled from the elastic manager.
 struct ElasticSample: Sendable {
     let manager: ElasticManager
     let nodes: Int

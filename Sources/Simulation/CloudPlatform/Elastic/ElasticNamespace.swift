@@ -61,7 +61,7 @@ extension ElasticManager {
 }
 
 extension ElasticLoad {
-    /// By shape, in the order in which a message lists them.
+    /// The options of each shape, in the order in which error messages list them.
     static let optionsByShape: [(shape: String, options: [MethodOption])] = [
         ("steady", [rate("rate", "steady: the rate.")]),
         (

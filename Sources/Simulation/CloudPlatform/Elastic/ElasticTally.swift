@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// What an elastic run is judged by.
+/// The quality measures of an elastic run.
 ///
 /// Accuracy and time shares of under- and over-provisioning as Herbst, Kounev and Reussner define them ("Elasticity in
 /// Cloud Computing", ICAC 2013); service level by time and by requests.
@@ -20,7 +20,7 @@ struct ElasticTally: Sendable {
     private var secondsOver = 0.0
     private var overshoot = 0.0
     private var peakNodes = 0
-    /// Times from the first moment with too few nodes until there are enough.
+    /// The duration in seconds of each period with too few nodes.
     private var reactions: [Double] = []
     private var underSince: Micros?
     private var lastSize: Int?
@@ -61,10 +61,10 @@ struct ElasticTally: Sendable {
         wentUp = isUp
     }
 
-    /// The part of the requests that were answered within the objective; nil before there were any.
+    /// The fraction of requests answered within the objective; nil before the first request.
     var serviceLevel: Double? { requests > 0 ? within / requests : nil }
 
-    /// The part of the time in which the objective was kept.
+    /// The fraction of time in which the objective was met.
     var serviceLevelInTime: Double? { seconds > 0 ? secondsWithin / seconds : nil }
 
     var nodeHours: Double { nodes / 3_600 }

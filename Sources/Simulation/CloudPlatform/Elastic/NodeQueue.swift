@@ -1,24 +1,24 @@
 import SimKernel
 
-/// A node under a rate of requests: M/M/c in closed form, and a backlog in time where more comes than it can do.
+/// A node's request queue: M/M/c in closed form, with a backlog that builds up under overload.
 struct NodeQueue: Sendable, Hashable {
     /// A vCPU's time for one request.
     static let serviceSeconds = 1 / NodeLoad.requestsPerCPU
     /// Requests that would wait longer are rejected.
     static let maxWaitSeconds = 10.0
 
-    /// Requests that wait.
+    /// The number of waiting requests.
     private(set) var backlog = 0.0
 
     struct Outcome: Sendable {
         var requests = 0.0
         var failed = 0.0
         var withinObjective = 0.0
-        /// Summed over the requests that were served, in seconds.
+        /// The total response time of the served requests.
         var seconds = 0.0
     }
 
-    /// Lets `span` seconds of `rate` requests per second come to `cores` vCPUs.
+    /// Serves `rate` requests per second on `cores` vCPUs for `span` seconds.
     mutating func accept(_ rate: Double, cores: Double, span: Double, objective: Double) -> Outcome {
         var outcome = Outcome(requests: rate * span)
         let capacity = max(cores, 0.05) / Self.serviceSeconds
@@ -35,7 +35,7 @@ struct NodeQueue: Sendable, Hashable {
             return outcome
         }
         let servers = max(1, Int(cores.rounded()))
-        // The servers together are as fast as what is left of the vCPUs.
+        // Scale the service time so that the servers' total speed matches the available vCPUs.
         let service = Double(servers) / capacity
         let offered = rate * service
         let waits = Queueing.erlangC(servers: servers, offeredLoad: offered)
@@ -46,7 +46,7 @@ struct NodeQueue: Sendable, Hashable {
         return outcome
     }
 
-    /// The most requests per second of which `part` stay within the objective.
+    /// The highest request rate at which the fraction `part` stays within the objective.
     static func sustainable(cores: Double, objective: Double, part: Double) -> Double {
         var (low, high) = (0.0, cores / serviceSeconds)
         for _ in 0..<40 {

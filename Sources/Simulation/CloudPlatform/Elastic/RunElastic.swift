@@ -15,7 +15,7 @@ extension Platform {
         moveElastic(to: elasticState)
     }
 
-    /// What came since the last tick, at the rate that it had then.
+    /// Serves the requests since the last tick, at the rate that was set then.
     private mutating func serve(_ span: Double) {
         guard data.keys > 0 else { return }
         var all = NodeQueue.Outcome()

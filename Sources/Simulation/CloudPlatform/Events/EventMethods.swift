@@ -15,7 +15,7 @@ extension Platform {
             }.map { .document($0.document) })
     }
 
-    /// - Throws: BadValue (2) naming the events that there are.
+    /// - Throws: BadValue (2), listing the valid event names.
     package static func checkEventName(_ name: String, of method: String) throws(CommandError) {
         guard name == "*" || eventNames.contains(name) else {
             throw .badValue(

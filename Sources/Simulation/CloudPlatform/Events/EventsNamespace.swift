@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 
 extension Platform {
-    /// `events.on` and `events.off` are the shell's own.
+    /// The shell itself implements `events.on` and `events.off`.
     package static let eventsNamespace = PlatformNamespace(
         "events", "Events on nodes and data, and listeners for them",
         [

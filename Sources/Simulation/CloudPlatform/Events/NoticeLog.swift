@@ -1,9 +1,9 @@
 package import BSON
 import SimKernel
 
-/// What happened to nodes and data, in order, for `events.list` and for who listens.
+/// The platform's events in order, for `events.list` and for listeners.
 struct NoticeLog: Sendable {
-    /// The newest that are kept; as many older ones go at once when there are twice as many.
+    /// The log is trimmed to this many events when it reaches twice this size.
     static let kept = 10_000
 
     enum Name: String, Sendable, CaseIterable {
@@ -70,10 +70,10 @@ struct NoticeLog: Sendable {
     /// How many were dropped from the front.
     private var dropped = 0
 
-    /// How many there have ever been.
+    /// The number of events ever logged.
     var total: Int { dropped + notices.count }
 
-    /// By its place among all that there have ever been; nil if it is dropped.
+    /// The event with this sequence number; nil if it has been dropped.
     func notice(_ number: Int) -> Notice? {
         notices.indices.contains(number - dropped) ? notices[number - dropped] : nil
     }
@@ -90,7 +90,7 @@ struct NoticeLog: Sendable {
 }
 
 extension Platform {
-    /// - Parameter time: When it happened; nil: now.
+    /// - Parameter time: When the event happened; now by default.
     mutating func notify(_ name: NoticeLog.Name, _ fields: [(String, BSONValue)], at time: Micros? = nil) {
         let time = time ?? now
         let document = BSONDocument(
@@ -104,10 +104,10 @@ extension Platform {
         notices.append(NoticeLog.Notice(name: name, at: time, document: document))
     }
 
-    /// How many events of nodes and data there have been.
+    /// The number of events ever published.
     package var eventCount: Int { notices.total }
 
-    /// An event by its place among all; nil if it is no longer kept.
+    /// The event with this sequence number; nil if it is no longer kept.
     package func event(_ number: Int) -> (name: String, document: BSONDocument)? {
         notices.notice(number).map { ($0.name.rawValue, $0.document) }
     }

@@ -1,7 +1,7 @@
 import BSON
 package import SimKernel
 
-/// A time in which a process beside the cluster did not run: a node's, a server's or a database member's.
+/// A period in which the process of a node, server or database member was not running.
 package struct Outage: Sendable, Hashable {
     /// The process's name, such as `n1`.
     package let name: String
@@ -34,7 +34,7 @@ extension Platform {
         return outages
     }
 
-    /// The promotions since an event, by its place among all, oldest first.
+    /// The promotions since the event with this sequence number, oldest first.
     package func promotions(since event: Int = 0) -> [Promotion] {
         notices.all.suffix(max(notices.total - event, 0)).compactMap { notice in
             guard notice.name == .databasePromoted, let member = notice.document["member"]?.string,
@@ -44,7 +44,7 @@ extension Platform {
         }
     }
 
-    /// The nodes, servers and database members that started to serve since an event, by its place among all.
+    /// The nodes, servers and database members that started to serve since the event with this sequence number.
     package func recoveries(since event: Int) -> [String] {
         var names: [String] = []
         for notice in notices.all.suffix(max(notices.total - event, 0)) {

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 
 extension Platform {
-    /// The instance that an argument names, reached as `ssh` would; without one the learner's own machine.
+    /// The instance that an argument names, if SSH can reach it. The default is the learner's machine.
     func place(_ arguments: Arguments, _ index: Int) throws(CommandError) -> FileStore.Place {
         guard let name = try arguments.optionalString(index, "the instance's id or name") else { return .workstation }
         return .instance(try ec2.reachable(name).id)

@@ -4,7 +4,7 @@ import SimKernel
 
 /// Text files on the learner's machine and on hosts, flat and in order of creation.
 package struct FileStore: Sendable, Hashable {
-    /// Where a file lies: the learner's own machine, or an instance by its id.
+    /// A file's location: the learner's machine, or an instance by its id.
     package enum Place: Sendable, Hashable {
         case workstation
         case instance(String)
@@ -46,12 +46,12 @@ package struct FileStore: Sendable, Hashable {
         files.append(File(place: place, name: name, text: text))
     }
 
-    /// A file of our own, which is there from the start.
+    /// Adds a built-in file to the learner's machine.
     mutating func provide(_ name: String, _ text: String) {
         files.append(File(place: .workstation, name: name, text: text))
     }
 
-    /// Adds to a file that a script writes; what does not fit is dropped, the file's beginning stays.
+    /// Appends a line to a script's output file. Lines beyond the size limit are dropped.
     mutating func append(_ line: String, to name: String, at place: Place) {
         guard let index = files.firstIndex(where: { $0.place == place && $0.name == name }) else {
             files.append(File(place: place, name: name, text: line + "\n"))

@@ -25,7 +25,7 @@ extension Platform {
             .writes("write", [name, .string("text")], "Writes a file.", #""a.properties", "x=1""#) {
                 (platform, call, _) throws(CommandError) in try platform.writeFile(call)
             },
-            // How a lab's own files get there: its name is in the traces of recorded work.
+            // Installs a lab's own files. Keep the name: it is part of the traces of recorded work.
             .writes("put", [name, .string("text")], "Writes a file of the lab.", isInternal: true) {
                 (platform, call, _) throws(CommandError) in try platform.writeFile(call)
             },

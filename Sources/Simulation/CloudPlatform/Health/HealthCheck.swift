@@ -1,9 +1,10 @@
 import SimKernel
 
-/// A server's state as a balancer keeps it, after HAProxy: it takes `rise` good checks in a row to be up, and `fall` bad ones to be down.
+/// A balancer's view of a server's health, as in HAProxy: `rise` consecutive passed checks mark it up, and `fall`
+/// consecutive failed checks mark it down.
 struct HealthCheck: Sendable, Hashable {
     private(set) var isUp = false
-    /// Checks in a row that spoke against the state.
+    /// Consecutive checks that contradict the current state.
     private(set) var against = 0
     /// Checks that failed while it was up: HAProxy's `chkfail`.
     private(set) var failed: Int64 = 0
@@ -11,7 +12,7 @@ struct HealthCheck: Sendable, Hashable {
     private(set) var downs: Int64 = 0
     private(set) var changedAt: Micros = 0
 
-    /// Up at once, as the servers of a configuration are when the balancer starts.
+    /// Starts in the up state, as configured servers do when the balancer starts.
     static var up: HealthCheck {
         var check = HealthCheck()
         check.isUp = true

@@ -1,9 +1,9 @@
-/// What a driver reads of `mongodb://host,host/?name=value&...`.
+/// The parts of `mongodb://host,host/?name=value&...` that the simulated driver uses.
 struct ConnectionString: Sendable, Hashable {
     let hosts: [String]
     /// Drivers' default is true.
     let retriesWrites: Bool
-    /// How long a driver waits for an answer; 0 for as long as it takes.
+    /// How long a driver waits for an answer; 0 means no timeout.
     let socketTimeoutMs: Int64
     /// The text of `w`, if it has one.
     let acknowledgement: String?
@@ -52,7 +52,7 @@ struct ConnectionString: Sendable, Hashable {
                 }
                 timeout = number
             case "w": acknowledgement = parts[1]
-            // The others change nothing here; of one that it does not know, pymongo only warns.
+            // Other options have no effect here, and pymongo only warns about unknown ones.
             default: break
             }
         }

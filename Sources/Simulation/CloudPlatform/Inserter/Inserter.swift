@@ -9,9 +9,9 @@ struct Inserter: Sendable {
         case selectingServer
         /// Between two groups of inserts, or before a repeated one.
         case sleeping
-        /// The answer is on its way.
+        /// The reply is in transit.
         case answered(BSONDocument)
-        /// The cluster works on it; asked after now and then.
+        /// The cluster is working on the insert, and the driver polls for the reply.
         case waiting(OperationID)
         case ended
     }
@@ -25,12 +25,12 @@ struct Inserter: Sendable {
     var phase = Phase.sleeping
     /// The number that is being inserted.
     var value: Int64 = 1
-    /// How many of the group are still to come.
+    /// Inserts remaining in the current group.
     var left = 0
-    /// The insert under way, and when it was sent for the first time and for the last.
+    /// The insert in progress, and when it was last sent.
     var command = BSONDocument()
     var sent: Micros = 0
-    /// The driver has sent it a second time.
+    /// Whether the driver has retried the current insert.
     var isRetry = false
     var transactions: Int64 = 0
     var inserted: Int64 = 0
@@ -38,7 +38,7 @@ struct Inserter: Sendable {
     var errors: Int64 = 0
     /// Whether its last insert failed.
     var isFailing = false
-    /// Sets whose lost primary the router knows of, with the term in which it was lost.
+    /// Replica sets that the router knows have lost their primary, each with the term of the loss.
     var knownLosses: [(set: String, term: Int64)] = []
 
     /// time.sleep(0.5)
@@ -46,7 +46,7 @@ struct Inserter: Sendable {
     /// time.sleep(0.1)
     static let repeatPause: Micros = .milliseconds(100)
     static let group: ClosedRange<Int64> = 10...15
-    /// As often the log says how far it is.
+    /// The log reports progress after every this many inserts.
     static let report: Int64 = 1_000
 
     var isRunning: Bool { phase != .ended }

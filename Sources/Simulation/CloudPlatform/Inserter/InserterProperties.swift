@@ -1,7 +1,7 @@
 import QueryLanguage
 import ShardCluster
 
-/// What differs from run to run of inserter.py.
+/// The settings from inserter.py's properties file.
 struct InserterProperties: Sendable, Hashable {
     /// What the application does about an insert that failed.
     enum OnError: String, Sendable {

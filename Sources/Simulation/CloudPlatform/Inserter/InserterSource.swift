@@ -1,4 +1,4 @@
-/// The inserter's script as a learner may read it; what it does is `Inserter`'s work, in virtual time.
+/// The script's text, for learners to read. `Inserter` simulates its behaviour in virtual time.
 enum InserterSource {
     static let fileName = "inserter.py"
 

@@ -21,7 +21,7 @@ extension Platform {
         }
     }
 
-    /// A new document with the present number.
+    /// Inserts a new document with the current value.
     private mutating func insertNext(_ index: Int, cluster: inout Cluster) {
         let properties = inserters[index].properties
         let document: BSONDocument = [
@@ -44,7 +44,7 @@ extension Platform {
         send(index, cluster: &cluster)
     }
 
-    /// The driver's: seconds, and a part that makes it unique.
+    /// An ObjectID as a driver generates it: a timestamp and a random part.
     private mutating func makeObjectID() -> ObjectID {
         let seconds = UInt32(truncatingIfNeeded: VirtualDate.ms(now) / 1_000)
         return ObjectID(
@@ -72,8 +72,8 @@ extension Platform {
         queue.schedule(.inserter(index), at: now + max(1, latency))
     }
 
-    /// A router learns that a primary is none any more from the first write that it sends there. One that may be
-    /// retried it sends again itself; the error of another one goes to the client.
+    /// A router learns that a primary has stepped down from the first write that it sends there. It retries a retryable
+    /// write itself; for any other write, the error goes to the client.
     private mutating func refusalByLostPrimary(_ index: Int, _ cluster: Cluster) -> CommandError? {
         guard !inserters[index].properties.connection.retriesWrites else { return nil }
         let known = inserters[index].knownLosses
@@ -90,7 +90,7 @@ extension Platform {
         return .notWritablePrimary("not primary")
     }
 
-    /// The cluster has answered, or the driver times out, or it keeps waiting.
+    /// Polls for the reply, and fails the insert after the socket timeout.
     private mutating func askAfter(_ operation: OperationID, _ index: Int, cluster: inout Cluster) {
         if let (reply, latency) = cluster.poll(operation) { return answer(index, reply, after: latency) }
         let waited = now - inserters[index].sent
@@ -103,7 +103,7 @@ extension Platform {
         queue.schedule(.inserter(index), at: now + (timeout > 0 ? min(pause, timeout - waited) : pause))
     }
 
-    /// The driver looks at an answer: it may send a retryable write once more.
+    /// Handles a reply. A retryable write is retried once.
     private mutating func take(_ reply: BSONDocument, _ index: Int, cluster: inout Cluster) {
         guard let error = ProbeReply.error(in: reply) else {
             inserters[index].inserted += 1

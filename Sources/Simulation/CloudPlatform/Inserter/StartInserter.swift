@@ -7,7 +7,7 @@ import SimKernel
 extension Platform {
     static let inserterLimit = 40
 
-    /// The script's first lines.
+    /// Starts the script and returns its initial output.
     mutating func startInserter(
         _ words: [String], on instance: Instance, cluster: inout Cluster
     ) throws(CommandError) -> String {
@@ -56,7 +56,7 @@ extension Platform {
         return files.text(inserter.logName, at: place) ?? ""
     }
 
-    /// Whether one of the hosts of the connection string is the cluster's, and lets the script's host in.
+    /// Whether the connection string names one of the cluster's hosts, and the access list allows the script's host.
     func reaches(_ inserter: Inserter, _ cluster: Cluster) -> Bool {
         guard hasCluster else { return false }
         let hosts = inserter.properties.connection.hosts
@@ -71,7 +71,7 @@ extension Platform {
         return hosts.contains { own.hosts.contains($0) }
     }
 
-    /// What the server says to a user that it does not know, or that may not write there.
+    /// The server's error if authentication fails or the user may not write to the database.
     func refusal(of inserter: Inserter, _ cluster: Cluster) -> String? {
         guard reaches(inserter, cluster), let managed = atlas.cluster,
             let project = atlas.projects.first(where: { $0.id == managed.project })
@@ -107,7 +107,7 @@ extension Platform {
         inserters[index].phase = .ended
     }
 
-    /// Those of a host end, or those of one properties file.
+    /// Stops the inserters on a host, or only those that use the properties file `config`.
     mutating func stopInserters(onInstance id: String, config: String? = nil, reason: String) {
         for index in inserters.indices
         where inserters[index].isRunning && inserters[index].instance.id == id

@@ -1,7 +1,7 @@
 import ShardCluster
 import SimKernel
 
-/// What a batch takes: the client's and the router's work, the wait in each shard's queue, and the slowest shard of each
+/// A batch's latency: the client's and router's work, the wait in each shard's queue, and the slowest shard of each
 /// sub-insert.
 extension Platform {
     mutating func latency(
@@ -36,7 +36,7 @@ extension Platform {
         return max(1, wait + .seconds(client + slowest.reduce(0, +)))
     }
 
-    /// The mean work that a shard has with its part of a batch.
+    /// A shard's mean service time for its share of a batch.
     private func seconds(of specification: LoadSpecification, fraction: Double, on shard: ShardReading) -> Double {
         let volume = hardware[shard.name]
         let inserts = Double(specification.inserts) * fraction

@@ -1,10 +1,10 @@
 import SimKernel
 
 extension Generator {
-    /// A factor around 1 whose logarithm is normal with this deviation; its mean is 1.
+    /// A lognormal factor with mean 1, whose logarithm has this standard deviation.
     ///
-    /// The normal is the sum of twelve uniform numbers: within six deviations, which a latency's factor never needs to
-    /// exceed, and from additions alone.
+    /// The normal variate is the sum of twelve uniform numbers. That needs only additions, and its range of six
+    /// standard deviations is enough for latencies.
     package mutating func lognormal(deviation: Double) -> Double {
         var sum = -6.0
         for _ in 0..<12 { sum += unit() }

@@ -1,9 +1,9 @@
 package import SimKernel
 
-/// A queue in order of arrival before `servers` equal servers.
+/// A FIFO queue in front of `servers` identical servers.
 ///
-/// An arrival's completion is known as it comes (Kiefer and Wolfowitz: it starts when the first server is free), so a
-/// customer needs no event of its own unless somebody waits for it.
+/// A customer's completion time is known on arrival (Kiefer and Wolfowitz: it starts when the first server is free), so
+/// it needs no event of its own unless something waits for it.
 package struct ServerQueue: Sendable, Hashable {
     private var freeAt: [Micros]
     /// All work ever accepted.
@@ -15,7 +15,7 @@ package struct ServerQueue: Sendable, Hashable {
         freeAt = Array(repeating: 0, count: max(servers, 1))
     }
 
-    /// When a customer that comes at `time` and needs `service` leaves. Arrivals come in order of time. O(servers).
+    /// Accepts a customer and returns its completion time. Arrivals must be in time order. O(servers).
     package mutating func accept(at time: Micros, service: Micros) -> Micros {
         var first = 0
         for server in 1..<max(freeAt.count, 1) where freeAt[server] < freeAt[first] {

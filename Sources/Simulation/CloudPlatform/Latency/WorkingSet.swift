@@ -1,9 +1,9 @@
 import SimKernel
 
-/// What an operation on random keys has to find in the cache, and what it reads from the disk if it is not there.
+/// The data that operations on random keys need in the cache, and the disk reads when it does not fit.
 ///
-/// Inserts touch the whole index of the shard key, reads also the documents; `_id` and new documents are appended at an
-/// end that is always warm.
+/// Inserts touch the whole shard-key index, and reads also touch the documents. `_id` entries and new documents are
+/// appended to pages that are always cached.
 package struct WorkingSet: Sendable, Hashable {
     /// An entry of the shard-key index with its share of half-empty leaves.
     package static let indexEntryBytes = 20.0
@@ -16,7 +16,7 @@ package struct WorkingSet: Sendable, Hashable {
         bytes = Double(documents) * Self.indexEntryBytes + (reads ? Double(dataBytes) : 0)
     }
 
-    /// The part of the pages that is not in a cache of this size.
+    /// The fraction of the pages that do not fit in a cache of this size.
     package func missing(cacheBytes: Double) -> Double {
         bytes <= cacheBytes ? 0 : 1 - cacheBytes / bytes
     }

@@ -12,7 +12,7 @@ struct BatchShares {
 
     var total: Int64 { counts.reduce(0) { $0 + $1.count } }
 
-    /// The part of an even draw from the batch that falls to a shard; by what the shards hold where nothing is inserted.
+    /// A shard's fraction of the batch. A batch without inserts is divided by the shards' document counts.
     func fraction(of shard: ShardReading, among shards: [ShardReading]) -> Double {
         guard total == 0 else {
             return Double(counts.first { $0.shard == shard.name }?.count ?? 0) / Double(total)

@@ -2,15 +2,15 @@ import BSON
 package import ShardCluster
 import SimKernel
 
-/// Where a load's documents fall on the shard key; each form gives a batch as a few `BulkBatch`es, never key by key.
+/// The distribution of a load's shard keys. A batch is generated as a few `BulkBatch`es, never key by key.
 package enum KeyDistribution: Sendable, Hashable {
-    /// Each key of the interval as often as any other.
+    /// Every key of the interval is equally likely.
     case uniform(KeyInterval)
-    /// The key of rank r as often as 1/r^exponent, in bands that double in width.
+    /// The key of rank r has a frequency proportional to 1/r^exponent, approximated by bands that double in width.
     case zipf(KeyInterval, exponent: Double)
-    /// Each key once, one after the other, from the interval's lower end on: a counter or a clock.
+    /// Consecutive keys from the interval's lower end, like a counter or a timestamp.
     case growing(KeyInterval)
-    /// This share of the documents on a few keys at the interval's lower end, the rest anywhere.
+    /// `share` of the documents use the `width` lowest keys; the rest are uniform over the interval.
     case hot(KeyInterval, share: Double, width: Int64)
 }
 
@@ -31,7 +31,7 @@ package struct KeyInterval: Sendable, Hashable {
 }
 
 extension KeyDistribution {
-    /// The parts of a batch of `count` documents, the first of them with number `firstNumber`. Empty parts are left out.
+    /// Splits a batch of `count` documents, numbered from `firstNumber`, into parts. Empty parts are omitted.
     package func batches(count: Int64, firstNumber: Int64, padBytes: Int32) -> [BulkBatch] {
         guard count > 0 else { return [] }
         var parts = Parts(firstNumber: firstNumber, padBytes: padBytes)

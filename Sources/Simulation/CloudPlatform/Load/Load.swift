@@ -1,7 +1,7 @@
 import ShardCluster
 import SimKernel
 
-/// One load: its clients and what came of their batches.
+/// A load: its clients and the counts of their batches.
 struct Load: Sendable {
     /// What is notified when a batch ends.
     enum Owner: Sendable, Hashable {
@@ -11,9 +11,9 @@ struct Load: Sendable {
 
     enum Client: Sendable, Hashable {
         case thinking
-        /// Since when the batch is under way, first attempt included; with what it waits for.
+        /// A batch is in flight. `since` is the start of its first attempt, and `write` tracks its acknowledgement.
         case sending(since: Micros, documents: Int64, write: LoadWrite)
-        /// No shard took the batch, or so many of its documents were rolled back; the driver looks for a primary.
+        /// No shard accepted the batch, or `left` of its documents were rolled back. The driver looks for a primary.
         case retrying(since: Micros, left: Int64?)
         case stopped
     }
@@ -41,7 +41,7 @@ struct Load: Sendable {
         clients = Array(repeating: .thinking, count: specification.clients)
     }
 
-    /// Whether every batch that was asked for has been started.
+    /// Whether all requested batches have been started.
     var isExhausted: Bool { specification.batches.map { started >= $0 } ?? false }
 
     mutating func stop(client: Int) {
@@ -66,12 +66,12 @@ struct Load: Sendable {
     }
 }
 
-/// The machine that a load runs on, as far as its batches notice.
+/// The properties of a load's host that affect batch latency.
 struct LoadHost: Sendable, Hashable {
-    /// Time to make and send a document, against proof 07's host.
+    /// The time to build and send a document, relative to proof 07's host.
     var clientFactor = 1.0
     var inClusterRegion = true
 
-    /// A host like proof 07's beside the cluster.
+    /// A host like proof 07's, in the cluster's region.
     static let reference = LoadHost()
 }

@@ -16,7 +16,7 @@ extension Platform {
         return ["ok": 1]
     }
 
-    /// Documents a second; null before a batch has ended in the window.
+    /// Documents per second; null if no batch has ended in the window.
     func throughput(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let window = try Window(arguments.value(0), now: now)
         let seconds = window.seconds(start: loads.began ?? 0, now: now)
@@ -63,7 +63,7 @@ extension LoadRegistry.Failure {
 }
 
 extension CommandError {
-    /// What a driver says where no cluster is.
+    /// The driver's error when there is no cluster.
     package static var noCluster: CommandError {
         CommandError(
             code: 6, codeName: "HostUnreachable",

@@ -65,7 +65,7 @@ extension Platform {
         .reads(name, [], summary, isProperty: true) { (platform, _, _) throws(CommandError) in value(platform.loads) }
     }
 
-    /// A figure of the batch times in a window, in seconds; null before a batch has ended in it.
+    /// A method that returns a statistic of the batch times in a window, in seconds; null if no batch ended in it.
     private static func seconds(
         _ name: String, _ summary: String, _ figure: @escaping @Sendable (Series, Window) -> Double?
     ) -> PlatformMethod {

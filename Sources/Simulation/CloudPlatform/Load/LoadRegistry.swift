@@ -1,6 +1,6 @@
 import SimKernel
 
-/// All loads that there were, and what their batches took.
+/// All loads ever started, with their batch times and failures.
 struct LoadRegistry: Sendable {
     struct Failure: Sendable, Hashable {
         let first: Micros
@@ -10,25 +10,25 @@ struct LoadRegistry: Sendable {
     }
 
     var loads: [Load] = []
-    /// A batch's seconds, at the time of its answer.
+    /// Each batch's duration in seconds, recorded when it completes.
     var durations = Series()
-    /// A batch's documents, at the time of its answer.
+    /// Each batch's document count, recorded when it completes.
     var inserted = Series()
     private(set) var failures: [Failure] = []
-    /// The work that each shard has been given, in the order of shards that were touched.
+    /// Each shard's work queue, in the order of first use.
     var queues: [ShardQueue] = []
 
     struct ShardQueue: Sendable, Hashable {
         let shard: String
         var queue = ServerQueue()
-        /// The work that was done when it was last sampled.
+        /// The total work done at the last sample.
         var sampled: Micros = 0
     }
-    /// Numbers of documents, unique over all loads.
+    /// The next document number, unique across all loads.
     var nextNumber: Int64 = 0
 
     static let loadLimit = 64
-    /// Kinds of failures that are told apart; what comes later counts with the last.
+    /// The maximum number of distinct failures. Further kinds are counted with the last one.
     static let failureLimit = 100
 
     var running: Bool { loads.contains(where: \.running) }
@@ -36,7 +36,7 @@ struct LoadRegistry: Sendable {
     var documents: Int64 { loads.reduce(0) { $0 + $1.documents } }
     var failed: Int64 { failures.reduce(0) { $0 + $1.count } }
 
-    /// When inserts began for the first time; nil before any.
+    /// When the first load started; nil if none has.
     var began: Micros? { loads.first?.began }
 
     mutating func fail(code: Int32, message: String, at time: Micros) {

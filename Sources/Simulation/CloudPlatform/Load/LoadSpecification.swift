@@ -4,10 +4,10 @@ package import ShardCluster
 import ShellSyntax
 package import SimKernel
 
-/// What an application does all day: a closed loop of batches.
+/// An application's workload: a closed loop of batches.
 package struct LoadSpecification: Sendable, Hashable {
     package let namespace: Namespace
-    /// Operations a batch.
+    /// Operations per batch.
     package let batch: Int64
     /// A client's pause between an answer and its next batch.
     package let thinkTime: Micros
@@ -16,9 +16,9 @@ package struct LoadSpecification: Sendable, Hashable {
     /// The share of a batch's operations that read by shard key.
     package let reads: Double
     package let documentBytes: Int64
-    /// The load stops after so many batches of all clients together.
+    /// The load stops after this many batches, counted across all clients.
     package let batches: Int64?
-    /// Nil where the client says none: the cluster's default then holds.
+    /// Nil if the client sets none, so the cluster's default applies.
     package let writeConcern: WriteConcern?
 
     package init(
@@ -36,22 +36,21 @@ package struct LoadSpecification: Sendable, Hashable {
         self.writeConcern = writeConcern
     }
 
-    /// What inserts so many documents of a batch once more.
+    /// The specification for resending this many documents of a batch.
     func again(_ documents: Int64) -> LoadSpecification {
         LoadSpecification(
             namespace: namespace, batch: documents, thinkTime: thinkTime, clients: clients, keys: keys, reads: 0,
             documentBytes: documentBytes, batches: batches, writeConcern: writeConcern)
     }
 
-    /// `{_id: ObjectId, key: int}` as BSON.
+    /// The BSON size of `{_id: ObjectId, key: int}`.
     static let smallestDocument: Int64 = 31
 
     var inserts: Int64 { batch - Int64((Double(batch) * reads).rounded()) }
 
-    /// Bytes of the string field that makes a document as long as asked.
+    /// The length of the string that pads a document to `documentBytes`.
     ///
-    /// The field `pad` costs eleven bytes besides its text; a document that is a little longer than the smallest goes
-    /// without.
+    /// The `pad` field has ten bytes of overhead, so a document only slightly larger than the smallest gets no padding.
     var padBytes: Int32 {
         Int32(clamping: max(0, documentBytes - Self.smallestDocument - 10))
     }
@@ -112,7 +111,7 @@ extension KeyDistribution {
         MethodOption("width", .integer(1...bound), "hot: how many keys are hot; a hundredth of them by default."),
     ]
 
-    /// Uniform over 0...100000, as proof 07 draws its keys, unless told otherwise.
+    /// The default is uniform over 0...100000, as in proof 07.
     init(_ options: Options?) throws(CommandError) {
         guard let options else {
             self = .uniform(KeyInterval(field: "key", low: 0, high: 100_000))

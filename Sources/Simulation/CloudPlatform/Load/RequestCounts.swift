@@ -1,4 +1,4 @@
-/// Requests that have ended so far: those of traffic, pools, databases, probes, inserter.py and the elastic manager's load.
+/// Completed requests of traffic, pools, databases, probes, inserter.py and the elastic manager's load.
 package struct RequestCounts: Sendable, Hashable {
     package var answered: Int64 = 0
     package var failed: Int64 = 0

@@ -10,7 +10,7 @@ extension Platform {
     /// A driver's serverSelectionTimeoutMS.
     private static let serverSelection: Micros = .seconds(30)
 
-    /// The load's id. Its clients begin a little apart, as processes do.
+    /// Starts a load and returns its index. Its clients start at slightly different times, as real processes do.
     mutating func start(_ specification: LoadSpecification, owner: Load.Owner, host: LoadHost) throws(CommandError)
         -> Int
     {
@@ -26,7 +26,7 @@ extension Platform {
         return index
     }
 
-    /// Changes the load in place: a copy of it would copy the list of its clients for each batch.
+    /// Mutates the load in place, to avoid copying its array of clients for each batch.
     mutating func sendBatch(load index: Int, client: Int, cluster: inout Cluster) {
         let since: Micros
         var left: Int64?
@@ -75,8 +75,7 @@ extension Platform {
         queue.schedule(.batchDue(load: index, client: client), at: now + pause)
     }
 
-    /// Whether a batch is acknowledged as its client wants it; else the client waits on, sends again what was lost, or
-    /// gets an error.
+    /// Whether the batch has met its write concern. If not, the client keeps waiting, resends lost documents, or fails.
     private mutating func isAcknowledged(load index: Int, client: Int, cluster: Cluster) -> Bool {
         guard case .sending(let since, let documents, var write) = loads.loads[index].clients[client] else {
             return true
@@ -85,7 +84,7 @@ extension Platform {
         case .acknowledged: return true
         case .pending:
             loads.loads[index].clients[client] = .sending(since: since, documents: documents, write: write)
-            // Asked about often at first, then within a twentieth of the time that it takes.
+            // Back off: poll at a twentieth of the time elapsed so far, between 1 ms and 1 s.
             let pause = min(max((now - since) / 20, .milliseconds(1)), .seconds(1))
             queue.schedule(.batchDone(load: index, client: client), at: now + pause)
         case .lost(let count):
@@ -118,8 +117,8 @@ extension Platform {
         }
     }
 
-    /// The batch's documents go to their shards, or those that are left of it; gives the time until the client has its
-    /// answer, but for what it waits for in `write`.
+    /// Inserts the batch, or its remaining documents, and returns the latency. That excludes the wait for the write
+    /// concern, which `write` tracks.
     private mutating func insert(
         _ specification: LoadSpecification, from host: LoadHost, _ write: inout LoadWrite, cluster: inout Cluster
     ) throws(CommandError) -> (duration: Micros, shares: BatchShares) {
@@ -153,8 +152,8 @@ extension Platform {
         return (duration, shares)
     }
 
-    /// A batch that ends at a duplicate has used its numbers: the documents before it are there. Who asks for no
-    /// acknowledgement gets no error either.
+    /// A batch that fails on a duplicate key has used up its document numbers, because the documents before it were
+    /// inserted. Unacknowledged writes report no errors.
     private mutating func insert(
         _ part: BulkBatch, of specification: LoadSpecification, _ concern: WriteConcern, cluster: inout Cluster
     ) throws(CommandError) -> BulkResult? {

@@ -1,9 +1,9 @@
 import SimKernel
 
-/// A Zipf distribution over `width` ranks, gathered into bands of ranks 1, 2-3, 4-7, 8-15 and so on.
+/// A Zipf distribution over `width` ranks, grouped into bands of ranks 1, 2-3, 4-7, 8-15 and so on.
 ///
-/// A band's weight is the integral of r^-exponent over it, from half a rank before its first to half a rank after its
-/// last; within a band keys are even. At most 62 bands.
+/// A band's weight is the integral of r^-exponent from half a rank before its first to half a rank after its last. Keys
+/// are uniform within a band. There are at most 62 bands.
 struct ZipfBands {
     let width: Int64
     let exponent: Double
@@ -15,7 +15,7 @@ struct ZipfBands {
         let count: Int64
     }
 
-    /// `count` documents over the bands; what rounding leaves over goes to the first.
+    /// Divides `count` documents among the bands. The rounding remainder goes to the first band.
     func counts(of count: Int64) -> [Band] {
         var edges: [(offset: Int64, width: Int64, weight: Double)] = []
         var total = 0.0

@@ -4,7 +4,7 @@ import SimKernel
 ///
 /// Families without samples are left out, as client libraries do.
 extension Platform {
-    /// The last time of a summary's quantiles, as client libraries have it.
+    /// The sliding window for a summary's quantiles, as in the client libraries.
     private static let quantileWindow: Micros = .minutes(10)
     private static let quantiles: [Double] = [50, 90, 99]
 
@@ -75,7 +75,7 @@ extension Platform {
 }
 
 extension Metric {
-    /// The name that Prometheus's conventions ask for: a prefix, the base unit, and `_total` behind a counter.
+    /// The name by Prometheus's conventions: a prefix, the base unit, and the suffix `_total` for a counter.
     package var exposedName: String {
         var exposed = "shardlab_" + name
         if kind == .counter, exposed.hasSuffix("_total") { exposed.removeLast("_total".count) }
@@ -86,7 +86,7 @@ extension Metric {
 
 /// How names, labels and numbers are written.
 enum Exposition {
-    /// Of histograms, in seconds: those that client libraries have by default.
+    /// Histogram bucket bounds in seconds: the client libraries' defaults.
     static let bucketBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 
     static func labels(_ metric: Metric, _ value: String?) -> [(String, String)] {
@@ -100,7 +100,7 @@ enum Exposition {
         return "\(name){\(pairs)} \(number(value))"
     }
 
-    /// As Go's ParseFloat reads it.
+    /// Formats a number so that Go's ParseFloat can read it.
     static func number(_ value: Double) -> String {
         if value.isNaN { return "NaN" }
         if value.isInfinite { return value < 0 ? "-Inf" : "+Inf" }
@@ -112,7 +112,7 @@ enum Exposition {
 
     static func escapedLabel(_ text: String) -> String { escaped(text, quotes: true) }
 
-    /// By scalars: a carriage return and a line feed are one character.
+    /// Iterates over scalars, because CR LF is a single `Character`.
     private static func escaped(_ text: String, quotes: Bool) -> String {
         var result = String.UnicodeScalarView()
         for scalar in text.unicodeScalars {

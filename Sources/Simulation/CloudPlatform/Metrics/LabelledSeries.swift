@@ -8,13 +8,13 @@ package struct LabelledSeries: Sendable {
     /// What a histogram held when it was last sampled.
     var histogram: LatencyHistogram?
     let cadence: Metric.Cadence
-    /// A round was made that lacks it.
+    /// Whether the series was missing from a sampling round since its last value.
     private var isStale = false
     private var lastTime = Micros.min
-    /// Place of the series that was sampled after it the last time: samples come in the same order again.
+    /// The index of the series that followed this one last time. It speeds up lookups, since the order repeats.
     var next = 0
 
-    /// How long a value counts if nothing says that its series has ended: Prometheus's lookback delta.
+    /// How long a sample stays current unless the series is marked stale: Prometheus's lookback delta.
     static let lookback: Micros = .minutes(5)
 
     init(metric: String, label: String?, series: Series = Series(), cadence: Metric.Cadence) {
@@ -24,7 +24,7 @@ package struct LabelledSeries: Sendable {
         self.cadence = cadence
     }
 
-    /// It has got a value.
+    /// Records that the series was sampled at `time`.
     mutating func isThere(at time: Micros) {
         lastTime = time
         isStale = false
@@ -32,8 +32,8 @@ package struct LabelledSeries: Sendable {
 
     mutating func markStaleUnlessSampled(at now: Micros) { if lastTime < now { isStale = true } }
 
-    /// What it stands at, as an instant selector of Prometheus sees it: the last sample for the time of `lookback`, unless
-    /// a sample was taken since that lacks it.
+    /// The current value, as a Prometheus instant selector sees it: the last sample within `lookback`, unless the
+    /// series is stale.
     func value(at now: Micros) -> Double? {
         guard !isStale, let last = series.last, last.time > now - Self.lookback else { return nil }
         return last.value

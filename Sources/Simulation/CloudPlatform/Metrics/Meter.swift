@@ -1,13 +1,13 @@
 import SimKernel
 
-/// The metrics of one kind of thing, each with how it is read off: what a room declares, and what is sampled of it.
+/// Declares the metrics of one kind of subject, each with the function that reads its value.
 struct Meter<Subject>: Sendable {
     struct Reading: Sendable {
         fileprivate let name: String
         fileprivate let kind: Metric.Kind
         fileprivate let unit: MetricUnit
         fileprivate let help: String
-        /// Nil where the thing has no such figure now.
+        /// Returns nil if the subject currently has no such value.
         fileprivate let value: @Sendable (Subject) -> Double?
 
         static func gauge(
@@ -26,7 +26,7 @@ struct Meter<Subject>: Sendable {
     let metrics: [Metric]
     private let values: [@Sendable (Subject) -> Double?]
 
-    /// All have the same label, or none.
+    /// All readings share the same label key, if any.
     init(by label: String? = nil, cadence: Metric.Cadence = .sample, _ readings: [Reading]) {
         metrics = readings.map {
             Metric($0.name, $0.kind, $0.unit, by: label, cadence: cadence, $0.help)
@@ -34,7 +34,7 @@ struct Meter<Subject>: Sendable {
         values = readings.map(\.value)
     }
 
-    /// A sample of each figure that the thing has; `label` distinguishes it from others of its kind.
+    /// Samples each value that the subject has. `label` distinguishes it from other subjects of its kind.
     func sample(_ subject: Subject, _ label: String? = nil, at time: Micros, into store: inout MetricStore) {
         for (metric, value) in zip(metrics, values) {
             if let value = value(subject) { store.append(metric, label, at: time, value) }

@@ -1,25 +1,25 @@
-/// What a series is: its name and unit, how it grows, and what its label tells apart.
+/// A metric's definition: name, unit, kind and label key.
 ///
-/// An object, so that handing it on with each sample copies nothing.
+/// It is a class so that passing it with each sample copies nothing.
 package final class Metric: Sendable {
     package enum Kind: String, Sendable {
-        /// A value that rises and falls, as it was when sampled.
+        /// A sampled value that can rise and fall.
         case gauge
-        /// A total that only rises, as it was when sampled.
+        /// A sampled total that only rises.
         case counter
         /// A count for each upper bound; its series is the number of observations.
         case histogram
-        /// Observations one by one, each at its own time.
+        /// Individual observations, each with its own timestamp.
         case summary
     }
 
-    /// When it is sampled; a series that is missing from its round has ended.
+    /// When a metric is sampled. A series that is missing from its round is marked stale.
     enum Cadence: Sendable {
-        /// With all others.
+        /// In the regular sampling round.
         case sample
-        /// Right after those, as the alerts are evaluated on them.
+        /// Right after the regular round, when alerts are evaluated.
         case evaluation
-        /// At times of its own; it ends by `LabelledSeries.lookback`.
+        /// On its own schedule. Its value expires after `LabelledSeries.lookback`.
         case own
     }
 
@@ -27,7 +27,7 @@ package final class Metric: Sendable {
     package let name: String
     package let unit: MetricUnit
     package let kind: Kind
-    /// The label's key, such as "shard"; nil where there is one series.
+    /// The label's key, such as "shard"; nil if the metric has only one series.
     package let label: String?
     package let help: String
     let cadence: Cadence
@@ -45,14 +45,14 @@ package final class Metric: Sendable {
     }
 }
 
-/// Names are unique.
+/// Metrics are compared by name, which is unique.
 extension Metric: Hashable {
     package static func == (a: Metric, b: Metric) -> Bool { a.name == b.name }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 }
 
-/// Every metric that there is; each room declares its own in a file of its own.
+/// All metrics. Each subsystem declares its own next to its code.
 package enum MetricRegistry {
     /// In the order in which they are listed.
     package static let all: [Metric] =
@@ -63,7 +63,7 @@ package enum MetricRegistry {
         + RebalancerSample.meter.metrics
         + RentalLedger.meter.metrics
 
-    /// Only looked up, never walked.
+    /// Used only for lookups, never iterated.
     private static let byName: [String: Metric] = Dictionary(
         all.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
 

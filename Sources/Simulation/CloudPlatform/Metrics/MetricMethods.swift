@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// All metrics, or those whose names begin so.
+    /// All metrics, or those whose names have the given prefix.
     func listed(_ arguments: Arguments) throws(CommandError) -> [Metric] {
         guard let prefix = try arguments.optionalString(0, "a name prefix") else { return MetricRegistry.all }
         return MetricRegistry.all.filter { $0.name.hasPrefix(prefix) }
@@ -14,7 +14,7 @@ extension Platform {
         try MetricSelector(try arguments.string(0, "the metric's name"))
     }
 
-    /// Points in the order of time; at one time, in the order of labels.
+    /// The points sorted by time, and then in label order.
     func points(_ selector: MetricSelector, _ window: Window) throws(CommandError) -> BSONValue {
         let series = series(selector)
         var points: [(time: Micros, place: Int, value: BSONValue)] = []
@@ -63,7 +63,7 @@ extension Platform {
         series(selector).flatMap { $0.series.values(from: window.from, to: window.to) }
     }
 
-    /// A counter's rise a second, over all series that are selected; null with fewer than two samples.
+    /// A counter's increase per second, summed over the selected series; null with fewer than two samples.
     func rate(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let selector = try selector(arguments)
         guard selector.metric.kind == .counter else {
@@ -87,7 +87,7 @@ extension Metric {
 }
 
 extension Series {
-    /// A running total's rise a second between the first and the last sample of a window; nil with fewer than two.
+    /// A counter's increase per second between the first and the last sample of a window; nil with fewer than two.
     ///
     /// A decrease counts as a reset to 0, as in Prometheus's `rate`.
     func rate(from: Micros, to: Micros) -> Double? {

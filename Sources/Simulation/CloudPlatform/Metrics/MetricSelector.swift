@@ -3,13 +3,13 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A metric, and one of its series where a label is given, as Prometheus writes it: `chunk_counts{shard="shard-01"}`.
+/// Selects a metric, or one of its series, in Prometheus's syntax: `chunk_counts{shard="shard-01"}`.
 struct MetricSelector: Sendable, Hashable {
     let metric: Metric
     /// The wanted value of the metric's label; nil for all.
     let label: String?
 
-    /// - Throws: BadValue (2) telling what is unknown or how it is written.
+    /// - Throws: BadValue (2) for an unknown metric or invalid syntax.
     init(_ text: String) throws(CommandError) {
         guard let brace = text.firstIndex(of: "{") else {
             metric = try Self.metric(text)
@@ -33,7 +33,7 @@ struct MetricSelector: Sendable, Hashable {
         self.label = label
     }
 
-    /// From `metric`, which may name a series, and `label`.
+    /// Reads the options `metric`, which may itself select a series, and `label`.
     init(_ options: Options) throws(CommandError) {
         let written = try MetricSelector(try options.required("metric"))
         let label = try options.string("label")
@@ -56,7 +56,7 @@ struct MetricSelector: Sendable, Hashable {
 }
 
 extension Platform {
-    /// The series that a selector means, in the order of their first samples.
+    /// The series that match a selector, in the order of their first samples.
     func series(_ selector: MetricSelector) -> [LabelledSeries] {
         let all = series(named: selector.metric.name)
         guard let label = selector.label else { return all }

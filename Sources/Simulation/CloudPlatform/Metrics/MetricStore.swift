@@ -1,8 +1,8 @@
 package import SimKernel
 
-/// Sampled figures by metric and, where a metric has a label, by the label's value.
+/// Samples by metric and label value.
 ///
-/// A series is found in constant time, and at most `limit` are kept: samples of further ones are counted and dropped.
+/// Lookup takes constant time. At most `limit` series are kept; samples of further series are counted and dropped.
 package struct MetricStore: Sendable {
     private struct Key: Sendable, Hashable {
         let name: String
@@ -10,17 +10,17 @@ package struct MetricStore: Sendable {
     }
 
     private var entries: [LabelledSeries] = []
-    /// Both are only looked up, never walked.
+    /// Both dictionaries are used only for lookups, never iterated.
     private var places: [Key: Int] = [:]
     private var placesByName: [String: [Int]] = [:]
     /// The series that was sampled last.
     private var lastPlace = 0
-    /// Samples that had no room.
+    /// The number of samples dropped because of a series limit.
     private(set) var dropped: Int64 = 0
 
-    /// Between two samples.
+    /// The sampling interval.
     package static let interval: Micros = .seconds(10)
-    /// Series in all, and of one metric.
+    /// The maximum number of series in total, and per metric.
     static let limit = 4_096
     static let labelLimit = 1_024
 
@@ -31,7 +31,7 @@ package struct MetricStore: Sendable {
         entries[place].isThere(at: time)
     }
 
-    /// A histogram as it is now, of all observations so far.
+    /// Records a snapshot of a cumulative histogram.
     mutating func append(_ metric: Metric, _ label: String? = nil, at time: Micros, _ histogram: LatencyHistogram) {
         guard let place = place(metric, label) else { return }
         entries[place].series.append(at: time, Double(histogram.count))
@@ -66,12 +66,12 @@ package struct MetricStore: Sendable {
         return entries.count - 1
     }
 
-    /// A metric's series, one without a label or one for each of its values in the order of their first sample.
+    /// A metric's series, one per label value, in the order of their first samples.
     package func series(named name: String) -> [LabelledSeries] {
         (placesByName[name] ?? []).map { entries[$0] }
     }
 
-    /// After a round: those series of that rhythm that it lacks have ended.
+    /// After a sampling round, marks the series of that cadence that got no sample as stale.
     mutating func endMissing(_ cadence: Metric.Cadence, at now: Micros) {
         for place in entries.indices where entries[place].cadence == cadence {
             entries[place].markStaleUnlessSampled(at: now)

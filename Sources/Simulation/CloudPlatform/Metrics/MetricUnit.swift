@@ -1,10 +1,10 @@
-/// What a metric's values count, and what Prometheus calls it.
+/// A metric's unit, and its conversion to Prometheus's base unit.
 package struct MetricUnit: Sendable, Hashable {
-    /// As a learner reads it: "s", "GB", "documents".
+    /// The display name, such as "s", "GB" or "documents".
     package let text: String
-    /// The base unit at the end of an exposed name; nil where the name says already what is counted.
+    /// The base unit at the end of an exposed name; nil if the name already says what is counted.
     let suffix: String?
-    /// Base units in one of these.
+    /// The factor that converts a value to the base unit.
     let factor: Double
 
     init(_ text: String, suffix: String?, factor: Double = 1) {

@@ -2,7 +2,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// One sample of every metric, and the next one's appointment.
+    /// Samples every metric and schedules the next round.
     mutating func sample(_ cluster: Cluster) {
         queue.schedule(.sample, at: now + MetricStore.interval)
         if hasCluster { sampleShards(cluster) }

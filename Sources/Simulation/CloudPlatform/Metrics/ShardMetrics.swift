@@ -15,12 +15,12 @@ extension LoadRegistry {
     ])
 }
 
-/// What is sampled of a shard.
+/// The metrics sampled from a shard.
 struct ShardSample: Sendable {
     let chunks: Int
     let bytes: Int64
     let backlog: Micros
-    /// Of 1.
+    /// The fraction of the last interval in which the shard was busy.
     let busy: Double
 
     static let meter = Meter<ShardSample>(
@@ -35,7 +35,7 @@ struct ShardSample: Sendable {
         ])
 }
 
-/// What is sampled of all shards together.
+/// The metrics sampled across all shards.
 struct ShardTotals: Sendable {
     let disk: (total: Double, used: Double)
     let migrations: Int

@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// Nodes join, leave and are watched.
+/// Node membership: joining, leaving and heartbeat monitoring.
 extension Platform {
     /// A node joins: it is active from its first heartbeat, which it sends at once.
     mutating func join(_ node: Node) {
@@ -30,7 +30,7 @@ extension Platform {
         placeEmptyPartitions()
     }
 
-    /// The node is gone; it holds nothing.
+    /// Removes a node that holds no partitions.
     mutating func drop(node id: Int) {
         guard let index = nodes.index(of: id) else { return }
         let wasHealthy = nodes.isHealthy
@@ -41,7 +41,7 @@ extension Platform {
         forget(node)
     }
 
-    /// One member is told that the node is gone for good: the first that runs, else the first.
+    /// Tells one member that the node has been removed: the first running member, or else the first.
     private mutating func forget(_ node: Node) {
         guard nodes.gossip.isUsed else { return }
         nodes.gossip.removeView(of: node.id)
@@ -52,7 +52,7 @@ extension Platform {
         resumeGossip()
     }
 
-    /// A node that was to leave stays, with what it has not given away.
+    /// Cancels a node's removal. It keeps the partitions that have not moved yet.
     mutating func keep(node id: Int) {
         guard let index = nodes.index(of: id), nodes.nodes[index].isLeaving else { return }
         nodes.nodes[index].isLeaving = false
@@ -65,7 +65,7 @@ extension Platform {
         }
     }
 
-    /// The monitor hears of a node, and the node will beat again.
+    /// Records a node's heartbeat and schedules the next one.
     mutating func beat(node id: Int, incarnation: Int) {
         guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation,
             nodes.nodes[index].isRunning,
@@ -77,7 +77,7 @@ extension Platform {
         setActive(true, at: index)
     }
 
-    /// Looks for nodes that were silent for too long, every second.
+    /// Runs every second, and marks nodes inactive when their heartbeats time out.
     mutating func monitorNodes() {
         queue.schedule(.nodeMonitor, at: now + NodeRegistry.monitorInterval)
         for index in nodes.nodes.indices

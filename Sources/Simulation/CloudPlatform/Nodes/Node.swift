@@ -1,16 +1,16 @@
 import SimKernel
 
-/// A machine of the elastic store, its process, and what the monitor believes of it.
+/// A machine of the elastic store, with its process state and the monitor's view of it.
 package struct Node: Sendable {
     package enum Process: String, Sendable {
         case running = "RUNNING"
-        /// Alive, and doing nothing: it neither beats nor answers.
+        /// Alive but frozen: it sends no heartbeats and answers no requests.
         case paused = "PAUSED"
         case starting = "STARTING"
         case down = "DOWN"
     }
 
-    /// Never given twice.
+    /// Unique, and never reused.
     package let id: Int
     package let name: String
     let address: String
@@ -21,18 +21,18 @@ package struct Node: Sendable {
     package var process = Process.running
     /// Increases when the process changes state, which invalidates its scheduled events.
     var incarnation = 0
-    /// Whether the monitor takes it for alive.
+    /// Whether the monitor considers it alive.
     package var isActive = true
     var lastHeartbeat: Micros
     /// It only knows its seeds, none of which has answered yet.
     package var isJoining = false
-    /// It is being removed, and gives away what it holds.
+    /// Whether it is being removed, and is handing its partitions to other nodes.
     var isLeaving = false
-    /// A scaler has ordered it: its capacity goes back when it leaves.
+    /// Whether a scaler launched it. Its capacity returns to the provider when it leaves.
     var isFromProvider = false
 
     var isRunning: Bool { process == .running }
-    /// May be given partitions.
+    /// Whether it can be assigned partitions.
     var isMember: Bool { isActive && !isLeaving }
 
     func hash(into trace: inout TraceHash) {

@@ -1,24 +1,24 @@
 import SimKernel
 
-/// What a node's machine has to do.
+/// A node's resource usage and request rates.
 struct NodeLoad: Sendable {
-    /// Of 100.
+    /// CPU, memory, disk and network usage, in percent.
     var cpu = 0.0
     var memory = 0.0
     var disk = 0.0
     var network = 0.0
-    /// A second.
+    /// Reads and writes per second.
     var queries = 0.0
     var transactions = 0.0
 
-    /// Of 100: a process that has nothing to do, each move it takes part in, and a vCPU per so many requests per second.
+    /// CPU percentages of an idle process and of each partition move, and the requests per second that fill one vCPU.
     static let idleCPU = 5.0
     static let movingCPU = 20.0
     static let requestsPerCPU = 1_000.0
-    /// Of 100 without data; and the part of the data that is kept in memory.
+    /// Memory usage without data, in percent, and the fraction of the data that is cached.
     static let idleMemory = 10.0
     static let cachedPart = 0.2
-    /// Ten gigabits.
+    /// 10 Gbit/s.
     static let networkBytesPerSecond = 1.25e9
 }
 

@@ -45,7 +45,7 @@ extension Platform {
         return .document(status(of: nodes.nodes[try nodes.index(named: name)]))
     }
 
-    /// What has been given away comes back with the next rebalance only.
+    /// Partitions that have already moved away return only with the next rebalance.
     mutating func cancelRemoval(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let node = nodes.nodes[try node(arguments)]
         guard node.isLeaving else { throw .illegalOperation("Node \(node.name) is not being removed.") }
@@ -53,7 +53,7 @@ extension Platform {
         return .document(status(of: nodes.nodes[try nodes.index(named: node.name)]))
     }
 
-    /// A node that holds nothing goes at once; another one gives away its partitions first.
+    /// An empty node is removed immediately. Any other node hands over its partitions first.
     mutating func removeNode(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let index = try node(arguments)
         let node = nodes.nodes[index]

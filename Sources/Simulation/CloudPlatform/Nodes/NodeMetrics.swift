@@ -1,6 +1,6 @@
 import SimKernel
 
-/// What is sampled of a node.
+/// The metrics sampled from a node.
 struct NodeSample: Sendable {
     let held: PartitionMap.Totals
     let load: NodeLoad
@@ -28,7 +28,7 @@ extension NodeRegistry {
 }
 
 extension Platform {
-    /// Nothing where no node has ever joined.
+    /// Samples nothing until the first node has joined.
     mutating func sampleNodes() {
         guard nodes.joined > 0 else { return }
         NodeRegistry.meter.sample(nodes, at: now, into: &metrics)

@@ -6,32 +6,32 @@ import SimKernel
 package struct NodeRegistry: Sendable {
     static let limit = 64
     static let heartbeatInterval: Micros = .seconds(5 as Int64)
-    /// A node that was silent for so long counts as inactive.
+    /// A node becomes inactive after this long without a heartbeat.
     static let timeout: Micros = .seconds(30 as Int64)
     static let monitorInterval: Micros = .seconds(1 as Int64)
-    /// A process is up so long after it was started.
+    /// How long a process takes to start.
     static let startTime: Micros = .seconds(5 as Int64)
     static let nameLimitBytes = 60
 
     package var nodes: [Node] = []
-    /// How many have ever joined.
+    /// The number of nodes ever added.
     var joined = 0
     package var gossip: Gossip
 
     init(generator: Generator) { gossip = Gossip(generator: generator) }
 
-    /// Those that have joined, in the order of their ids.
+    /// The ids of the nodes that have joined, in ascending order.
     var memberIDs: [Int] { nodes.filter { !$0.isJoining }.map(\.id) }
 
-    /// Those that may be given partitions, in the order of their ids.
+    /// The ids of the nodes that can be assigned partitions, in ascending order.
     var servingIDs: [Int] {
-        // By index, for a node that is walked over is copied.
+        // Iterate by index to avoid copying each node.
         nodes.indices.compactMap { nodes[$0].isMember ? nodes[$0].id : nil }
     }
 
     var memberCount: Int { nodes.reduce(0) { $0 + ($1.isJoining ? 0 : 1) } }
 
-    /// Found by halving: later nodes have higher ids.
+    /// Binary search: `nodes` is sorted by id.
     func index(of id: Int) -> Int? {
         var (low, high) = (0, nodes.count)
         while low < high {
@@ -43,7 +43,7 @@ package struct NodeRegistry: Sendable {
 
     package func node(_ id: Int) -> Node? { index(of: id).map { nodes[$0] } }
 
-    /// - Throws: NodeNotFound (74) naming the nodes that there are.
+    /// - Throws: NodeNotFound (74), listing the existing nodes.
     func index(named name: String) throws(CommandError) -> Int {
         guard let index = nodes.firstIndex(where: { $0.name == name }) else {
             let names = nodes.map(\.name).joined(separator: ", ")
@@ -57,8 +57,7 @@ package struct NodeRegistry: Sendable {
 
     var activeCount: Int { nodes.reduce(0) { $0 + ($1.isActive ? 1 : 0) } }
 
-    /// The number of active nodes from which on the cluster is healthy: more than half, rounded down, of all
-    /// members.
+    /// The number of active nodes that a healthy cluster needs: a majority of all members.
     var needed: Int { memberCount / 2 + 1 }
 
     /// An empty cluster is not healthy.

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// What nodes say of themselves, and what the monitor says of all.
+/// Status documents for a node and for the cluster's health.
 extension Platform {
     func status(of node: Node) -> BSONDocument {
         let held = data.totals(of: node.id)

@@ -73,7 +73,7 @@ extension Platform {
         },
     ]
 
-    /// A method that changes a node's process, perhaps for a span of time, and answers with the node's status.
+    /// A method that changes a node's process, optionally for a duration, and returns the node's status.
     private static func onProcess(
         _ name: String, _ parameters: [Parameter], _ summary: String, _ example: String,
         _ change: @escaping @Sendable (inout Platform, Int, Micros?) throws(CommandError) -> Void
@@ -93,7 +93,7 @@ extension Node {
     static let options = [
         MethodOption("address", .text, "Its address; one of 10.0.1.0/24 by default."),
         MethodOption("port", .integer(1...65_535), "Its port.", default: "7000"),
-        MethodOption("cpus", .integer(1...128), "Its processors.", default: "2"),
+        MethodOption("cpus", .integer(1...128), "Number of CPUs.", default: "2"),
         MethodOption("memoryGB", .integer(1...4_096), "Its memory, in GB.", default: "8"),
         MethodOption("diskGB", .integer(1...65_536), "Its disk, in GB.", default: "100"),
         MethodOption("seeds", .texts, "Nodes through which it joins; by default all nodes learn of it immediately."),

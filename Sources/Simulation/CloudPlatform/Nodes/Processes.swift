@@ -1,9 +1,9 @@
 import BSON
 import SimKernel
 
-/// What becomes of a node's process.
+/// Kills, pauses, resumes and starts a node's process.
 extension Platform {
-    /// The process ends at once; with a span it is started again when that is over.
+    /// Kills the process. With a `span`, it restarts after that time.
     mutating func kill(node index: Int, for span: Micros?) {
         change(.down, at: index)
         let node = nodes.nodes[index]
@@ -11,7 +11,7 @@ extension Platform {
         nodeFailed(node.id, because: "\(node.name) has died")
     }
 
-    /// The process neither beats nor answers, and loses nothing; with a span it continues when that is over.
+    /// Pauses the process: it sends no heartbeats or answers, but loses nothing. With a `span`, it resumes afterwards.
     mutating func pause(node index: Int, for span: Micros?) {
         change(.paused, at: index)
         let node = nodes.nodes[index]
@@ -27,7 +27,6 @@ extension Platform {
         resumeMoves(of: id)
     }
 
-    /// The process begins to start.
     mutating func start(node id: Int, incarnation: Int) {
         guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation,
             nodes.nodes[index].process == .down

@@ -1,16 +1,16 @@
-/// What connection pools and their load wait for.
+/// A scheduled event of connection pools and their load.
 enum PoolEvent: Sendable, Hashable {
-    /// A user of a run, or the next arrival, has something to ask.
+    /// A user's next request, or the next open-loop arrival, is due.
     case due(run: Int32, user: Int32)
     /// A request continues, if it is still at this step.
     case step(request: Int32, serial: UInt32)
-    /// A request has waited as long as its driver allows, if it still does.
+    /// A request's wait times out, unless that wait has already ended.
     case timeout(request: Int32, wait: UInt32)
-    /// A connection has been established, or not.
+    /// A connection attempt has succeeded or failed.
     case connected(client: Int32, connection: UInt32)
     /// Checks for idle connections.
     case idle(client: Int32)
-    /// The driver asks its servers how they are.
+    /// The driver's heartbeat checks its servers.
     case beat(client: Int32, number: UInt32)
 
     /// The event as a word of the trace.

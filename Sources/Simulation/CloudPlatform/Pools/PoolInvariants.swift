@@ -1,8 +1,8 @@
 import SimKernel
 
-/// What must hold at any time.
+/// Invariants of pools and requests.
 extension Platform {
-    /// Each way in which pools and requests contradict each other; none if all is well.
+    /// The inconsistencies between pools and requests; empty if there are none.
     package func poolFaults() -> [String] {
         var faults: [String] = []
         for (index, client) in pools.clients.enumerated() {

@@ -75,7 +75,7 @@ extension Platform {
 }
 
 extension PooledClient {
-    /// How it is set.
+    /// The client's settings.
     var document: BSONDocument {
         let settings = specification.settings
         var document: BSONDocument = [

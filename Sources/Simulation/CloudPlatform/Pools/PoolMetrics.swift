@@ -22,10 +22,10 @@ extension PooledClient {
     private func sum(_ value: (ConnectionPool) -> Int) -> Double { Double(pools.reduce(0) { $0 + value($1) }) }
 }
 
-/// What is sampled of a run: its requests that ended in the last interval.
+/// The metrics of a run's requests that ended in the last interval.
 struct PoolRunSample: Sendable {
     private(set) var failed = 0
-    /// In milliseconds, of the answers; and of all, until they had a connection.
+    /// In milliseconds: the latencies of answered requests, and the waits of all requests for a connection.
     private(set) var times: [Double] = []
     private(set) var waits: [Double] = []
     let open: Int64

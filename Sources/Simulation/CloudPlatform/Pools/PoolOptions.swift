@@ -45,14 +45,14 @@ extension PoolSettings {
 }
 
 extension DriverURI {
-    /// What only a connection string has, under the names that its reader gives them.
+    /// Options that only a connection string has, under the names that its parser gives them.
     static let options = [
         MethodOption("readPreferenceTags", .other("an array of documents"), "Tags that a member must have."),
         MethodOption("maxStalenessSeconds", .integer(0 ... .max), "How far behind a secondary may be."),
         MethodOption("readConcernLevel", .text, "What reads may return."),
         MethodOption("w", .other("a number or a word"), "Members that a write waits for."),
         MethodOption("journal", .flag, "Whether a write waits for the journal."),
-        MethodOption("wtimeoutMS", .integer(0 ... .max), "How long it waits."),
+        MethodOption("wtimeoutMS", .integer(0 ... .max), "Timeout of the write concern."),
     ]
 }
 
@@ -62,8 +62,10 @@ extension RunSpecification {
         MethodOption("pool", .text, "The pool for reads and writes."),
         MethodOption("reads", .text, "The pool for reads, if there are two."),
         MethodOption("writes", .text, "The pool for writes, if there are two."),
-        MethodOption("clients", .integer(1...userLimit), "Users who each wait for their answer."),
-        MethodOption("thinkTime", .span(0 ... .max), "A user's pause after an answer.", default: "0"),
+        MethodOption(
+            "clients", .integer(1...userLimit), "Concurrent users; each waits for a response before the next request."),
+        MethodOption(
+            "thinkTime", .span(0 ... .max), "Time between a response and the user's next request.", default: "0"),
         MethodOption("rate", .number(0.001...100_000), "Requests per second, in place of clients."),
         MethodOption("writeShare", .number(0...1), "The share of requests that write.", default: "0"),
         MethodOption(

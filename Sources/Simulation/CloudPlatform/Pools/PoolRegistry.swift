@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// Everything that is around connection pools: clients, the load on them, and the members' machines.
+/// The state of connection pools: clients, runs, requests and the members' machines.
 package struct PoolRegistry: Sendable {
     package var clients: [PooledClient] = []
     package var runs: [PoolRun] = []
@@ -12,7 +12,7 @@ package struct PoolRegistry: Sendable {
     /// Bugs that only tests switch on.
     package var injectedBugs: Set<InjectedBug> = []
 
-    /// Clients that one sandbox has known, and runs.
+    /// The maximum number of clients and of runs that a sandbox can ever create.
     static let clientLimit = 128
     static let runLimit = 128
     static let nameLimitBytes = 60
@@ -26,7 +26,7 @@ package struct PoolRegistry: Sendable {
         case overfills
     }
 
-    /// - Throws: BadValue (2) naming the pools that there are.
+    /// - Throws: BadValue (2), listing the existing pools.
     func place(of name: String) throws(CommandError) -> Int {
         if let place = clients.firstIndex(where: { $0.specification.name == name && !$0.isClosed }) { return place }
         let names = clients.filter { !$0.isClosed }.map(\.specification.name).joined(separator: ", ")
@@ -37,7 +37,7 @@ package struct PoolRegistry: Sendable {
 
     mutating func open(_ request: PooledRequest) -> Int {
         if let place = free.popLast() {
-            // Old appointments stay old.
+            // Continue the slot's counters, so that events for its previous request stay outdated.
             let old = requests[place]
             requests[place] = request
             requests[place].serial = old.serial &+ 1
@@ -55,7 +55,7 @@ package struct PoolRegistry: Sendable {
         free.append(request)
     }
 
-    /// Nothing where no client was ever made.
+    /// Adds nothing to the hash until a client has been created.
     func hash(into trace: inout TraceHash) {
         guard !clients.isEmpty else { return }
         for client in clients { client.hash(into: &trace) }

@@ -71,7 +71,7 @@ extension Platform {
 
     private static let formulaOptions = [
         MethodOption("cores", .integer(1...1_024), "The database's cores; those of the cluster's tier by default."),
-        MethodOption("spindles", .integer(0...1_024), "Its disks.", default: "1"),
+        MethodOption("spindles", .integer(0...1_024), "Number of the database's disks.", default: "1"),
     ]
 
     private static let sizes = MethodOption("sizes", .other("an array of up to 12 whole numbers"), "The sizes to try.")

@@ -1,4 +1,4 @@
-/// The words behind `python3 shard_test.py`.
+/// The command-line arguments of `python3 shard_test.py`.
 struct ProofInvocation: Sendable, Hashable {
     let plan: ProofPlan
     let config: String

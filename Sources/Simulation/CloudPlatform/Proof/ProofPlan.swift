@@ -2,10 +2,10 @@
 struct ProofPlan: Sendable, Hashable {
     let rounds: Int
     let batchesPerRound: Int
-    /// The learner adds the shards.
+    /// Whether the learner adds the shards.
     let manual: Bool
 
-    /// As the proof has it: ten rounds of a hundred batches.
+    /// The proof's defaults: ten rounds of a hundred batches.
     static let standardRounds = 10
     static let standardBatches = 100
     /// Ten times what the proof's own README promises.
@@ -17,10 +17,10 @@ struct ProofPlan: Sendable, Hashable {
 
     var batches: Int { rounds * batchesPerRound }
 
-    /// Batches between two entries of chunk counts and disk sizes, and between two writes of the result.
+    /// The number of batches between recordings of chunk counts and disk sizes, each of which also saves the result.
     var interval: Int { max(1, min(batchesPerRound, max(10, batches / 100))) }
 
-    /// The shards that the automatic run wants after a round, counted from 1; nil where it asks for none.
+    /// The shard count that an automatic run requests after a round (counted from 1); nil if it requests none.
     func shards(afterRound round: Int) -> Int? {
         guard !manual, round < rounds, Self.shardsAfterRound.indices.contains(round - 1) else { return nil }
         return Self.shardsAfterRound[round - 1]

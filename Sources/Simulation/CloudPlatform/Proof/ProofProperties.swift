@@ -1,4 +1,4 @@
-/// What differs from run to run: the lines `name=value` of the script's properties file.
+/// The settings from the script's properties file.
 struct ProofProperties: Sendable, Hashable {
     let publicKey: String
     let privateKey: String

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The result document of a run, as it grows.
+/// A run's result document, built up as the run proceeds.
 struct ProofResult: Sendable {
     let id: String
     let testID: String
@@ -27,7 +27,7 @@ struct ProofResult: Sendable {
             ]))
     }
 
-    /// `counts` as the catalog has them, a shard without a chunk left out.
+    /// `counts` comes from the catalog and omits shards without chunks.
     mutating func add(chunkCounts counts: [(shard: String, count: Int)], at time: Micros) {
         let entries = counts.map { BSONValue.document(["shard": .string($0.shard), "cnt": .number(Int64($0.count))]) }
         chunkCounts.append(.document(["ts": Self.date(time), "chunk_counts": .array(entries)]))

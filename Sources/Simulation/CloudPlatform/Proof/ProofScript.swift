@@ -23,13 +23,13 @@ struct ProofScript: Sendable {
     /// Shards at the last check, and since when.
     var shards = ProofPlan.firstShards
     var shardsSince: Micros = 0
-    /// The learner has been told that the time for another shard has come.
+    /// Whether the learner has been prompted to add the next shard.
     var prompted = false
 
     static let namespace = Namespace("shard_test", "test_coll")
-    /// Atlas is asked for the cluster's state as often.
+    /// The interval at which the script polls Atlas for the cluster's state.
     static let poll: Micros = .seconds(10)
-    /// serverSelectionTimeoutMS.
+    /// The driver's serverSelectionTimeoutMS.
     static let serverSelection: Micros = .seconds(30)
     static let loadBeforeShard: Micros = .minutes(15)
     static let settleAfterShard: Micros = .minutes(20)

@@ -2,9 +2,9 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// How the cluster grows during a run: by the script's own calls, or by the learner at the script's word.
+/// Adds shards during a run: the script either calls Atlas itself or prompts the learner.
 extension Platform {
-    /// After a round the automatic run asks Atlas for the shards that its sequence wants.
+    /// After a round, an automatic run asks Atlas for the planned number of shards.
     mutating func endRound(_ index: Int, _ round: Int, _ cluster: Cluster) {
         log(index, "Round \(round) of \(scripts[index].plan.rounds) is over")
         guard let wanted = scripts[index].plan.shards(afterRound: round), let present = atlas.cluster else { return }
@@ -28,7 +28,7 @@ extension Platform {
         }
     }
 
-    /// Notes shards that joined; in a manual run tells the learner when the time for the next has come.
+    /// Logs shards that have joined. In a manual run, prompts the learner when the next one is due.
     mutating func watchShards(_ index: Int, _ cluster: Cluster) {
         let present = cluster.presentShards
         if present.count != scripts[index].shards {
@@ -51,7 +51,7 @@ extension Platform {
                 : "20 minutes since the last shard joined: add the next one, or let the run continue")
     }
 
-    /// Scripts on a host end as it goes, or as they are killed; their load stops.
+    /// Ends the scripts on a host and stops their load, when they are killed or the host is terminated.
     mutating func stopScripts(onInstance id: String, reason: String) {
         for index in scripts.indices where scripts[index].instance.id == id && scripts[index].isRunning {
             if case .inserting(let load) = scripts[index].phase { loads.loads[load].running = false }

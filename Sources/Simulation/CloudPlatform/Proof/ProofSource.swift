@@ -1,4 +1,4 @@
-/// The proof's script as a learner may read it; what it does is `ProofScript`'s work, in virtual time.
+/// The proof script's text, for learners to read. `ProofScript` simulates its behaviour in virtual time.
 enum ProofSource {
     static let fileName = "shard_test.py"
     static let logName = "shard_test.log"

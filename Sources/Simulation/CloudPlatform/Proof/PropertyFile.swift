@@ -6,8 +6,8 @@ struct PropertyFile: Sendable, Hashable {
         let message: String
     }
 
-    /// Empty lines, lines that begin with `#` or `[` and spaces around names and values do not count; the last of equal
-    /// names does.
+    /// Ignores empty lines, lines that begin with `#` or `[`, and spaces around names and values. If a name is
+    /// repeated, the last value wins.
     init(_ text: String, script: String) throws(Problem) {
         var values: [(name: String, value: String)] = []
         for line in text.split(whereSeparator: \.isNewline) {
@@ -21,7 +21,7 @@ struct PropertyFile: Sendable, Hashable {
         self.values = values
     }
 
-    /// nil where it is missing or empty.
+    /// Nil if the property is missing or empty.
     subscript(name: String) -> String? {
         let value = values.last { $0.name == name }?.value
         return value?.isEmpty == false ? value : nil

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The script's way from an idle cluster to its last batch.
+/// Runs the script, from waiting for the cluster to its last batch.
 extension Platform {
     mutating func runScript(_ index: Int, cluster: inout Cluster) {
         switch scripts[index].phase {
@@ -39,7 +39,7 @@ extension Platform {
         beginInserting(index, region: present.region, cluster: &cluster)
     }
 
-    /// What the server says to a user that it does not know, or that may not do what the script does.
+    /// The server's error if authentication fails or the user lacks a privilege that the script needs.
     func refusal(of properties: ProofProperties, in project: Project) -> String? {
         guard
             let user = project.users.first(where: { $0.username == properties.username }),
@@ -62,7 +62,7 @@ extension Platform {
             + "code 13, codeName Unauthorized"
     }
 
-    /// An empty collection, sharded on the key, and no older run that calls itself the latest.
+    /// Recreates the sharded collection, and clears the `latest` flag of earlier results.
     private mutating func prepareCollection(_ index: Int, cluster: inout Cluster) -> Bool {
         let commands: [(BSONDocument, String)] = [
             (["enableSharding": "shard_test"], "admin"),
@@ -106,7 +106,7 @@ extension Platform {
         log(index, "Inserting into \(ProofScript.namespace.text), 100000 documents a batch")
     }
 
-    /// Chunk counts and disk sizes go into the result, and the result into the database.
+    /// Records chunk counts and disk sizes, and saves the result to the database.
     private mutating func measure(_ index: Int, cluster: inout Cluster) {
         scripts[index].result.add(chunkCounts: chunkCounts(cluster), at: now)
         let disks = disks(cluster.shardReadings)

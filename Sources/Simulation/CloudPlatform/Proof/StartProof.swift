@@ -4,10 +4,10 @@ import SimKernel
 
 /// `python3 shard_test.py ...`: what the script does before its first output.
 extension Platform {
-    /// Scripts that a sandbox has run; each keeps its result.
+    /// The maximum number of script runs per sandbox, since each keeps its result.
     static let scriptLimit = 20
 
-    /// The script's first lines.
+    /// Starts the script and returns its initial output.
     mutating func startProof(
         _ words: [String], on instance: Instance, cluster: inout Cluster
     ) throws(CommandError) -> String {
@@ -86,7 +86,7 @@ extension Platform {
         }
     }
 
-    /// A line of the script's log, with the time.
+    /// Appends a timestamped line to the script's log.
     mutating func log(_ index: Int, _ line: String) {
         files.append(
             CalendarText.text(now) + " " + line, to: ProofSource.logName, at: .instance(scripts[index].instance.id))

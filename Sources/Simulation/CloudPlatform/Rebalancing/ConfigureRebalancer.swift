@@ -3,9 +3,9 @@ import QueryLanguage
 import ShardCluster
 
 extension RebalancerSettings {
-    /// Takes over what is given.
+    /// Applies the options that are given.
     ///
-    /// - Throws: BadValue (2) or TypeMismatch (14) for what makes no sense.
+    /// - Throws: BadValue (2) or TypeMismatch (14) for an invalid option.
     mutating func read(_ options: Options) throws(CommandError) {
         if let name = try options.string("strategy") {
             guard let strategy = StrategyName(rawValue: name) else {
@@ -43,7 +43,7 @@ extension RebalancerSettings {
 }
 
 extension Platform {
-    /// Changes settings; moves nothing that holds keys.
+    /// Changes settings without moving any stored keys.
     mutating func configureRebalancer(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         try checkNoRebalance()

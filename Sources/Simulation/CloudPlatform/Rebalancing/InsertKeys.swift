@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import ShardCluster
 
-/// Keys come in, and are found.
+/// `rebalancer.insert` and `rebalancer.locate`.
 extension Platform {
     /// `{ keys, bytes, requests, partitionKey }`: numbered keys over all partitions, or all with one partition key.
     mutating func insertKeys(_ arguments: Arguments) throws(CommandError) -> BSONValue {
@@ -55,7 +55,7 @@ extension Platform {
         }
     }
 
-    /// Where a key is: a number for the keys that were inserted without a partition key, from 0, else a partition key.
+    /// Finds a key's partition. The argument is a partition key, or the 0-based number of a key inserted without one.
     mutating func locate(_ arguments: Arguments) throws(CommandError) -> BSONDocument {
         guard let value = arguments.value(0) else { throw .badValue("rebalancer.locate needs a key.") }
         guard !data.owners.isEmpty else {

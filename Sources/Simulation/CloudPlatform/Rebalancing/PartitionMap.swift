@@ -1,21 +1,21 @@
 import SimKernel
 
-/// The data of the elastic store: a fixed number of partitions, and the node that has each.
+/// The data of the elastic store: a fixed number of partitions, and the node that owns each.
 ///
-/// A key's hash divided by the number of partitions names its partition, for good; only partitions move.
+/// A key's partition is its hash modulo the number of partitions and never changes; only partitions move.
 package struct PartitionMap: Sendable {
     static let countLimit: Int64 = 4_096
     static let standardCount = 1_024
-    /// One insert's keys.
+    /// The maximum number of keys per insert.
     static let insertLimit: Int64 = 1_000_000
-    /// All keys: numbers stay exact in the shell.
+    /// The maximum number of keys in total, so that numbers stay exact in the shell.
     static let keyLimit: Int64 = 1_000_000_000
     static let keyBytesLimit: Int64 = 16_777_216
 
     package struct Partition: Sendable, Hashable {
         package var keys: Int64 = 0
         var bytes: Int64 = 0
-        /// A second.
+        /// Requests per second.
         var requests = 0.0
     }
 
@@ -37,11 +37,11 @@ package struct PartitionMap: Sendable {
     package private(set) var partitions: [Partition]
     /// The node's id for each partition; empty until a node has joined.
     package private(set) var owners: [Int] = []
-    /// What each node holds, by id; nodes beyond hold nothing.
+    /// Indexed by node id. Nodes beyond the end of the array hold nothing.
     private var totals: [Totals] = []
     package private(set) var keys: Int64 = 0
     private(set) var bytes: Int64 = 0
-    /// How many keys were numbered.
+    /// The number of keys inserted without a partition key.
     private var numbered = 0
 
     init(count: Int = PartitionMap.standardCount) {
@@ -62,7 +62,7 @@ package struct PartitionMap: Sendable {
         for (index, owner) in owners.enumerated() { totals[owner].add(partitions[index]) }
     }
 
-    /// Where nothing is stored yet, partitions can be assigned to any node.
+    /// Reassigns all partitions at once. Use it only while no keys are stored.
     mutating func place(_ owners: [Int]) {
         self.owners = owners
         sum()
@@ -73,14 +73,14 @@ package struct PartitionMap: Sendable {
         sum()
     }
 
-    /// How many of the next so many numbered keys come into each partition.
+    /// How many of the next `count` numbered keys fall into each partition.
     func spread(of count: Int) -> [Int64] {
         var counts = [Int64](repeating: 0, count: self.count)
         for number in numbered..<numbered + count { counts[partition(of: KeyHash.of(number: number))] += 1 }
         return counts
     }
 
-    /// Adds keys, so many in each partition; requests are spread over them evenly.
+    /// Adds `counts[i]` keys to partition i. `requests` is spread evenly over the new keys.
     mutating func insert(_ counts: [Int64], bytesPerKey: Int64, requests: Double, areNumbered: Bool) {
         let total = counts.reduce(0, +)
         for index in counts.indices where counts[index] > 0 {

@@ -44,7 +44,7 @@ extension Platform {
         ]
     }
 
-    /// Why nothing is to be done; nil if something is.
+    /// The reason not to rebalance; nil if a rebalance should run.
     private func idleReason(_ plan: RebalancePlan, _ settings: RebalancerSettings, isForced: Bool) -> String? {
         if data.isEmpty { return "No keys are stored. Add some with rebalancer.insert({...})." }
         if plan.before.imbalance <= settings.threshold, !plan.isForced, !isForced {
@@ -67,9 +67,9 @@ extension Platform {
     }
 }
 
-/// Parts of one for a reader.
+/// Formats a fraction as a percentage.
 enum Percent {
-    /// 0.2347 is 23.5 %.
+    /// For example, "23.5 %" for 0.2347.
     static func text(_ part: Double) -> String {
         let tenths = Int64((min(part, 1e9) * 1_000).rounded())
         return tenths % 10 == 0 ? "\(tenths / 10) %" : "\(tenths / 10).\(tenths % 10) %"

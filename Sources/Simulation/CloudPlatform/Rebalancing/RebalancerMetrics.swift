@@ -1,6 +1,6 @@
 import SimKernel
 
-/// What is sampled of the rebalancer.
+/// The metrics sampled from the rebalancer.
 struct RebalancerSample: Sendable {
     let imbalance: Double
     let moved: Int

@@ -75,7 +75,7 @@ extension Platform {
 extension PartitionMap {
     static let insertOptions = [
         MethodOption("keys", .integer(1...insertLimit), "How many keys."),
-        MethodOption("bytes", .integer(1...keyBytesLimit), "Size of each, in bytes.", default: "1000"),
+        MethodOption("bytes", .integer(1...keyBytesLimit), "Bytes per key.", default: "1000"),
         MethodOption("requests", .number(0...1e9), "Requests per second to all of them.", default: "0"),
         MethodOption("partitionKey", .text, "Puts all keys in the partition of this key."),
     ]
@@ -83,7 +83,7 @@ extension PartitionMap {
 
 extension RebalancerSettings {
     static let strategyOption = MethodOption(
-        "strategy", .choice(StrategyName.allCases.map(\.rawValue)), "Where partitions belong.",
+        "strategy", .choice(StrategyName.allCases.map(\.rawValue)), "How partitions are assigned to nodes.",
         default: "\"CONSISTENT_HASHING\"")
     static let virtualNodesOption = MethodOption(
         "virtualNodes", .integer(1...virtualNodeLimit), "Points of each node on the ring.", default: "128")

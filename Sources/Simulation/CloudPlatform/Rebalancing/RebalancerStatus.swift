@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// What the rebalancer shows.
+/// The rebalancer's status and plan documents.
 extension Platform {
     /// Partitions that were moved since the sandbox began.
     package var partitionMoves: Int { rebalancing.totalMoved }

@@ -1,9 +1,9 @@
 import SimKernel
 
-/// How unevenly something lies on nodes.
+/// How unevenly sizes are distributed over nodes.
 struct Spread: Sendable {
     let mean: Double
-    /// The standard deviation as a part of the mean.
+    /// The standard deviation divided by the mean.
     let deviation: Double
     /// max |size - mean| / mean, which a threshold is compared with.
     let imbalance: Double

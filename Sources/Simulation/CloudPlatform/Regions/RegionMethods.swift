@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// Two regions lose their link, or one region its links to all others.
+    /// Cuts the link between two regions, or all links of one region.
     mutating func partitionRegions(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let first = try arguments.region(0)
         guard arguments.value(1) != nil else {
@@ -25,7 +25,7 @@ extension Platform {
         return partitionReply
     }
 
-    /// One link, all links of a region, or all.
+    /// Restores one link, all links of a region, or all links.
     mutating func healRegions(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let first = arguments.value(0) == nil ? nil : try arguments.region(0)
         let second = arguments.value(1) == nil ? nil : try arguments.region(1)
@@ -57,9 +57,9 @@ extension Arguments {
     }
 }
 
-/// Regions as a learner writes them.
+/// Validates region names from learners.
 enum RegionNames {
-    /// - Throws: BadValue (2) for a region that the table lacks.
+    /// - Throws: BadValue (2) for an unknown region.
     static func checked(_ text: String) throws(CommandError) -> String {
         guard let index = RegionLatency.index(of: text) else {
             throw .badValue("There is no region \"\(text)\". regions.list() lists the regions.")

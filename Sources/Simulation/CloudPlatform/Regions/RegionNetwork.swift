@@ -6,7 +6,7 @@ import SimKernel
 struct RegionNetwork: Sendable, Hashable {
     enum Cut: Sendable, Hashable {
         case link(String, String)
-        /// A region that talks to no other one.
+        /// A region that is cut off from all others.
         case isolated(String)
 
         func separates(_ a: String, _ b: String) -> Bool {
@@ -31,7 +31,7 @@ struct RegionNetwork: Sendable, Hashable {
         }
     }
 
-    /// In the order of cutting.
+    /// Oldest first.
     private(set) var cuts: [Cut] = []
 
     func connects(_ a: String, _ b: String) -> Bool {
@@ -42,7 +42,7 @@ struct RegionNetwork: Sendable, Hashable {
 
     mutating func cut(_ cut: Cut) { cuts.append(cut) }
 
-    /// How many cuts were healed.
+    /// Removes the chosen cuts, and returns how many there were.
     mutating func heal(_ chosen: (Cut) -> Bool) -> Int {
         let before = cuts.count
         cuts.removeAll(where: chosen)

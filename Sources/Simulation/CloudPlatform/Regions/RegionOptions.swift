@@ -46,8 +46,11 @@ extension RegionUsers {
         MethodOption("collection", .text, "The collection that they read and write.", default: "\"app.items\""),
         MethodOption("users", .names("a document of regions, each with a number"), "How many users there are."),
         MethodOption("uri", .text, "The connection string of all regions."),
-        MethodOption("uris", .names("a document of regions, each with a connection string"), "One by region."),
-        MethodOption("thinkTime", .span(0 ... .max), "A user's pause after an answer.", default: "\"1s\""),
+        MethodOption(
+            "uris", .names("a document of regions, each with a connection string"),
+            "A connection string for each region."),
+        MethodOption(
+            "thinkTime", .span(0 ... .max), "Time between a response and the user's next request.", default: "\"1s\""),
         MethodOption("writeShare", .number(0...1), "The share of requests that write.", default: "0"),
         MethodOption("keys", .integer(1...10_000), "How many documents are read and written.", default: "100"),
         MethodOption("readWork", .span(0 ... .minutes(1)), "Processor time of a read."),

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Everything that spans regions beside the cluster: links, multi-leader stores, probes.
+/// Multi-region state outside the cluster: links, multi-leader stores, probes and users.
 struct RegionRegistry: Sendable {
     var network = RegionNetwork()
     var stores: [MultiLeaderStore] = []
@@ -11,7 +11,7 @@ struct RegionRegistry: Sendable {
 
     func store(named name: String) -> Int? { stores.firstIndex { $0.name == name } }
 
-    /// The place of a target's log, which all its probes share.
+    /// The index of a target's log, which all its probes share. Creates the log if needed.
     mutating func log(of target: ProbeSpecification.Target) -> Int {
         if let index = logs.firstIndex(where: { $0.target == target }) { return index }
         logs.append(ProbeLog(target: target))

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import ShellSyntax
 
-/// What an instance asks for and may use at most, as `resources` of a Kubernetes container say it; nil: nothing is said.
+/// An instance's requests and limits, as in a Kubernetes container's `resources`. Nil means unspecified.
 struct ContainerResources: Sendable, Hashable {
     var requestedCores: Double?
     var requestedGiB: Double?
@@ -22,13 +22,13 @@ struct ContainerResources: Sendable, Hashable {
 
     var isEmpty: Bool { self == ContainerResources() }
 
-    // Who states a limit alone requests as much.
+    // The effective request, which defaults to the limit.
     var cores: Double? { requestedCores ?? limitCores }
     var gibibytes: Double? { requestedGiB ?? limitGiB }
 }
 
 extension Options {
-    /// `requests: { cpu: "500m", memory: "512Mi" }`, and `limits` alike; what is not named stays.
+    /// Reads `requests: { cpu: "500m", memory: "512Mi" }`, and likewise `limits`. If one is omitted, it is unchanged.
     func containerResources(_ old: ContainerResources) throws(CommandError) -> ContainerResources {
         var resources = old
         if let given = try options("requests") {
@@ -51,7 +51,7 @@ extension Options {
         return (try cores("cpu"), try bytes("memory").map { Double($0) / 1_073_741_824 })
     }
 
-    /// "500m" or 0.5 of a processor's cores.
+    /// Reads a CPU quantity such as "500m" or 0.5, in cores.
     private func cores(_ key: String) throws(CommandError) -> Double? {
         guard let value = value(key) else { return nil }
         var number = value.double

@@ -1,16 +1,16 @@
 import SimKernel
 
-/// What a scaler keeps to, whatever its policy wants.
+/// The size limits and timing that apply to a scaler, whatever its policy recommends.
 package struct ScalingBounds: Sendable, Hashable {
     var minimum = 1
     var maximum = 10
-    /// Between two evaluations.
+    /// The time between evaluations.
     var interval: Micros
-    /// After a scale-up until the next one.
+    /// The minimum time between two scale-ups.
     var cooldownUp: Micros
-    /// After any action until the next scale-down.
+    /// The minimum time from any action to the next scale-down.
     var cooldownDown: Micros
-    /// An action that is not over by then has failed.
+    /// An action fails if it has not completed within this time.
     var startTimeout: Micros = .minutes(10)
 
     static let countLimit: Int64 = 1_000

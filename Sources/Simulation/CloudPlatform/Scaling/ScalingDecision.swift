@@ -9,7 +9,6 @@ package struct ScalingDecision: Sendable {
         case none = "NO_ACTION"
     }
 
-    /// What became of an action.
     enum Outcome: Sendable, Hashable {
         case started, completed
         case failed(String)
@@ -23,11 +22,11 @@ package struct ScalingDecision: Sendable {
         }
     }
 
-    /// A figure that counted.
+    /// A metric value that the decision was based on.
     struct Observation: Sendable {
         let metric: ScalingMetric
         let value: Double
-        /// What it was compared with.
+        /// The threshold or target that it was compared with.
         let against: Double
     }
 
@@ -36,12 +35,12 @@ package struct ScalingDecision: Sendable {
     let wanted: Int
     let reason: String
     let seen: [Observation]
-    /// The rules as they were.
+    /// The bounds at the time of the decision.
     let bounds: ScalingBounds
-    /// The size was outside of its bounds: that is mended whatever the cooldown says.
+    /// Whether the size was out of bounds. Correcting that ignores the cooldown.
     var restoresBounds = false
-    /// Within a cooldown a target tracking policy may still add what a larger scale-out would have added at once: the
-    /// size before the one that began the cooldown.
+    /// For a scale-out during a cooldown, the size before the scale-out that started the cooldown. Target tracking may
+    /// still add what one larger scale-out would have added.
     var baseInCooldown: Int?
     var outcome: Outcome?
 

@@ -1,21 +1,21 @@
 import QueryLanguage
 import ShardCluster
 
-/// A figure of an instance that a policy may look at.
+/// An instance metric that a policy can use.
 enum ScalingMetric: String, Sendable, CaseIterable {
-    /// Of 100.
+    /// In percent.
     case cpu, memory, disk, network
-    /// A second.
+    /// Per second.
     case queryRate, transactionRate
     /// The percentage of a service's workers that hold a request, including those that wait for another service.
     case busyWorkers
 
     static let names = allCases.map(\.rawValue).joined(separator: ", ")
 
-    /// A part of what there is, of 100; else a rate.
+    /// True for a percentage, false for a rate.
     var isUtilisation: Bool { self != .queryRate && self != .transactionRate }
 
-    /// A value of it for a reader.
+    /// Formats a value with its unit.
     func text(_ value: Double) -> String {
         switch self {
         case .cpu, .memory, .disk, .network, .busyWorkers: Figure.text(value) + " %"
@@ -24,7 +24,7 @@ enum ScalingMetric: String, Sendable, CaseIterable {
         }
     }
 
-    /// - Throws: BadValue (2) naming the metrics that there are.
+    /// - Throws: BadValue (2), listing the valid metrics.
     init(_ name: String, of owner: String) throws(CommandError) {
         guard let metric = ScalingMetric(rawValue: name) else {
             throw .badValue("\(owner): there is no metric \"\(name)\". Expected one of: \(Self.names).")
@@ -33,9 +33,9 @@ enum ScalingMetric: String, Sendable, CaseIterable {
     }
 }
 
-/// Numbers for a reader.
+/// Formats numbers for messages.
 enum Figure {
-    /// To a tenth: 83.25 is 83.3, 80.0 is 80.
+    /// Rounds to one decimal: 83.25 becomes "83.3", and 80.0 becomes "80".
     static func text(_ value: Double) -> String {
         let tenths = Int64((max(-1e12, min(value, 1e12)) * 10).rounded())
         let whole = tenths / 10

@@ -3,14 +3,14 @@ import SimKernel
 /// One instance of what is scaled, as its scaler sees it.
 struct InstanceFigures: Sendable {
     let name: String
-    /// Takes its part of the load; one that starts does not yet.
+    /// Whether it serves its share of the load; false while it is starting.
     var isReady = true
-    /// What it has, so that usage can be expressed relative to the request.
+    /// The instance's size, needed to express usage relative to the request.
     var cores = 1.0
     var memoryGiB = 1.0
-    /// What it states for itself.
+    /// Its own requests and limits, if any.
     var resources: ContainerResources?
-    /// Nil where nothing is known.
+    /// Nil if the metric is unknown.
     private var cpu, memory, disk, network, queryRate, transactionRate, busyWorkers: Double?
 
     init(_ name: String) { self.name = name }
@@ -44,7 +44,7 @@ struct InstanceFigures: Sendable {
 /// What a policy sees at one moment.
 package struct ScalingMetrics: Sendable {
     let at: Micros
-    /// How many instances there are, those that start among them and those that leave not.
+    /// The number of instances, including those that are starting and excluding those that are leaving.
     package let size: Int
     let instances: [InstanceFigures]
     /// No instance is starting or leaving.
@@ -59,7 +59,7 @@ package struct ScalingMetrics: Sendable {
         return count == 0 ? nil : sum / Double(count)
     }
 
-    /// The highest over ready instances, and who has it.
+    /// The highest value among ready instances, and the name of that instance.
     func highest(_ metric: ScalingMetric) -> (name: String, value: Double)? {
         var highest: (index: Int, value: Double)?
         for index in instances.indices where instances[index].isReady {

@@ -16,7 +16,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         package let region: String
         package let address: String
         package let isRunning: Bool
-        /// As "owner: storage".
+        /// Each formatted like "owner: storage".
         package let tags: [String]
         package let files: [String]
     }
@@ -42,7 +42,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         package let state: AtlasCluster.State
         package let shards: Int
         package let replicas: Int
-        /// From the host.
+        /// The round-trip time from the host.
         package let roundTripMs: Double?
     }
 
@@ -51,7 +51,7 @@ package struct CloudSnapshot: Sendable, Equatable {
             case waitingForCluster, connecting, inserting, ended
         }
 
-        /// A setting with which the script cannot insert, even if every gate is open.
+        /// A wrong setting that keeps the script from inserting, even if the network lets it through.
         package enum Mistake: Sendable, Equatable {
             case apiKey, region, connectionString, login
         }
@@ -60,7 +60,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         package let log: String
         package let state: State
         package let mistake: Mistake?
-        /// By all runs on this host.
+        /// Documents inserted by all runs on this host.
         package let inserted: Int64
         package let running: Int
     }

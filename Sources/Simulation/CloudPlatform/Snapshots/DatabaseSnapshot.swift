@@ -68,7 +68,7 @@ extension ReplicatedDatabase {
         return member
     }
 
-    /// The share that is left of the primary's lease, or of the Sentinels' timeout.
+    /// The remaining fraction of the primary's lease, or of the Sentinels' timeout.
     private func timeUntilFailover(at now: Micros) -> Double? {
         guard settings.failOver == .automatic, !members[primaryIndex].isReachable else { return nil }
         if settings.engine == .postgres { return max(0, Double(watch.leaseUntil - now) / Double(settings.lease)) }

@@ -22,7 +22,7 @@ package struct InsertLoadSnapshot: Sendable, Equatable {
     static let sampleSize: Int64 = 30
 }
 
-/// What Atlas has been asked for.
+/// The cluster size that has been requested from Atlas.
 package struct AtlasOrder: Sendable, Equatable {
     package let project: String
     package let cluster: String

@@ -11,7 +11,7 @@ extension Platform {
     /// The names of the open clients.
     package var poolSubjects: [String] { pools.clients.filter { !$0.isClosed }.map(\.specification.name) }
 
-    /// - Parameter names: Clients; none for all of them.
+    /// - Parameter names: The clients to show; all of them if it is empty.
     package func poolsSnapshot(of names: [String], cluster: Cluster) -> PoolsSnapshot {
         let named = pools.clients.indices.filter {
             !pools.clients[$0].isClosed && (names.isEmpty || names.contains(pools.clients[$0].specification.name))

@@ -27,7 +27,7 @@ package struct PoolsSnapshot: Sendable, Equatable {
 
     package struct Client: Sendable, Equatable {
         package let name: String
-        /// As they were given to `pools.create`.
+        /// The options as given to `pools.create`.
         package let options: BSONDocument
         package let maxPoolSize: Int
         package let instances: Int
@@ -73,10 +73,10 @@ package struct PoolsSnapshot: Sendable, Equatable {
         package let host: String
         package let role: Role
         package let hasSlowDisk: Bool
-        /// Of the clients in the snapshot: the open connections, and how many they may open.
+        /// The open connections of the snapshot's clients to this server, and the most that they may open.
         package let connections: Int
         package let capacity: Int
-        /// Of the loads in the snapshot.
+        /// The reads that it served for the snapshot's loads.
         package let reads: Int
         package let staleReads: Int
     }

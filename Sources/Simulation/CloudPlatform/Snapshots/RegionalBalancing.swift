@@ -28,7 +28,7 @@ package struct RegionalBalancing: Sendable, Equatable {
         package let isRunning: Bool
         /// The members that it uses, by position.
         package let targets: [Int]
-        /// In the last full second.
+        /// Requests in the last full second.
         package let rate: Int
         package let failedLately: Int
         package let p90Ms: Double?

@@ -24,7 +24,7 @@ package struct RegionalClient: Sendable, Equatable {
     /// The 95th percentile.
     package var readMs: Double?
     package var writeMs: Double?
-    /// The age of the oldest current answer, and of the oldest of all.
+    /// The staleness of the stalest recent answer, and of the stalest answer overall.
     package var ageSeconds = 0.0
     package var maxAgeSeconds = 0.0
     package var failed: Int64 = 0
@@ -42,7 +42,7 @@ struct RegionalClientSource {
     let began: Micros
 }
 
-/// The answers that a client has had lately.
+/// The latencies of a client's recent answers, in milliseconds.
 private struct RecentAnswers {
     var reads: [Double] = []
     var writes: [Double] = []

@@ -2,7 +2,7 @@ package import ShardCluster
 
 /// A replica set or a database, with the clients that use it.
 package struct ReplicationSnapshot: Sendable, Equatable {
-    /// What watches over the primary of a PostgreSQL or Redis database.
+    /// The failover settings of a PostgreSQL or Redis database.
     package struct Supervision: Sendable, Equatable {
         package var isAutomatic: Bool
         package var sentinels: Int
@@ -13,7 +13,7 @@ package struct ReplicationSnapshot: Sendable, Equatable {
         package var standbys: Int
     }
 
-    /// What decides how fast a replica set serves a load.
+    /// The hardware that determines how fast a replica set serves a load.
     package struct Hardware: Sendable, Equatable {
         package struct Machine: Sendable, Equatable {
             package var cpus: Int
@@ -29,13 +29,13 @@ package struct ReplicationSnapshot: Sendable, Equatable {
     }
 
     package var group: ReplicaGroup
-    /// Those that are running or have just ended, oldest first.
+    /// The clients that are running or have just ended, oldest first.
     package var clients: [ReplicaClient] = []
     package var supervision: Supervision?
     package var hardware: Hardware?
     /// Requests of the last second.
     package var answeredPerSecond = 0.0
-    /// Acknowledged writes that a database has lost in all; nil for a replica set.
+    /// The total of acknowledged writes that a database has lost; nil for a replica set.
     package var lostWrites: Int?
 }
 

@@ -29,7 +29,7 @@ package struct RingSnapshot: Sendable, Equatable {
         package let strategy: String
         package let isPreview: Bool
         package let count: Int
-        /// Of all keys; in an empty store, of all partitions.
+        /// The fraction of all keys that move; in an empty store, the fraction of all partitions.
         package let share: Double
         /// In the colours of the receivers.
         package let arcs: [Arc]

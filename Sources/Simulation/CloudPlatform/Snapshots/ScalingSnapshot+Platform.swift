@@ -86,7 +86,7 @@ extension Platform {
         return periods.filter { $0.end ?? .infinity > start && rules.contains($0.name) }
     }
 
-    /// Of the latest test, if it has ended with a verdict.
+    /// The verdict of the latest stress test, if it has ended with one.
     package var lastStressVerdict: StressVerdict? {
         guard let test = stress.tests.last, let end = test.end, let hasPassed = test.hasPassed else { return nil }
         return StressVerdict(end: end.inSeconds, hasPassed: hasPassed)

@@ -7,7 +7,7 @@ package struct ScalingSnapshot: Sendable, Equatable {
         /// Such as "the CPU is at 93 %, and the target is 70 %".
         package let reason: String
         package let failure: String?
-        /// Until then the scaler does not repeat this kind of action.
+        /// The scaler does not repeat this kind of action before this time.
         package let cooldownEnd: Double
     }
 
@@ -19,9 +19,9 @@ package struct ScalingSnapshot: Sendable, Equatable {
         package let isSuspended: Bool
         /// The number of instances if the policy is MANUAL.
         package let manualCount: Int?
-        /// The latest ones, oldest first.
+        /// The latest actions, oldest first.
         package let actions: [Action]
-        /// Actions that have failed in a row.
+        /// The number of consecutive failed actions.
         package let failures: Int
     }
 
@@ -70,6 +70,6 @@ extension ScalingTarget {
         }
     }
 
-    /// As the option `target` takes it.
+    /// The target as written in the `target` option.
     package var optionValue: String { text }
 }

@@ -16,7 +16,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         package let size: Double
     }
 
-    /// What the size of a node means.
+    /// How a node's size is measured.
     package enum Unit: String, Sendable {
         case partitions, bytes, requests
     }
@@ -38,7 +38,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         package let to: Int
     }
 
-    /// How far the news of the latest node with seeds has spread.
+    /// How far gossip about the latest node that joined through seeds has spread.
     package struct Rumour: Sendable, Equatable {
         package let newcomer: Int
         package let seeds: [Int]

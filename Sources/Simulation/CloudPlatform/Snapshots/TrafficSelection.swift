@@ -8,7 +8,8 @@ struct TrafficSelection {
     private(set) var omitted = 0
     private(set) var omittedFailing = 0
 
-    /// A balancer brings its services and clients, and a service its store. No names select everything.
+    /// Selecting a balancer includes its services and clients, and a service includes its session store. An empty list
+    /// selects everything.
     init(_ names: [String], in world: TrafficWorld) {
         let wanted = Set(names)
         let chosen = Self.balancers(named: wanted, in: world)
@@ -45,7 +46,7 @@ struct TrafficSelection {
         return all.filter { world.balancers[$0].settings.serviceNames.contains(where: wanted.contains) }
     }
 
-    /// Keeps those with failures, then the last ones.
+    /// Keeps at most `limit` entries, preferring those with failures and then the last ones.
     private mutating func limited(_ places: [Int], to limit: Int, isFailing: (Int) -> Bool) -> [Int] {
         guard places.count > limit else { return places.sorted() }
         let failing = places.filter(isFailing)

@@ -10,10 +10,12 @@ extension Platform {
         let since = lastSecond - Micros(TrafficSnapshot.recentSeconds) * second
         let recent = client.log.recent(since: since, now: now)
         var waits = recent.latencies
-        waits.record(client.timeout, times: UInt64(recent[.timeout]))
+        if client.timeout >= 0 { waits.record(client.timeout, times: UInt64(recent[.timeout])) }
 
         var users: Int?
-        var rate = Double(recent.issued) / max(1, (lastSecond - max(since, client.startedAt)).inSeconds)
+        let seconds: Double = max(1, (lastSecond - max(since, client.startedAt)).inSeconds)
+        var rate = Double(recent.issued) / seconds
+        let isRetrying: Bool = client.isRunning && recent.retries > 0
         switch client.settings.load {
         case .open(let schedule): rate = schedule.rate(at: now - client.scheduleStart)
         case .closed(let closed): users = test.flatMap { $0.hasEnded ? nil : $0.users(at: now) } ?? closed.count
@@ -25,7 +27,9 @@ extension Platform {
             name: client.settings.name,
             balancers: traffic.balancers(ofClient: c).map { traffic.balancers[$0].settings.name },
             isRunning: client.isRunning, users: users, population: client.users.count,
-            rate: client.isRunning ? rate : 0, answered: Int(client.answered),
+            rate: client.isRunning ? rate : 0,
+            attemptRate: isRetrying ? Double(recent.issued + recent.retries) / seconds : nil,
+            answered: Int(client.answered),
             failures: Self.trafficFailures(client.log.total), recentAnswers: Int(recent.answered),
             recentFailures: Self.trafficFailures { recent[$0] },
             isFailing: client.log.recent(since: lastSecond - 2 * second, now: now).failed > 0,

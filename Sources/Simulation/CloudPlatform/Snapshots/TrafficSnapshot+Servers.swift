@@ -6,7 +6,7 @@ extension Platform {
         traffic.serviceNames + traffic.balancers.filter { !$0.isHidden }.map(\.settings.name)
     }
 
-    /// - Parameter names: Balancers and services; none for all of them.
+    /// - Parameter names: The balancers and services to show; all of them if it is empty.
     package func trafficSnapshot(of names: [String]) -> TrafficSnapshot {
         let selection = TrafficSelection(names, in: traffic)
         let inService = traffic.requestsInService()
@@ -19,13 +19,13 @@ extension Platform {
 }
 
 extension TrafficWorld {
-    /// Requests for each server whose kind a snapshot records.
+    /// The maximum number of requests per server whose kind a snapshot records.
     private static let maxListedRequests = 24
     /// Requests in service are not linked to their server, so they are searched for, but only this far.
     private static let maxSearchedSlots = 4_096
     private static let slowFactor = 8.0
 
-    /// Slots by server.
+    /// The request slots in service, by server.
     fileprivate func requestsInService() -> [Int32: [Int32]] {
         var found: [Int32: [Int32]] = [:]
         for slot in 0..<min(requests.slots.count, Self.maxSearchedSlots) {
@@ -84,7 +84,7 @@ extension TrafficWorld {
             slowPaths: service.endpoints(paths).map(\.endpoint).filter { Double($0.mean) >= slowFrom }.map(\.path))
     }
 
-    /// Of a service, and of the others behind its balancers.
+    /// The lowest mean service time of a service and of the others behind its balancers.
     private func fastestMean(beside service: TrafficService) -> Double {
         let name = service.settings.name
         let names = balancers.map(\.settings.serviceNames).filter { $0.contains(name) }.joined()

@@ -53,13 +53,13 @@ package struct TrafficSnapshot: Sendable, Equatable {
         package let isEligible: Bool
         /// Whether health checks have taken it out. A new server is not up either, until it has passed some.
         package let isTakenOut: Bool
-        /// Health checks in a row that contradict `isUp`.
+        /// Consecutive health checks that contradict `isUp`.
         package let checksAgainst: Int
     }
 
     package struct Balancer: Sendable, Equatable {
         package let settings: BalancerSettings
-        /// It stands for clients that send their requests directly to a service.
+        /// Whether it is a placeholder for clients that send their requests directly to a service.
         package let isDirect: Bool
         package let isDown: Bool
         package let members: [Member]
@@ -85,8 +85,10 @@ package struct TrafficSnapshot: Sendable, Equatable {
         package let population: Int
         /// Requests per second: the schedule of an open load, or what a closed one has recently sent.
         package let rate: Double
+        /// First attempts and retries per second in the last `recentSeconds`; nil if there were no retries.
+        package let attemptRate: Double?
         package let answered: Int
-        /// Since it started.
+        /// All failures since the client started.
         package let failures: [Failures]
         /// In the last `recentSeconds`.
         package let recentAnswers: Int
@@ -128,7 +130,7 @@ package struct TrafficSnapshot: Sendable, Equatable {
         package let latencyMs: Double?
         package let maxMs: Double?
         package let targets: [Target]
-        /// Requests by their latency. The last bin also has all slower ones.
+        /// Request counts by latency. The last bin also includes all slower requests.
         package let bins: [Int]
 
         /// The upper bound of each bin: five for each power of ten.

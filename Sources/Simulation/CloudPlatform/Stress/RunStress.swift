@@ -24,7 +24,7 @@ extension Platform {
         }
         var client = plan.client
         client.name = free
-        try traffic.start(client)
+        try traffic.start(client, abandonsRequests: rules.reconfiguresTraffic)
         _ = try traffic.takeRecords(of: free)
         stress.tests.append(StressTest(plan, client: free, began: now))
         queue.schedule(.stressTick(test: stress.tests.count - 1), at: now + Self.stressTick)
@@ -32,7 +32,7 @@ extension Platform {
         return ["test": .string(plan.name), "ends": .date(VirtualDate.ms(now + plan.duration))]
     }
 
-    /// Ends a test before its time: what it has measured stays, and it has no verdict.
+    /// Ends a test early. Its measurements are kept, but it has no verdict.
     mutating func stopStress(_ place: Int) throws(CommandError) {
         let test = stress.tests[place]
         guard !test.hasEnded else { throw .illegalOperation("Stress test \(test.plan.name) has already ended.") }
@@ -41,7 +41,7 @@ extension Platform {
         finish(place, isStopped: true)
     }
 
-    /// A test's requests since the last time are counted; it ends when its last request has.
+    /// Counts a test's requests since the last tick, and finishes the test once its last request has ended.
     mutating func tickStress(_ place: Int) {
         guard !stress.tests[place].hasEnded else { return }
         count(place)

@@ -1,11 +1,11 @@
 import SimKernel
 
-/// A window of a stress test as it is sampled, at its end.
+/// The metrics sampled at the end of a stress test's window.
 struct StressSample: Sendable {
     let window: StressWindow
-    /// Of a closed load.
+    /// The number of active users; nil for an open load.
     let users: Int?
-    /// Whether requests had a moment when they were meant to be sent.
+    /// Whether requests have a scheduled send time.
     let hasSchedule: Bool
 
     static let meter = Meter<StressSample>(
@@ -45,7 +45,7 @@ struct StressSample: Sendable {
 }
 
 extension Platform {
-    /// A window's figures as samples at its end.
+    /// Records a window's figures as samples, timestamped at its end.
     mutating func sampleStress(_ test: StressTest, _ window: StressWindow) {
         var users: Int?
         if case .closed = test.plan.client.load { users = test.users(at: window.start) }

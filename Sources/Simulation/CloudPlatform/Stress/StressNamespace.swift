@@ -7,7 +7,7 @@ import SimKernel
 private let test = Parameter.string("test").optional
 
 extension Platform {
-    /// `stress.run`, which waits for a test's end, is the shell's own.
+    /// The shell itself implements `stress.run`, which waits for a test to end.
     package static let stressNamespace = PlatformNamespace(
         "stress", "Stress tests: a load, what it measured, and whether it met its targets", roundsFigures: true,
         [
@@ -50,7 +50,7 @@ extension StressPlan {
     package static let example =
         #"{ to: "shop", users: 100, ramp: "60s", duration: "300s", thinkTime: "800ms", targets: { p90: "200ms", throughput: 100, success: 0.99 } }"#
 
-    /// What a test takes of a client's options.
+    /// The client options that a test accepts.
     static let clientOptions =
         [ClientSettings.target] + ClientSettings.closed + ClientSettings.open + [ClientSettings.population]
         + ClientSettings.requests + [ClientSettings.region]
@@ -76,9 +76,9 @@ extension StressPlan {
 
     private static let targets = StressTarget.Figure.allCases.map { figure in
         switch figure {
-        case .throughput: MethodOption("throughput", .number(0...1e6), "Answered requests per second, at least.")
+        case .throughput: MethodOption("throughput", .number(0...1e6), "Minimum throughput, in requests per second.")
         case .success: MethodOption("success", .number(0...100), "The success rate to exceed.")
-        case .max: MethodOption("max", .span(1 ... .hours(1)), "The longest latency.")
+        case .max: MethodOption("max", .span(1 ... .hours(1)), "The maximum latency.")
         case .mean: MethodOption("mean", .span(1 ... .hours(1)), "The mean latency.")
         case .p50, .p90, .p95, .p99:
             MethodOption(figure.rawValue, .span(1 ... .hours(1)), "The latency target for this percentile.")

@@ -5,7 +5,7 @@ import ShellSyntax
 import SimKernel
 
 extension StressPlan {
-    /// What `stress.start({...})` says; `name` is the one that it has if it says none.
+    /// Reads the options of `stress.start({...})`. `name` is the default name.
     init(_ options: Options, name: String) throws(CommandError) {
         let own = try options.string("name") ?? name
         guard !own.isEmpty, own.utf8.count <= 60 else {
@@ -31,7 +31,7 @@ extension StressPlan {
         try validate(options.owner)
     }
 
-    /// The first of the words where none is given.
+    /// One of `words`; the first is the default.
     private static func choice(
         _ key: String, _ words: [String], _ options: Options
     ) throws(CommandError) -> String {
@@ -97,7 +97,7 @@ extension StressPlan {
         return targets
     }
 
-    /// Targets that contradict one another, or that this load can never meet.
+    /// Rejects targets that contradict each other, or that this load can never meet.
     private func validate(_ owner: String) throws(CommandError) {
         let latencies = targets.filter { $0.figure.percent != nil }
         for (lower, higher) in zip(latencies, latencies.dropFirst()) where lower.bound > higher.bound {

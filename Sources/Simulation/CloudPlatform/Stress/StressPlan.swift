@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A stress test as it was asked for: its load, how long, and what it is judged by.
+/// A stress test's settings: its load, duration and targets.
 package struct StressPlan: Sendable, Hashable {
     var name: String
     /// The load's clients, recorded one request at a time.
@@ -10,16 +10,16 @@ package struct StressPlan: Sendable, Hashable {
     /// The width of the windows over which figures are given.
     var window: Micros
     var targets: [StressTarget]
-    /// Judged is what ended after the ramp; else everything.
+    /// Whether only requests that ended after the ramp are judged.
     var isSteady: Bool
-    /// Latencies are judged from the moment when a request was meant to be sent; else from when it was sent.
+    /// Whether latencies are measured from the scheduled send time instead of the actual one.
     var isCorrected: Bool
 
-    /// Windows of one test.
+    /// The maximum number of windows per test.
     static let windowLimit = 2_000
     static let endpointLimit = 16
 
-    /// Whether requests have a moment when they are meant to be sent, whatever became of those before.
+    /// Whether requests have a scheduled send time that does not depend on earlier requests.
     var hasSchedule: Bool {
         switch client.load {
         case .open: true
@@ -27,10 +27,10 @@ package struct StressPlan: Sendable, Hashable {
         }
     }
 
-    /// Requests per second that the load sends at most on average; nil where nothing bounds it.
+    /// The highest average request rate that the load can send; nil if it is unbounded.
     ///
-    /// Users who wait for answers send a request each think time if every answer comes at once; a ramp in straight lines
-    /// takes half of it away.
+    /// With instant answers, each user of a closed load sends one request per think time. A linear ramp sends half the
+    /// full rate on average.
     var maxThroughput: Double? {
         let ramped = isSteady ? 1 : 1 - Double(ramp) / (2 * Double(duration))
         switch client.load {

@@ -1,14 +1,14 @@
 import SimKernel
 
-/// Counts and latencies of requests, in buckets as an HDR histogram has them.
+/// Request counts, and latencies in HDR-style histograms.
 struct StressTally: Sendable {
     private(set) var ended: Int64 = 0
     private(set) var answered: Int64 = 0
-    /// Those that were answered while the load ran: the throughput's.
+    /// Requests answered while the load was running. Throughput counts only these.
     private(set) var inTime: Int64 = 0
-    /// From sending to the answer or to giving up.
+    /// Latency from sending until the answer or the timeout.
     private(set) var service = LatencyHistogram()
-    /// From when it was meant to be sent.
+    /// Latency from the scheduled send time, which corrects for coordinated omission.
     private(set) var corrected = LatencyHistogram()
 
     /// A request that was rejected immediately has no meaningful latency.
@@ -24,7 +24,7 @@ struct StressTally: Sendable {
         corrected.record(record.ended &- record.intended)
     }
 
-    /// Nil before anything has ended.
+    /// The fraction of requests that were answered; nil before any has ended.
     var success: Double? { ended == 0 ? nil : Double(answered) / Double(ended) }
 
     func throughput(over span: Micros) -> Double { span > 0 ? Double(inTime) * 1e6 / Double(span) : 0 }

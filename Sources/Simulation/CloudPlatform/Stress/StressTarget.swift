@@ -1,17 +1,17 @@
 import BSON
 import SimKernel
 
-/// A bound that a stress test's figures are held against.
+/// A bound that one of a stress test's figures must meet.
 struct StressTarget: Sendable, Hashable {
     enum Figure: String, Sendable, CaseIterable {
         case p50, p90, p95, p99, max
         case mean
         /// Answered requests per second.
         case throughput
-        /// The part of requests that were answered.
+        /// The fraction of requests that were answered.
         case success
 
-        /// Which percentile; nil for what is none.
+        /// The percentile; nil for other figures.
         var percent: Double? {
             switch self {
             case .p50: 50
@@ -28,10 +28,10 @@ struct StressTarget: Sendable, Hashable {
     }
 
     let figure: Figure
-    /// Milliseconds of a latency, which must stay under it; else what must be exceeded.
+    /// An upper bound in milliseconds for a latency; otherwise a lower bound.
     let bound: Double
 
-    /// Nil where there is nothing to measure: then it is not met.
+    /// A missing measurement does not meet the target.
     func isMet(by measured: Double?) -> Bool {
         guard let measured else { return false }
         return figure.isLatency ? measured < bound : measured > bound

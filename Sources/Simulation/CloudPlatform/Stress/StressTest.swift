@@ -27,7 +27,7 @@ struct StressWindow: Sendable, Hashable {
         correctedP99 = tally.corrected.percentile(99)
     }
 
-    /// Nil before anything has ended.
+    /// The fraction of requests that were answered; nil if none ended in the window.
     var success: Double? { ended == 0 ? nil : Double(answered) / Double(ended) }
 }
 
@@ -44,11 +44,11 @@ struct StressTest: Sendable {
     }
 
     let plan: StressPlan
-    /// What the world of requests calls its clients.
+    /// The name of its clients in `TrafficWorld`.
     let client: String
     let began: Micros
     private(set) var whole = StressTally()
-    /// What ended after the ramp.
+    /// The requests that ended after the ramp.
     private(set) var steady = StressTally()
     private(set) var byEndpoint: [StressTally]
     private(set) var outcomes = [Int64](repeating: 0, count: Outcome.allCases.count)
@@ -78,7 +78,7 @@ struct StressTest: Sendable {
         return now < steadyFrom ? .ramping : .running
     }
 
-    /// Users who have come by now, of those of a closed load.
+    /// The number of users of a closed load that have started by `now`.
     func users(at now: Micros) -> Int {
         guard case .closed(let users) = plan.client.load, !hasEnded, now < loadEnd else { return 0 }
         guard now < steadyFrom else { return users.count }
@@ -86,7 +86,7 @@ struct StressTest: Sendable {
         return min(users.count, Int(Double(users.count) * part) + 1)
     }
 
-    /// Records come in the order in which the requests ended; gives the windows that are over by them.
+    /// Counts records, which must be in order of completion, and returns the windows that they close.
     mutating func add(_ records: [TrafficRecord]) -> [StressWindow] {
         var closed: [StressWindow] = []
         for record in records {
@@ -103,7 +103,7 @@ struct StressTest: Sendable {
         return closed
     }
 
-    /// Those that ended by `time`; the last one of a test may be shorter than the others.
+    /// Closes and returns the full windows that have ended by `time`. A partial window at the end is not reported.
     mutating func closeWindows(until time: Micros) -> [StressWindow] {
         var closed: [StressWindow] = []
         while windowStart &+ plan.window <= min(time, loadEnd), windows.count < StressPlan.windowLimit {
@@ -122,13 +122,13 @@ struct StressTest: Sendable {
         wasStopped = isStopped
     }
 
-    /// What the test is judged by.
+    /// The tally and time span that the targets are checked against.
     var judged: (tally: StressTally, span: Micros) {
         let from = plan.isSteady ? steadyFrom : began
         return (plan.isSteady ? steady : whole, max(0, loadEnd &- from))
     }
 
-    /// What a target is held against.
+    /// The measured value that a target is compared with.
     func measured(_ figure: StressTarget.Figure) -> Double? {
         let (tally, span) = judged
         switch figure {
@@ -144,7 +144,7 @@ struct StressTest: Sendable {
         plan.isCorrected ? tally.corrected : tally.service
     }
 
-    /// Nil while it runs, where it was stopped, and where it has no targets.
+    /// Nil if the test is still running, was stopped, or has no targets.
     var hasPassed: Bool? {
         guard hasEnded, !wasStopped, !plan.targets.isEmpty else { return nil }
         return plan.targets.allSatisfy { $0.isMet(by: measured($0.figure)) }

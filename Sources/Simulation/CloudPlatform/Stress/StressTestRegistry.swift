@@ -2,17 +2,17 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The stress tests of a sandbox, in the order of their beginning.
+/// The stress tests of a sandbox, in start order.
 struct StressTestRegistry: Sendable {
     var tests: [StressTest] = []
 
-    /// Tests that are remembered, and those that run at once.
+    /// The maximum number of tests in total, and running at once.
     static let limit = 100
     static let runningLimit = 4
 
-    /// The test of this name, or the last one.
+    /// The index of the test with this name, or of the latest test.
     ///
-    /// - Throws: BadValue (2) naming the tests that there are.
+    /// - Throws: BadValue (2), listing the existing tests.
     func place(_ name: String?) throws(CommandError) -> Int {
         guard let name else {
             guard !tests.isEmpty else {

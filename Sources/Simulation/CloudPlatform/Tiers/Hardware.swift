@@ -20,7 +20,7 @@ package struct Volume: Sendable, Hashable {
 
     package static let bytesPerGB = 1_073_741_824.0
 
-    /// Atlas enlarges a disk at 90 % used, so that 70 % of the new one are.
+    /// Atlas expands a disk that is 90% full to a size at which it is 70% full.
     mutating func expand(used: Double, model: TierModel) {
         guard autoExpand, used > 0.9 * Double(diskGB) else { return }
         diskGB = Int((used / 0.7).rounded(.up))
@@ -33,7 +33,7 @@ package struct Volume: Sendable, Hashable {
     }
 }
 
-/// What each shard of the cluster runs on, in order of joining.
+/// The volume of each shard, in order of joining.
 package struct Hardware: Sendable, Hashable {
     private var standard: Volume
     private var volumes: [(shard: String, volume: Volume)] = []

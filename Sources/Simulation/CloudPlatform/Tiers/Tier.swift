@@ -1,4 +1,4 @@
-/// What a shard's member has: the rows of Atlas' dedicated tiers on AWS.
+/// A member's hardware: one of Atlas' dedicated tiers on AWS.
 package struct Tier: Sendable, Hashable {
     package let name: String
     package let vCPUs: Int
@@ -22,7 +22,7 @@ extension Tier {
         all.first { $0.name == name }
     }
 
-    /// The tier of proof 07, and of a sandbox that names none.
+    /// The default tier, which proof 07 also uses.
     package static let standard = all[3]
 
     /// "M10, M20, ...", for messages.

@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 
 extension Platform {
-    /// Vertical scaling; the other methods of `cluster` are the shell's own.
+    /// Vertical scaling. The shell itself implements the other methods of `cluster`.
     package static let clusterNamespace = PlatformNamespace(
         "cluster", "Facts about the cluster, and the tier of its machines",
         [

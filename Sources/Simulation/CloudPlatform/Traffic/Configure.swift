@@ -2,18 +2,12 @@ package import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// Building the world: each error says what is wrong, and nothing has changed then.
+/// Creates and configures services, balancers and clients. A call that throws changes nothing.
 extension TrafficWorld {
     package mutating func addService(_ settings: ServiceSettings) throws(CommandError) {
         try checkNew(settings.name, services.count, TrafficService.limit, "services")
         var service = TrafficService(settings: settings, generator: generator)
-        if case .store(let name) = settings.sessions {
-            let store = try place(ofService: name)
-            guard services[store].settings.sessions == .none else {
-                throw .badValue("\(name) has sessions of its own, so it cannot be a session store.")
-            }
-            service.store = Int32(store)
-        }
+        service.store = try store(for: settings)
         service.generator = generator.split()
         service.means = paths.map { service.mean(of: $0) }
         service.tallies = paths.map { _ in PathTally() }
@@ -22,6 +16,17 @@ extension TrafficWorld {
         guard !isTicking else { return }
         isTicking = true
         queue.schedule(.tick, at: (now / Self.tick &+ 1) &* Self.tick)
+    }
+
+    /// The index of the service that keeps the sessions, or -1.
+    func store(for settings: ServiceSettings) throws(CommandError) -> Int32 {
+        guard case .store(let name) = settings.sessions else { return -1 }
+        let store: Int = try place(ofService: name)
+        guard name != settings.name else { throw .badValue("\(name) cannot be its own session store.") }
+        guard services[store].settings.sessions == .none else {
+            throw .badValue("\(name) has sessions of its own, so it cannot be a session store.")
+        }
+        return Int32(store)
     }
 
     package mutating func addBalancer(_ settings: BalancerSettings) throws(CommandError) {
@@ -62,7 +67,7 @@ extension TrafficWorld {
         return members
     }
 
-    /// The services of all routes are there, and weights name something.
+    /// Checks that the services of all routes exist, and that each weight names a server or service.
     func check(_ settings: BalancerSettings) throws(CommandError) {
         for name in settings.routes.flatMap(\.services) + settings.backup { _ = try place(ofService: name) }
         for weight in settings.weights where !services.contains(where: { $0.settings.name == weight.name }) {
@@ -80,7 +85,7 @@ extension TrafficWorld {
         for c in clients.indices { clients[c].delays.append(delay(from: clients[c].settings.region, to: b)) }
     }
 
-    /// The pools, from the services' servers.
+    /// Fills a balancer's pools with its services' servers.
     mutating func fill(_ b: Int) {
         let settings = balancers[b].settings
         for (p, route) in settings.routes.enumerated() {
@@ -96,7 +101,7 @@ extension TrafficWorld {
         }
     }
 
-    /// Other settings for a balancer that works: open connections are closed, what is on its way continues.
+    /// Reconfigures a running balancer. Open connections are closed, and requests in flight continue.
     package mutating func configure(balancer b: Int, _ settings: BalancerSettings) throws(CommandError) {
         try check(settings)
         for c in clients.indices {
@@ -117,15 +122,19 @@ extension TrafficWorld {
         for c in clients.indices { clients[c].delays[b] = delay(from: clients[c].settings.region, to: b) }
     }
 
-    /// Clients of this name begin; those of the same name before must have ended.
-    package mutating func start(_ settings: ClientSettings) throws(CommandError) {
+    /// Starts clients. Earlier clients with the same name must have stopped.
+    ///
+    /// - Parameter abandonsRequests: Whether their requests in flight are abandoned instead of preventing the start.
+    package mutating func start(_ settings: ClientSettings, abandonsRequests: Bool = false) throws(CommandError) {
         let place = clients.firstIndex { $0.settings.name == settings.name }
         if let place {
             guard !clients[place].isRunning else {
                 throw .illegalOperation(
-                    "Clients \(settings.name) are already running. Stop them, or choose another name.")
+                    "Clients \(settings.name) are already running. \(remedy(forTaken: settings.name))")
             }
-            guard clients[place].inFlight == 0 else {
+            // A stress test may still be counting its last requests.
+            let mayAbandon: Bool = abandonsRequests && (settings.isRecorded || !clients[place].isRecorded)
+            guard clients[place].inFlight == 0 || mayAbandon else {
                 throw .illegalOperation(
                     "Clients \(settings.name) are still waiting for \(clients[place].inFlight) answers. Wait, or choose another name."
                 )
@@ -136,27 +145,37 @@ extension TrafficWorld {
         guard sent < Self.requestLimit else {
             throw .badValue("The sandbox has reached its limit after simulating \(sent) requests. Undo, or start over.")
         }
-        let target = try target(named: settings.target)
         try checkNewNames(settings)
+        let target = try target(named: settings.target)
+        if let place, clients[place].inFlight > 0 { abandonRequests(of: place) }
         var client = TrafficClient(settings, target: Int32(target), generator: generator.split(), now: now)
         client.epoch = (place.map { clients[$0].epoch } ?? -1) + 1
         client.timerAt = place.flatMap { clients[$0].timerAt }
-        client.paths = settings.endpoints.map { intern($0.path) }
-        client.headers = intern(settings.headers)
         for user in place.map({ clients[$0].users }) ?? [] {
             forgetSession(sessionHolder: user.session, incarnation: user.sessionIncarnation)
         }
         let c = place ?? clients.count
         if place == nil { clients.append(client) } else { clients[c] = client }
-        resolve()
-        clients[c].delays = balancers.indices.map { delay(from: settings.region, to: $0) }
+        resolve(client: c)
         begin(c)
-        if let duration = settings.duration {
-            queue.schedule(.clientEnds(client: Int32(c), epoch: clients[c].epoch), at: now &+ duration)
-        }
+        scheduleEnd(c)
     }
 
-    /// The first appointments of a load.
+    /// Looks up the paths, headers and distances that the clients' settings name.
+    mutating func resolve(client c: Int) {
+        let settings: ClientSettings = clients[c].settings
+        clients[c].paths = settings.endpoints.map { intern($0.path) }
+        clients[c].headers = intern(settings.headers)
+        resolve()
+        clients[c].delays = balancers.indices.map { delay(from: settings.region, to: $0) }
+    }
+
+    mutating func scheduleEnd(_ c: Int) {
+        guard let end = clients[c].endsAt else { return }
+        queue.schedule(.clientEnds(client: Int32(c), epoch: clients[c].epoch), at: max(now, end))
+    }
+
+    /// Schedules a load's first requests.
     mutating func begin(_ c: Int) {
         switch clients[c].settings.load {
         case .open: scheduleArrival(c)
@@ -179,7 +198,7 @@ extension TrafficWorld {
         for user in clients[c].users.indices { disconnect(client: c, user: user) }
     }
 
-    /// The sandbox has simulated enough.
+    /// Stops all clients when the sandbox reaches its request limit.
     mutating func stopAll() {
         for c in clients.indices where clients[c].isRunning {
             stop(c)
@@ -195,14 +214,11 @@ extension TrafficWorld {
         clients[c].epoch &+= 1
         clients[c].scheduleStart = now
         scheduleArrival(c)
-        if let duration = clients[c].settings.duration {
-            let end = clients[c].startedAt &+ duration
-            queue.schedule(.clientEnds(client: Int32(c), epoch: clients[c].epoch), at: max(now, end))
-        }
+        scheduleEnd(c)
     }
 
-    /// The place of a balancer; for a service, of one that hands its requests to its servers in turn.
-    private mutating func target(named name: String) throws(CommandError) -> Int {
+    /// The encoded index of the named balancer. For a service, creates a hidden round-robin balancer in front of it.
+    mutating func target(named name: String) throws(CommandError) -> Int {
         if let g = globals.firstIndex(where: { $0.settings.name == name }) { return -2 - g }
         if let b = balancers.firstIndex(where: { $0.settings.name == name }) { return b }
         guard let service = services.firstIndex(where: { $0.settings.name == name }) else {
@@ -221,7 +237,7 @@ extension TrafficWorld {
         return balancers.count - 1
     }
 
-    /// One way between clients and a balancer; nothing where one of them has no region.
+    /// The one-way latency between clients and a balancer; 0 if either has no region.
     private func delay(from region: String?, to b: Int) -> Micros {
         guard let region, let other = balancers[b].settings.region else { return 0 }
         return RegionLatency.oneWay(from: region, to: other)
@@ -231,7 +247,7 @@ extension TrafficWorld {
 
     static let pathLimit = 256
 
-    private func checkNewNames(_ settings: ClientSettings) throws(CommandError) {
+    func checkNewNames(_ settings: ClientSettings) throws(CommandError) {
         let unknown = settings.endpoints.reduce(0) { $0 + (paths.contains($1.path) ? 0 : 1) }
         guard paths.count + unknown <= Self.pathLimit, headerSets.count < Self.pathLimit else {
             throw .badValue("All clients together can use at most \(Self.pathLimit) paths or sets of headers.")
@@ -250,7 +266,7 @@ extension TrafficWorld {
         return Int16(headerSets.count - 1)
     }
 
-    private mutating func resolve() {
+    mutating func resolve() {
         for service in services.indices {
             services[service].means = paths.map { services[service].mean(of: $0) }
             for _ in services[service].tallies.count..<paths.count { services[service].tallies.append(PathTally()) }
@@ -265,10 +281,15 @@ extension TrafficWorld {
             ? clients.contains { $0.settings.name == name }
             : services.contains { $0.settings.name == name } || balancers.contains { $0.settings.name == name }
                 || globals.contains { $0.settings.name == name }
-        guard !isTaken else { throw .illegalOperation("The name \(name) is already in use. Choose another name.") }
+        guard !isTaken else { throw .illegalOperation("The name \(name) is already in use. \(remedy(forTaken: name))") }
     }
 
-    /// - Throws: BadValue (2) naming the services that there are.
+    private func remedy(forTaken name: String) -> String {
+        fixedNames.contains(name)
+            ? "Choose another name." : "Change the options with traffic.configure, or choose another name."
+    }
+
+    /// - Throws: BadValue (2), listing the existing services.
     func place(ofService name: String) throws(CommandError) -> Int {
         guard let index = services.firstIndex(where: { $0.settings.name == name }) else {
             throw .badValue(

@@ -1,11 +1,11 @@
-/// What must hold between any two events.
+/// Invariants that hold between any two events.
 extension TrafficWorld {
-    /// The first thing that is wrong; nil if all is well. Takes time in proportion to what there is.
+    /// The first violated invariant; nil if all hold. It scans the whole state.
     package func brokenInvariant() -> String? {
         brokenClient() ?? brokenServer() ?? brokenBalancer()
     }
 
-    /// Issued is answered plus failed plus in flight, in counters and in slots, and Little's law holds to the microsecond.
+    /// Checks that issued = answered + failed + in flight, in counters and slots, and that Little's law holds exactly.
     private func brokenClient() -> String? {
         var calls = [Int64](repeating: 0, count: clients.count)
         var used = 0
@@ -35,7 +35,7 @@ extension TrafficWorld {
         return nil
     }
 
-    /// What came is served, failed or there, and nothing came after the doors were closed.
+    /// Checks that every arrival is done, failed or still held, and that nothing arrived after a server closed.
     private func brokenServer() -> String? {
         var queued = [Int32](repeating: 0, count: servers.count)
         var busy = queued
@@ -71,7 +71,7 @@ extension TrafficWorld {
         return nil
     }
 
-    /// The sessions that a server ought to keep, by their users.
+    /// The number of sessions that a server should hold, counted from the users.
     private func storedSessions(of s: Int) -> Int64 {
         let service = Int(servers[s].service)
         guard servers[s].isRunning else { return 0 }
@@ -87,7 +87,7 @@ extension TrafficWorld {
         }
     }
 
-    /// A balancer's open requests and connections are those that there are.
+    /// Checks each balancer's connection counts against the actual open requests and connections.
     private func brokenBalancer() -> String? {
         for (b, balancer) in balancers.enumerated() {
             for (p, pool) in balancer.pools.enumerated() {

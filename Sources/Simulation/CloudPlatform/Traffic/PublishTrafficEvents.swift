@@ -1,19 +1,19 @@
 import BSON
 import SimKernel
 
-/// The world of requests within the platform.
+/// Connects `TrafficWorld` to the platform's clock and events.
 extension Platform {
-    /// Requests are handled in stretches of this length, so that a sandbox need not stop at each of them.
+    /// Requests are handled in batches of this much time, so that a sandbox does not have to stop at each one.
     private static let stretch: Micros = .milliseconds(100)
 
-    /// When the platform has to look at its requests next.
+    /// When the platform next has to advance the traffic.
     var nextTrafficTime: Micros? {
         traffic.nextEventTime.map { next in
             max(next, now) / Self.stretch &* Self.stretch &+ Self.stretch
         }
     }
 
-    /// All requests until `time`, and the events that they publish.
+    /// Handles all traffic up to `time`, and publishes its events.
     mutating func advanceTraffic(to time: Micros) {
         guard traffic.nextEventTime != nil else {
             traffic.now = max(traffic.now, time)
@@ -23,7 +23,7 @@ extension Platform {
         absorbTraffic()
     }
 
-    /// What happened among requests becomes the platform's notices.
+    /// Publishes the traffic's pending notices as platform events.
     mutating func absorbTraffic() {
         guard !traffic.notices.isEmpty else { return }
         let notices = traffic.notices

@@ -1,39 +1,40 @@
-/// What a world of requests has in its queue: 13 bytes, so that millions of them are moved cheaply.
+/// An event in `TrafficWorld`'s queue. It takes 13 bytes, so millions of them can be moved cheaply.
 ///
-/// Numbers are indices into the world's arrays; an epoch, generation or incarnation shows whether an event is still valid.
+/// Numbers are indices into the world's arrays; an epoch, generation or incarnation shows whether an event is still
+/// valid.
 enum TrafficEvent: Sendable, Hashable {
     /// An open client's next request is due.
     case arrival(client: Int32, epoch: Int32)
-    /// A user of a closed client has thought.
+    /// The think time of a closed load's user is over.
     case userReady(client: Int32, user: Int32, epoch: Int32)
-    /// A request comes to its balancer.
+    /// A request arrives at its balancer.
     case reached(request: Int32, generation: UInt32)
     /// A server is done with a request.
     case served(request: Int32, generation: UInt32)
-    /// An answer comes to its client.
+    /// An answer arrives at its client.
     case answered(request: Int32, generation: UInt32)
     /// A request that failed is sent again.
     case retry(request: Int32, generation: UInt32)
-    /// The oldest time-out of a client may be over.
+    /// A client's oldest request may have timed out.
     case deadline(client: Int32)
     case clientEnds(client: Int32, epoch: Int32)
     /// A server's process has started.
     case serverUp(server: Int32, incarnation: Int32)
-    /// A server that was ended is started again.
+    /// A killed server restarts.
     case serverStarts(server: Int32, incarnation: Int32)
-    /// The grace of a draining server is over.
+    /// The grace period of a draining server has ended.
     case serverCloses(server: Int32, incarnation: Int32)
     /// The next request of a server with a CPU limit is done.
     case quotaDue(server: Int32, epoch: Int32)
-    /// A server has more in memory than its limit.
+    /// A server has exceeded its memory limit.
     case outOfMemory(server: Int32, incarnation: Int32)
-    /// A balancer is to ask a server whether it is well.
+    /// A balancer's next health check of a server is due.
     case checkDue(balancer: Int32, server: Int32, epoch: Int32)
-    /// A check has had no answer in time.
+    /// A health check has timed out.
     case checkExpired(request: Int32, generation: UInt32)
-    /// A global balancer looks at its balancers.
+    /// A global balancer's health checks are due.
     case globalCheck(global: Int32)
-    /// Utilisation of all servers is noted.
+    /// The utilisation of all servers is recorded.
     case tick
 
     /// The event as a word of the world's trace.

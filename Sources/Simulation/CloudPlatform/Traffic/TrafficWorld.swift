@@ -1,14 +1,14 @@
 package import SimKernel
 
-/// Clients, load balancers, servers and stores of sessions, every request with its own arrival, queue and departure.
+/// Clients, load balancers, servers and session stores. Each request has its own arrival, queueing and departure.
 ///
-/// A value with a clock, an event queue and its own generator; the platform advances it between its own events.
-/// What layers above build on:
-/// - servers: `addServers`, `drain`, `readings(of:)` and `utilisation(of:since:)` of a service by its name;
-/// - clients: `start` with `isRecorded`, then `takeRecords(of:)` after each advance: each request with the time when it
-///   was meant to be sent, when it was sent, when it ended, how, and which endpoint it asked;
+/// It is a value with its own clock, event queue and generator; the platform advances it between its own events. Its
+/// interface:
+/// - servers: `addServers`, `drain`, `readings(of:)` and `utilisation(of:since:)`, by service name;
+/// - clients: `start` with `isRecorded`, then `takeRecords(of:)` after each advance, which gives each request's
+///   scheduled, actual and end times, its outcome and its endpoint;
 /// - figures: `figures(of:from:to:)` over any window;
-/// - `brokenInvariant()`: nothing lost, nothing counted twice, nothing sent to a server that is closed.
+/// - `brokenInvariant()`: no request is lost, counted twice, or sent to a closed server.
 package struct TrafficWorld: Sendable {
     package internal(set) var now: Micros = 0
     package internal(set) var trace = TraceHash()
@@ -17,26 +17,31 @@ package struct TrafficWorld: Sendable {
     var generator: Generator
     var requests = RequestSlots()
     var services: [TrafficService] = []
-    /// All that ever were, in the order of joining.
+    /// All servers ever added, in order of joining.
     var servers: [TrafficServer] = []
     package var balancers: [LoadBalancer] = []
     var globals: [GlobalBalancer] = []
     package var clients: [TrafficClient] = []
-    /// Paths and sets of headers that requests have.
+    /// The interned paths and header sets of requests.
     var paths: [String] = ["/"]
     var headerSets: [[BalancerSettings.Header]] = [[]]
-    /// What happened since they were last taken.
+    /// Events that the platform has not published yet.
     var notices: [TrafficNotice] = []
     var isTicking = false
-    /// Attempts that were ever sent.
+    /// The total number of attempts sent.
     var sent: Int64 = 0
+    /// How often services and clients were changed. It stands for their settings in the hash.
+    var reconfigurations: Int64 = 0
+    /// The services and clients that belong to a lab's problem, which would be trivial with other settings.
+    package var fixedNames: Set<String> = []
+    package var serviceAndClientNames: Set<String> { Set(services.map(\.settings.name) + clients.map(\.settings.name)) }
     /// Requests of all clients by how they ended.
     var outcomes = [Int64](repeating: 0, count: Outcome.allCases.count)
 
-    /// Attempts per sandbox, some ten seconds of a processor's time: then all clients stop.
+    /// All clients stop after this many attempts in a sandbox, which take about ten seconds of CPU time to simulate.
     static let requestLimit: Int64 = 50_000_000
 
-    /// Between two marks of the servers' utilisation.
+    /// The interval between marks of the servers' utilisation.
     static let tick: Micros = .seconds(1 as Int64)
 
     package init(generator: Generator) {
@@ -45,10 +50,10 @@ package struct TrafficWorld: Sendable {
 
     package var nextEventTime: Micros? { queue.nextTime }
 
-    /// Events that wait.
+    /// The number of scheduled events.
     package var pending: Int { queue.count }
 
-    /// Handles, in order, all that happens until `time`, and then it is that time.
+    /// Handles all events up to `time` in order, then sets the clock to `time`.
     package mutating func advance(to time: Micros) {
         let meter = WorkMeter.current
         var handled = 0
@@ -61,7 +66,7 @@ package struct TrafficWorld: Sendable {
             handled += 1
             if handled & 0xFFFF == 0, let meter {
                 meter.spend(0x1_0000)
-                // The rest follows when time passes again.
+                // The remaining events are handled by the next advance.
                 if meter.isExhausted { return }
             }
         }
@@ -78,7 +83,10 @@ package struct TrafficWorld: Sendable {
         case .answered(let request, let generation): if requests.holds(request, generation) { settle(request) }
         case .retry(let request, let generation): if requests.holds(request, generation) { sendAgain(request) }
         case .deadline(let client): expire(client: Int(client))
-        case .clientEnds(let client, let epoch): if clients[Int(client)].epoch == epoch { stop(Int(client)) }
+        case .clientEnds(let client, let epoch):
+            if clients[Int(client)].epoch == epoch, let end = clients[Int(client)].endsAt, end <= now {
+                stop(Int(client))
+            }
         case .serverUp(let server, let incarnation): finishServerStart(server: Int(server), incarnation: incarnation)
         case .serverStarts(let server, let incarnation): begin(server: Int(server), incarnation: incarnation)
         case .serverCloses(let server, let incarnation):
@@ -98,7 +106,7 @@ package struct TrafficWorld: Sendable {
         queue.schedule(.tick, at: now &+ Self.tick)
     }
 
-    /// Everything that has happened to requests; nothing where there never were any.
+    /// Adds the trace of all traffic events, unless no service was ever created.
     package func combineTrace(into hash: inout TraceHash) {
         if !services.isEmpty { hash.combine(trace.value) }
     }
@@ -109,6 +117,7 @@ package struct TrafficWorld: Sendable {
         trace.combine(UInt64(queue.count))
         trace.combine(UInt64(requests.used))
         trace.combine(sent)
+        if reconfigurations > 0 { trace.combine(reconfigurations) }
         for service in services { trace.combine(service.settings.name) }
         for server in servers where server.state != .removed { server.hash(into: &trace) }
         for balancer in balancers { balancer.hash(into: &trace) }
@@ -117,7 +126,7 @@ package struct TrafficWorld: Sendable {
     }
 }
 
-/// Something that a learner's listener may want to know.
+/// An event for learners' listeners.
 struct TrafficNotice: Sendable, Hashable {
     enum Kind: Sendable, Hashable {
         case serverUp, serverDown, serverDraining, serverRemoved, backendHealth, breaker, sessionsLost, clientsStopped
@@ -126,9 +135,9 @@ struct TrafficNotice: Sendable, Hashable {
 
     let kind: Kind
     let at: Micros
-    /// Server or client.
+    /// The name of the server or client.
     let subject: String
-    /// Service or balancer.
+    /// The name of the service or balancer.
     var owner = ""
     var from = ""
     var to = ""

@@ -25,7 +25,7 @@ package struct ClientCommand: Sendable, Hashable {
     }
 }
 
-/// How a client's command ends.
+/// The outcome of a client's command.
 package struct ClientAnswer: Sendable, Hashable {
     package let client: ClientID
     /// Nil if the connection is closed instead.

@@ -3,9 +3,9 @@ package import QueryLanguage
 import ShardCluster
 package import SimKernel
 
-/// The limits of work, age and memory, for clients that have neither a shell nor undo.
+/// Enforces the work, age and memory limits for clients that have neither a shell nor undo.
 extension Sandbox {
-    /// Lets time pass. It stops early at the limit of work, and while there is a `reasonToStopClock`.
+    /// Advances the clock. It stops early at the work limit, and does nothing while there is a `reasonToStopClock`.
     package mutating func advanceClock(to time: Micros) {
         let end: Micros = min(time, start + configuration.lifeLimit + 1)
         guard end > now, reasonToStopClock == nil else { return }
@@ -22,13 +22,19 @@ extension Sandbox {
         return tooLarge.message + " Its clock has stopped."
     }
 
-    /// `wait` for a client.
+    /// `wait` for a client. The span may exceed `Limits.wait`: it is split into parts of that length, each with the
+    /// work limit of one command.
     package mutating func waitForClient(_ span: Micros) throws(CommandError) {
-        guard span > Limits.wait || now - start + span <= configuration.lifeLimit else { throw tooOld }
-        _ = try limited { (sandbox) throws(CommandError) in
-            try sandbox.wait(span)
-            return .null
-        }
+        guard now - start + span <= configuration.lifeLimit else { throw tooOld }
+        var remaining: Micros = span
+        repeat {
+            let part: Micros = min(remaining, Limits.wait)
+            _ = try limited { (sandbox) throws(CommandError) in
+                try sandbox.wait(part)
+                return .null
+            }
+            remaining -= part
+        } while remaining > 0
     }
 
     /// `call` for a client.
@@ -56,7 +62,7 @@ extension Sandbox {
         return (value, meter.isExhausted)
     }
 
-    /// Why a command cannot start.
+    /// The error that prevents a command from starting; nil if it can start.
     mutating func refusal(of command: BSONDocument) -> CommandError? {
         guard now - start <= configuration.lifeLimit else { return tooOld }
         // Writes must be accepted again as soon as documents are deleted.
@@ -67,7 +73,7 @@ extension Sandbox {
     private var tooOld: CommandError {
         CommandError(
             code: 262, codeName: "ExceededTimeLimit",
-            message: "The sandbox can be at most \(configuration.lifeLimit / .hours(1)) hours old. Restart it.")
+            message: "The sandbox can be at most \(configuration.lifeLimit / .hours(24)) days old. Restart it.")
     }
 
     private var tooLarge: CommandError {

@@ -10,7 +10,7 @@ struct ParkedCommand: Sendable {
         /// The command's node is not responding.
         case undelivered(ClientCommand)
         case running(OperationID)
-        /// The reply, or with nil the end of the connection, arrives at that time.
+        /// The reply is delayed until this time; a nil reply closes the connection instead.
         case held(BSONDocument?, until: Micros)
     }
 
@@ -19,7 +19,7 @@ struct ParkedCommand: Sendable {
     let node: NodeAddress
     var state: State
 
-    /// What remains after its connection has closed.
+    /// The command once its connection has closed: a running one continues without a client, any other is dropped.
     var abandoned: ParkedCommand? {
         guard case .running = state else { return nil }
         return ParkedCommand(client: nil, node: node, state: state)
@@ -30,7 +30,7 @@ extension Sandbox {
     /// Whether a client is waiting for an answer.
     package var hasParkedCommands: Bool { parked.contains { $0.client != nil } }
 
-    /// The next event, or the arrival of a held reply.
+    /// The time of the next event or of the next held reply, whichever is first.
     package var nextClientEventTime: Micros? {
         var next: Micros? = nextEventTime
         for command in parked {

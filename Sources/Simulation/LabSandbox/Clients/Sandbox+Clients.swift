@@ -12,7 +12,7 @@ extension Sandbox {
         platform.hasCluster ? cluster.describeNodes(includingMembers: includingMembers) : []
     }
 
-    /// Returns the answer to a command that ends at once.
+    /// Returns the answer to a command that finishes immediately; nil otherwise.
     package mutating func handle(_ event: ClientEvent) -> ClientAnswer? {
         switch event {
         case .opened(let client, let application, let nonce): open(client, application: application, nonce: nonce)
@@ -56,12 +56,22 @@ extension Sandbox {
         }
     }
 
-    /// Takes over the connections of the sandbox that this earlier copy replaces, and interrupts their commands.
+    /// Called on a restored snapshot: takes over the connections of the sandbox that it replaces, and interrupts their
+    /// commands. Change streams continue.
     package mutating func adoptConnections(of replaced: Sandbox) -> [ClientAnswer] {
         cluster.adoptConnections(of: replaced.cluster)
         let error = CommandError(
             code: 11_601, codeName: "Interrupted", message: "The cluster was restored while the command was running.")
-        return replaced.parked.compactMap(\.client).map { ClientAnswer(client: $0, reply: error.reply) }
+        var answers: [ClientAnswer] = []
+        for command in replaced.parked {
+            guard let client = command.client else { continue }
+            var batch: BSONDocument?
+            if case .running(let operation) = command.state {
+                batch = cluster.emptyBatch(for: operation, of: replaced.cluster)
+            }
+            answers.append(ClientAnswer(client: client, reply: batch ?? error.reply))
+        }
+        return answers
     }
 
     /// A copy in which no client waits for an answer.

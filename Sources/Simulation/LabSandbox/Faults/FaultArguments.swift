@@ -4,7 +4,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a method of `faults` was called with.
+/// The arguments of a call to a method of `faults`.
 struct FaultArguments {
     let method: String
     let values: [BSONValue]
@@ -15,7 +15,7 @@ struct FaultArguments {
         return values[index]
     }
 
-    /// Exactly one node.
+    /// An argument that names exactly one node.
     func node(_ index: Int) throws(CommandError) -> NodeID {
         guard let text = value(index)?.string else {
             throw .badValue("\(method) needs a node: a host, a shard or mongos.")
@@ -27,7 +27,7 @@ struct FaultArguments {
         return nodes[0]
     }
 
-    /// One with a disk and a clock of its own.
+    /// An argument that names a member of a replica set, which has its own disk and clock.
     func member(_ index: Int) throws(CommandError) -> NodeID {
         let node = try node(index)
         guard case .member = node else {
@@ -36,7 +36,7 @@ struct FaultArguments {
         return node
     }
 
-    /// A process: all but the client.
+    /// An argument that names a process: any node except the client.
     func process(_ index: Int) throws(CommandError) -> NodeID {
         let node = try node(index)
         guard node != .client else {
@@ -45,7 +45,7 @@ struct FaultArguments {
         return node
     }
 
-    /// A name, or a list of names.
+    /// An argument that names a group of nodes: one name, or a list of names.
     func group(_ index: Int) throws(CommandError) -> [NodeID] {
         let names = value(index)?.array ?? value(index).map { [$0] } ?? []
         var nodes: [NodeID] = []

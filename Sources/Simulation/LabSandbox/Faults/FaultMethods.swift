@@ -108,7 +108,7 @@ extension Sandbox {
         return begin(.partition(from: [node], to: others, twoWay: true), "faults.isolate", for: span)
     }
 
-    /// A cut must cut something that is still open.
+    /// Rejects a partition unless it cuts at least one link that is still open.
     private func requireOpen(_ groups: ([NodeID], [NodeID]), bothWays: Bool) throws(CommandError) {
         let network = cluster.network
         let isOpen = groups.0.contains { one in
@@ -182,7 +182,7 @@ extension Sandbox {
 }
 
 extension Fault {
-    /// Whether the fault is between nodes, not at one.
+    /// Whether the fault affects the links between nodes rather than a node itself.
     fileprivate var isOfNetwork: Bool {
         switch kind {
         case .partition, .packetLoss: true

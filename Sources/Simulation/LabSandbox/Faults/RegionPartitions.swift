@@ -5,7 +5,8 @@ import ShardCluster
 extension Sandbox {
     private static let regionPartition = "regionPartition"
 
-    /// Cuts the nodes of regions off from each other as their links are, after `regions.partition` or `regions.heal`.
+    /// Updates the cluster's network partitions to match those between regions, after `regions.partition` or
+    /// `regions.heal`.
     mutating func followRegionPartitions(_ reply: BSONValue) {
         let cuts = reply.document?["partitions"]?.array?.compactMap(\.document) ?? []
         let wanted = cuts.compactMap { cut -> Fault.Kind? in

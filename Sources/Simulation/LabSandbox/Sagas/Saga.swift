@@ -53,7 +53,7 @@ package struct Saga: Sendable, Hashable {
         self.steps = steps
     }
 
-    /// From its log; nil for a document that is not a saga.
+    /// Restores a saga from its log document; nil for a document that is not a saga.
     package init?(_ log: BSONDocument) {
         guard let id = log["_id"], let state = log["state"]?.string.flatMap(State.init(rawValue:)),
             let lsid = log["lsid"]?.document

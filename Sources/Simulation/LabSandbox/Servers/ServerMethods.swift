@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Sandbox {
-    /// Calls a method of `servers`: processes on the hosts of a sandbox that builds its cluster by hand.
+    /// Calls a method of `servers`: processes on the hosts of a sandbox whose cluster is built manually.
     ///
     /// - Throws: what a program prints before it exits, BadValue (2), TypeMismatch (14).
     mutating func server(_ method: String, _ values: [BSONValue]) throws(CommandError) -> BSONValue {
@@ -58,7 +58,7 @@ extension Sandbox {
     private static let startingTime: Micros = .seconds(1)
 }
 
-/// What a method of `servers` was called with.
+/// The arguments of a call to a method of `servers`.
 struct ServerArguments {
     let method: String
     let values: [BSONValue]

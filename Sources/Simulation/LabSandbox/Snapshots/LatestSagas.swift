@@ -1,7 +1,7 @@
 import ShardCluster
 
 extension Sandbox {
-    /// The sagas that were started last, the oldest first.
+    /// The most recently started sagas, oldest first.
     package var latestSagas: [Saga] {
         cluster.latestDocuments(in: Namespace("saga", "log"), limit: 8).compactMap(Saga.init)
     }

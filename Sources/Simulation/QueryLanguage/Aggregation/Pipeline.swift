@@ -3,7 +3,7 @@ import SimKernel
 
 /// An aggregation pipeline, parsed once.
 package struct Pipeline: Sendable {
-    package private(set) var stages: [Stage]
+    package internal(set) var stages: [Stage]
 
     /// Nesting of pipelines in `$lookup` and `$facet`, as the server's `internalMaxSubPipelineViewDepth`.
     private static let depthLimit = 20
@@ -13,8 +13,11 @@ package struct Pipeline: Sendable {
     private static let pathLimit = 2_500
 
     /// Throws the server's error for an invalid pipeline, such as one with `$out` or `$merge` before the end.
+    ///
+    /// - Parameter hasCollection: False if its input is its own `$documents` stage.
     package init(
-        _ stages: [BSONValue], variables: [String] = [], depth: Int = 0, constants: ExpressionConstants = .none
+        _ stages: [BSONValue], variables: [String] = [], depth: Int = 0, constants: ExpressionConstants = .none,
+        hasCollection: Bool = true
     ) throws(CommandError) {
         guard depth <= Self.depthLimit else {
             throw .location(40602, "Maximum number of nested sub-pipelines exceeded. Limit is \(Self.depthLimit)")
@@ -29,6 +32,14 @@ package struct Pipeline: Sendable {
                 throw .location(
                     40601, "\(value.document?.first?.key ?? "$out") can only be the final stage in the pipeline")
             }
+            if case .literal? = parsed.first {
+                guard index == 0 else {
+                    throw .location(40602, "$documents is only valid as the first stage in a pipeline")
+                }
+                guard !hasCollection else {
+                    throw .invalidNamespace("'$documents' can only be run with {aggregate: 1}")
+                }
+            }
             self.stages += parsed
         }
         guard pathLength <= Self.pathLimit else {
@@ -38,6 +49,18 @@ package struct Pipeline: Sendable {
             for stage in self.stages { try stage.computeConstants() }
         } catch {
             throw error.inside("Failed to optimize pipeline")
+        }
+    }
+
+    package static func startsWithDocuments(_ stages: [BSONValue]) -> Bool {
+        stages.first?.document?.firstKey == "$documents"
+    }
+
+    /// Checks the pipeline of a `$lookup` or `$unionWith` that names no collection.
+    static func requireDocuments(in stages: [BSONValue], of stage: String) throws(CommandError) {
+        guard startsWithDocuments(stages) else {
+            throw .failedToParse(
+                "\(stage) stage without explicit collection must have a pipeline with $documents as first stage")
         }
     }
 
@@ -57,7 +80,7 @@ package struct Pipeline: Sendable {
     /// The stage that writes the results, if there is one.
     package var output: Stage? { stages.last.flatMap { $0.isOutput ? $0 : nil } }
 
-    /// The name of that stage.
+    /// The name of the output stage, if there is one.
     package var outputName: String? {
         switch output {
         case .out: "$out"
@@ -79,7 +102,7 @@ package struct Pipeline: Sendable {
         }
     }
 
-    /// The stages behind the leading filters.
+    /// The stages after the leading filters.
     package var afterLeadingFilter: Pipeline {
         var rest = self
         rest.stages = Array(stages.drop { if case .match = $0 { true } else { false } })

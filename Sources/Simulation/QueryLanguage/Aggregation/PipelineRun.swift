@@ -46,6 +46,7 @@ package final class PipelineRun {
     private static func run(_ stage: Stage, _ environment: PipelineEnvironment) -> (any StageRun)? {
         switch stage {
         case .document(let stage): DocumentRun(stage, environment.constants)
+        case .literal(let expression): LiteralRun(expression, environment.constants)
         case .match(let matcher): MatchRun(matcher, environment.constants)
         case .group(let stage): GroupRun(stage, environment)
         case .bucketAuto(let stage): BucketAutoRun(stage, environment)

@@ -73,8 +73,7 @@ private struct CollationOptions {
 
     func requireKnownFields() throws(CommandError) {
         guard let name = document.keys.first(where: { !Self.names.contains($0) }) else { return }
-        throw CommandError(
-            code: 40415, codeName: "IDLUnknownField", message: "BSON field '\(path).\(name)' is an unknown field.")
+        throw CommandError.unknownField(at: "\(path).\(name)")
     }
 
     func string(_ name: String) throws(CommandError) -> String? { try read(name, "type 'string'") { $0.string } }

@@ -70,7 +70,7 @@ package struct Collation: Sendable, Hashable {
         ]
     }
 
-    /// As a command's `collation`.
+    /// The value of a command's `collation` option.
     package var option: BSONDocument { document ?? ["locale": .string(locale.rawValue)] }
 
     /// As in the server's messages: `{}` for the simple collation.

@@ -62,7 +62,7 @@ struct CollationKey {
         tertiaries.append(element.form.rawValue + (isLate && collation.caseFirst != .off ? 0x10 : 0))
     }
 
-    /// UTF-8 keeps the order of code points.
+    /// Appends a weight as UTF-8, which preserves the order of code points.
     private mutating func append(primary: UInt32) {
         if let scalar = Unicode.Scalar(primary) { primaries += scalar.utf8 }
     }

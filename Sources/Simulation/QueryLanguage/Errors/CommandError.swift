@@ -23,6 +23,11 @@ package struct CommandError: Error, Sendable, Hashable {
         CommandError(code: code, codeName: "Location\(code)", message: message)
     }
 
+    /// - Parameter path: The command or stage, and the field.
+    package static func unknownField(at path: String) -> CommandError {
+        CommandError(code: 40415, codeName: "IDLUnknownField", message: "BSON field '\(path)' is an unknown field.")
+    }
+
     /// An error for which the server's reply has neither a code nor its name.
     package static func withoutCode(_ message: String, extra: BSONDocument? = nil) -> CommandError {
         CommandError(code: 0, codeName: "", message: message, extra: extra)

@@ -7,7 +7,7 @@ import SimKernel
 /// `undefined`, as in the server's index keys.
 package struct KeyRows {
     package private(set) var rows: [[BSONValue]] = []
-    /// By path, the components that are arrays, a bit each.
+    /// For each path, a bit mask of the components that are arrays.
     package private(set) var arrays: [UInt32]
     /// The size of the rows after the first, each of which repeats the values outside of the array.
     private var repeatedBytes = 0
@@ -22,7 +22,7 @@ package struct KeyRows {
 
     package var hasArrays: Bool { arrays.contains { $0 != 0 } }
 
-    /// The value at a path without an array but for positions, such as `a.0`; null if it is missing.
+    /// The value at a path that enters arrays only by position, such as `a.0`; null if it is missing.
     static func value(at path: [String], of document: BSONDocument) -> BSONValue {
         var state = State(value: .document(document), rest: path[...])
         return (try? state.advance()) == nil ? .null : state.value

@@ -1,6 +1,6 @@
 package import BSON
 
-/// A key pattern such as `{a: 1, b: "hashed"}`, read once.
+/// A key pattern such as `{a: 1, b: "hashed"}`, parsed once.
 package final class KeyShape: Sendable {
     package struct Field: Sendable {
         package let name: String

@@ -26,7 +26,7 @@ package final class StepBudget {
         meter?.spend(steps)
     }
 
-    /// Counts documents that become part of another one, in time that their bytes take.
+    /// Charges for copying documents into another one, by their number and size.
     func spend(copying documents: [BSONDocument]) {
         guard let meter else { return }
         meter.spend(documents.count / 4 + documents.reduce(0) { $0 + $1.bytes.count } / 1_024)
@@ -66,7 +66,7 @@ package final class StepBudget {
         try hold(Self.entryBytes + document.bytes.count)
     }
 
-    /// The same for a key, which also takes time to encode and to hash.
+    /// Counts a key's memory, and charges for encoding and hashing it.
     package func hold(_ key: KeyString) throws(CommandError) {
         meter?.spend(key.bytes.count / 256)
         try hold(Self.entryBytes + key.bytes.count)

@@ -17,7 +17,7 @@ struct ValueSize {
 
     var bytes: Int { Self.elementBytes * (1 + elements) + payloadBytes }
 
-    /// What it takes to read or build the value. The contents of an array are usually shared instead of copied.
+    /// The work of reading or building the value. The contents of an array are usually shared instead of copied.
     var workUnits: Int { elements / 10 + payloadBytes / (elements == 0 ? 256 : 1_024) }
 
     private mutating func add(_ value: BSONValue, levels: Int) {

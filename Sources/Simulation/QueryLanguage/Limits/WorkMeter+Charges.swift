@@ -15,7 +15,7 @@ extension WorkMeter {
         if count * others > 4_096 { try charge(count * others / 64) }
     }
 
-    /// Spends what comparing and sorting values takes, which grows faster than their number.
+    /// Spends the work of sorting values, which grows as n log n.
     package static func spend(sorting count: Int) {
         if count > 64 { spend(count * (Int.bitWidth - count.leadingZeroBitCount) / 40) }
     }
@@ -30,7 +30,7 @@ extension WorkMeter {
         meter.freeBytes -= addedBytes
     }
 
-    /// How far a write may run past the end of the meter. Journals of earlier releases keep the write that crossed it.
+    /// How many units a write may overdraw the meter by. Journals of earlier releases keep the write that crossed it.
     private static let writeOverdraft = 5_000_000
 }
 

@@ -4,7 +4,7 @@ import BSON
 package struct FieldBounds: Sendable, Hashable {
     /// Sorted and disjoint.
     package let intervals: [ValueInterval]
-    /// Whether every document matches that has a value in the intervals and no array in the field.
+    /// Whether the bounds are exact: every document with a value in the intervals and no array in the field matches.
     let isExact: Bool
     /// The `$elemMatch` that contains the condition, counted from 1; 0 for none.
     var scope = 0
@@ -35,7 +35,7 @@ package struct FieldBounds: Sendable, Hashable {
         return conditions(on: field.path[...], of: field, in: node, &scopes)
     }
 
-    /// `path` is the rest of the indexed field's path behind the `$elemMatch` that the node stands in.
+    /// `path` is the rest of the indexed field's path below the `$elemMatch` that contains the node.
     private static func conditions(
         on path: ArraySlice<String>, of indexed: IndexedField, in node: MatchNode, _ scopes: inout Int
     ) -> [FieldBounds] {
@@ -100,7 +100,7 @@ package struct FieldBounds: Sendable, Hashable {
 
 /// The intervals of single predicates.
 extension FieldBounds {
-    /// - Parameter hasArrays: Whether an array may stand in the predicate's path.
+    /// - Parameter hasArrays: Whether an array may occur on the predicate's path.
     static func bounds(of predicate: MatchPredicate, hashed: Bool, hasArrays: Bool = false) -> FieldBounds? {
         switch predicate {
         case .equal(let value): return points([value], hashed: hashed)
@@ -125,14 +125,15 @@ extension FieldBounds {
         switch predicate {
         case .exists: return FieldBounds([.point(.null)], isExact: false)
         case .not(let inner): return inner.count == 1 ? bounds(of: inner[0], hashed: false, hasArrays: hasArrays) : nil
-        // The server walks no index for the negation of `$mod`, `$type` or a pattern.
+        // The server does not use an index for the negation of `$mod`, `$type` or a pattern.
         case .pattern, .modulo, .type: return nil
         case .isIn(_, let patterns) where !patterns.isEmpty: return nil
         default: break
         }
         guard let bounds = bounds(of: predicate, hashed: false) else { return nil }
         let isNull = bounds.intervals.contains { $0.contains(.null) }
-        // {a: []} does not match {"a.b": null}, but an index on a.b has null for it: outside of null it would be missed.
+        // {a: []} does not match {"a.b": null}, but an index on a.b stores null for it, so bounds that exclude null
+        // would miss it.
         if isNull, hasArrays { return nil }
         guard bounds.isExact || isNull && bounds.arePoints && !holdsArray(bounds) else { return nil }
         return FieldBounds(ValueInterval.complement(bounds.intervals), isExact: bounds.isExact)
@@ -169,7 +170,7 @@ extension FieldBounds {
         return FieldBounds(ValueInterval.merged(intervals), isExact: isExact)
     }
 
-    /// The part of the value's type bracket that lies before or behind the value.
+    /// The part of the value's type bracket that lies before or after the value.
     private static func interval(
         _ value: BSONValue, _ ends: (TypeBracket) -> (BSONValue, Bool, BSONValue, Bool)
     ) -> FieldBounds? {

@@ -2,7 +2,7 @@ import BSON
 
 /// Whether one filter implies another: whether the other one also matches every document that this one matches.
 extension MatchNode {
-    /// By the server's rules for partial indexes, which answer false in doubt.
+    /// Follows the server's rules for partial indexes, which answer false when in doubt.
     package func implies(_ other: MatchNode) -> Bool {
         switch other {
         case .always: return true

@@ -6,14 +6,14 @@ package struct KeyBounds: Sendable, Hashable {
     package let ranges: [KeyRange]
     /// By field of the pattern; nil where the filter has no condition that bounds the field.
     package let fields: [FieldBounds?]
-    /// How many fields at the front are fixed to single values.
+    /// The number of leading fields that are fixed to single values.
     package let pointFields: Int
-    /// How many fields at the front `ranges` are made of.
+    /// The number of leading fields that `ranges` cover.
     package let rangedFields: Int
 
     package var boundFields: Int { fields.count { $0 != nil } }
 
-    /// Limit for the ranges that combinations of several fields' values make; beyond it the later fields stay unbounded.
+    /// The maximum number of ranges from combining several fields' values; beyond it the later fields stay unbounded.
     private static let rangeLimit = 1_000
 
     /// Nil when the filter does not bound the first field.
@@ -126,8 +126,8 @@ package struct KeyBounds: Sendable, Hashable {
 extension Matcher {
     /// The ranges of an index or shard key pattern such as `{a: 1, b: "hashed"}`; nil when all keys may match.
     ///
-    /// `arrays` has for each field the components of its path that may be arrays, a bit each; nil promises that no
-    /// document has an array there.
+    /// `arrays` has for each field a bit mask of the path components that may be arrays; nil promises that no document
+    /// has an array there.
     package func keyBounds(for pattern: BSONDocument, arrays: [UInt32]? = nil) -> KeyBounds? {
         keyBounds(for: KeyShape(pattern), arrays: arrays)
     }
@@ -170,8 +170,8 @@ extension MatchNode {
         }
     }
 
-    /// Whether an index's keys decide what bounds of these fields leave open. As in the server, that holds for patterns and
-    /// `$mod`.
+    /// Whether the conditions that bounds on these fields do not settle can be checked on the index keys. As on the
+    /// server, patterns and `$mod` can.
     package func isDecidedByKeys(on paths: [String]) -> Bool {
         switch self {
         case .all(let nodes): nodes.allSatisfy { $0.isDecidedByKeys(on: paths) }

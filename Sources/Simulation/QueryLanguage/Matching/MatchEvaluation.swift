@@ -2,7 +2,7 @@ package import BSON
 import SimKernel
 
 extension MatchNode {
-    /// Throws only errors of `$expr`, and when the input has no work left.
+    /// Throws only errors of `$expr`, and when the input's work budget is exhausted.
     ///
     /// - Parameter position: Receives the position of the element that met the last condition on an array.
     func matches(

@@ -170,7 +170,7 @@ extension MatchParser {
         return .isIn(Self.distinct(values), patterns)
     }
 
-    /// In order and each once, as the server keeps them, so that a search among them takes logarithmic time.
+    /// Sorted and without duplicates, as on the server, so that they can be binary searched.
     private static func distinct(_ values: [BSONValue]) -> [BSONValue] {
         var distinct: [BSONValue] = []
         for value in StableSort.sorted(values, by: BSONValue.compare) {

@@ -41,12 +41,12 @@ package struct Matcher: Sendable {
         if case .always = root { true } else { false }
     }
 
-    /// Throws only what an `$expr` in the filter throws.
+    /// Throws only errors of `$expr`, and when the input's work budget is exhausted.
     package func matches(_ document: BSONDocument) throws(CommandError) -> Bool {
         try matches(document, constants)
     }
 
-    /// With other constants than those given when the filter was parsed.
+    /// Matches with constants other than those given when the filter was parsed.
     func matches(_ document: BSONDocument, _ constants: ExpressionConstants) throws(CommandError) -> Bool {
         try WorkMeter.charge(units)
         var ignored: Int?

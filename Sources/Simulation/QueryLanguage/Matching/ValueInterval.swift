@@ -28,7 +28,7 @@ package struct ValueInterval: Sendable, Hashable {
     /// With both ends swapped, as for a backward scan or a descending field.
     package var reversed: ValueInterval { ValueInterval(high, includesHigh, low, includesLow) }
 
-    /// `[1, 5)`.
+    /// The interval as `explain` prints it, such as `[1, 5)`.
     package var text: String {
         "\(includesLow ? "[" : "(")\(Self.text(low)), \(Self.text(high))\(includesHigh ? "]" : ")")"
     }
@@ -38,7 +38,7 @@ package struct ValueInterval: Sendable, Hashable {
         if case .double(let number) = end, number.isInfinite { end.serverText + ".0" } else { end.serverText }
     }
 
-    /// The same for an index with a collation, whose strings are sort keys.
+    /// The text for an index with a collation, whose strings are sort keys.
     package var collatedText: String {
         let ends = [low, high].map { end in
             end.string.map { "CollationKey(0x\(Hexadecimal.text(Array($0.utf8))))" } ?? end.serverText

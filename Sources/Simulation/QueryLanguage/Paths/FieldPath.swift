@@ -12,7 +12,7 @@ package struct FieldPath: Sendable, Hashable {
 
     package var text: String { parts.count == 1 ? parts[0] : parts.joined(separator: ".") }
 
-    /// Whether a component behind the first one may name a position in an array, as in `a.0`.
+    /// Whether a component after the first one may name a position in an array, as in `a.0`.
     package var hasPosition: Bool { parts.dropFirst().contains { Self.arrayIndex($0) != nil } }
 
     package func isPrefix(of other: FieldPath) -> Bool {

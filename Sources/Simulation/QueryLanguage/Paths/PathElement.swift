@@ -51,13 +51,13 @@ extension FieldPath {
         }
         guard let position = Self.arrayIndex(parts[index + 1]), position < elements.count else { return false }
         let element = elements[position]
-        // An array that a position leads to is a value of its own.
+        // An array that is reached by position is not expanded into its elements.
         if index + 1 == parts.count - 1 { return body(PathElement(value: element, arrayOffset: offset)) }
         guard element.document != nil || element.array != nil else { return false }
         return visit(element, at: index + 1, leaf: leaf, offset: offset, body)
     }
 
-    /// Counts the elements of a long array, of which each takes about as long as a short document's field.
+    /// Charges for visiting the elements of a long array.
     private static func spend(_ elements: [BSONValue]) {
         if elements.count > 64 { WorkMeter.spend(elements.count / 16) }
     }

@@ -11,52 +11,59 @@ struct PatternCaptures {
     }
 
     private let instructions: [PatternProgram.Instruction]
-    private let scalars: [UInt32]
+    private let subject: PatternSubject
     private let groups: Int
     private let keepsEarlierPasses: Bool
     private var threads: [Thread] = []
     private var seen: [Int]
     private var visited = 0
 
-    init(_ program: PatternProgram, scalars: [UInt32], groups: Int, keepsEarlierPasses: Bool) {
+    init(_ program: PatternProgram, _ subject: PatternSubject, groups: Int, keepsEarlierPasses: Bool) {
         instructions = program.instructions
-        self.scalars = scalars
+        self.subject = subject
         self.groups = groups
         self.keepsEarlierPasses = keepsEarlierPasses
         seen = [Int](repeating: -1, count: instructions.count)
     }
 
-    /// The groups of the preferred match among those that begin where `match` does.
-    mutating func groups(of match: Range<Int>) -> [Range<Int>?] {
+    /// The start and end of each group in the preferred match within `range`.
+    ///
+    /// The match starts where the range does or, with `anchoredAtEnd`, ends where the range does.
+    mutating func places(in range: Range<Int>, anchoredAtEnd: Bool) -> [Int] {
         var best = [Int](repeating: -1, count: 2 * groups)
-        threads = []
-        // Each state copies the places of all groups.
-        defer { WorkMeter.spend((instructions.count / 16 + visited * (1 + groups / 8)) / 8) }
-        var starts = [Thread(state: 0, places: best)]
-        for position in match.lowerBound...match.upperBound {
+        let first = Thread(state: 0, places: best)
+        WorkMeter.spend(instructions.count / 128)
+        defer { countWork() }
+        var starts = [first]
+        for position in range.lowerBound...range.upperBound {
             threads.removeAll(keepingCapacity: true)
             for thread in starts {
-                guard let places = follow(thread, at: position) else { continue }
+                guard let places = follow(thread, at: position, mayEnd: !anchoredAtEnd || position == range.upperBound)
+                else { continue }
                 best = places
                 break
             }
-            guard position < match.upperBound else { break }
+            guard position < range.upperBound else { break }
+            let scalar = subject.scalars[position]
             starts = threads.compactMap { thread in
-                guard case .accept(let set) = instructions[thread.state], set.contains(scalars[position]) else {
-                    return nil
-                }
+                guard case .accept(let set) = instructions[thread.state], set.contains(scalar) else { return nil }
                 return Thread(state: thread.state + 1, places: thread.places)
             }
+            if anchoredAtEnd { starts.append(first) }
+            if visited > 1 << 16 { countWork() }
+            if starts.isEmpty || visited == 0 && WorkMeter.isExhausted { break }
         }
-        return (0..<groups).map { group in
-            let begin = best[2 * group]
-            let end = best[2 * group + 1]
-            return begin >= 0 && end >= begin ? begin..<end : nil
-        }
+        return best
+    }
+
+    /// Charges for the visited states, each of which copies the positions of all groups.
+    private mutating func countWork() {
+        WorkMeter.spend(visited * (1 + groups / 8) / 8)
+        visited = 0
     }
 
     /// Adds all states reachable without consuming a scalar. Returns the positions if one of them matches.
-    private mutating func follow(_ thread: Thread, at position: Int) -> [Int]? {
+    private mutating func follow(_ thread: Thread, at position: Int, mayEnd: Bool) -> [Int]? {
         var pending = [thread]
         while var next = pending.popLast() {
             if seen[next.state] == position { continue }
@@ -64,7 +71,7 @@ struct PatternCaptures {
             visited += 1
             switch instructions[next.state] {
             case .accept: threads.append(next)
-            case .match: return next.places
+            case .match: if mayEnd { return next.places }
             case .jump(let state):
                 next.state = state
                 pending.append(next)
@@ -72,7 +79,11 @@ struct PatternCaptures {
                 pending.append(Thread(state: other, places: next.places))
                 pending.append(Thread(state: preferred, places: next.places))
             case .check(let assertion):
-                guard assertion.holds(at: position, in: scalars) else { continue }
+                guard subject.holds(assertion, at: position) else { continue }
+                next.state += 1
+                pending.append(next)
+            case .lookaround(let number):
+                guard subject.holds(lookaround: number, at: position) else { continue }
                 next.state += 1
                 pending.append(next)
             case .save(let place):

@@ -5,11 +5,12 @@ import SimKernel
 /// Takes at most text length times program length, because it never backtracks.
 struct PatternMachine {
     private let instructions: [PatternProgram.Instruction]
-    private let scalars: [UInt32]
+    private let subject: PatternSubject
     private var threads: [Int] = []
     /// Where each of the `threads` began.
     private var starts: [Int] = []
-    /// The threads of the position before, and the states to visit. They stay here to keep their memory.
+    /// The threads of the previous position, and the states to visit. They are properties so that their buffers are
+    /// reused.
     private var targets: [Int] = []
     private var begins: [Int] = []
     private var pending: [Int] = []
@@ -20,18 +21,32 @@ struct PatternMachine {
     private let meter: WorkMeter? = WorkMeter.current
     private static let statesPerUnit = 32
 
-    init(_ program: PatternProgram, text: String) {
-        self.init(program, scalars: text.scalarValues)
-    }
-
-    init(_ program: PatternProgram, scalars: [UInt32]) {
+    init(_ program: PatternProgram, _ subject: PatternSubject) {
         instructions = program.instructions
-        self.scalars = scalars
+        self.subject = subject
         seen = [Int](repeating: -1, count: instructions.count)
         visited = instructions.count / 16
     }
 
-    mutating func matches() -> Bool { firstMatch(from: 0, anyEnd: true) != nil }
+    /// For each position, whether some match ends there. A backward match runs from right to left.
+    static func matchEnds(of program: PatternProgram, in subject: PatternSubject, isBackward: Bool) -> [Bool] {
+        let count = subject.scalars.count
+        var machine = PatternMachine(program, subject)
+        var ends = [Bool](repeating: false, count: count + 1)
+        defer { machine.countWork() }
+        for done in 0...count {
+            guard machine.beginPosition() else { break }
+            let position = isBackward ? count - done : done
+            machine.targets.append(0)
+            for index in machine.targets.indices {
+                if machine.follow(machine.targets[index], began: 0, at: position, findsAll: true) != nil {
+                    ends[position] = true
+                }
+            }
+            if done < count { machine.step(over: subject.scalars[isBackward ? position - 1 : position]) }
+        }
+        return ends
+    }
 
     /// The leftmost match. Of several, the one that a backtracking matcher prefers, or any of them with `anyEnd`.
     ///
@@ -40,17 +55,9 @@ struct PatternMachine {
         var best: Range<Int>?
         var position = start
         defer { countWork() }
+        let scalars = subject.scalars
         while position <= scalars.count {
-            stamp += 1
-            visited += 1
-            if visited > 1 << 20 {
-                countWork()
-                if meter?.isExhausted == true { return nil }
-            }
-            swap(&targets, &threads)
-            swap(&begins, &starts)
-            threads.removeAll(keepingCapacity: true)
-            starts.removeAll(keepingCapacity: true)
+            guard beginPosition() else { return nil }
             var found: Range<Int>?
             for index in targets.indices where found == nil {
                 found = follow(targets[index], began: begins[index], at: position)
@@ -62,6 +69,21 @@ struct PatternMachine {
             position += 1
         }
         return best
+    }
+
+    /// Makes the threads the targets to follow. False if the limit on work is reached.
+    private mutating func beginPosition() -> Bool {
+        stamp += 1
+        visited += 1
+        if visited > 1 << 20 {
+            countWork()
+            if meter?.isExhausted == true { return false }
+        }
+        swap(&targets, &threads)
+        swap(&begins, &starts)
+        threads.removeAll(keepingCapacity: true)
+        starts.removeAll(keepingCapacity: true)
+        return true
     }
 
     private mutating func countWork() {
@@ -82,8 +104,9 @@ struct PatternMachine {
         starts.removeLast(starts.count - kept)
     }
 
-    /// Adds all states reachable from `target` without consuming a scalar, up to the first that matches.
-    private mutating func follow(_ target: Int, began: Int, at position: Int) -> Range<Int>? {
+    /// Adds all states reachable from `target` without consuming a scalar. It stops at a match unless `findsAll` is set.
+    private mutating func follow(_ target: Int, began: Int, at position: Int, findsAll: Bool = false) -> Range<Int>? {
+        var found: Range<Int>?
         pending.removeAll(keepingCapacity: true)
         pending.append(target)
         while let state = pending.popLast() {
@@ -99,33 +122,15 @@ struct PatternMachine {
                 pending.append(other)
                 pending.append(preferred)
             case .check(let assertion):
-                if holds(assertion, at: position) { pending.append(state + 1) }
+                if subject.holds(assertion, at: position) { pending.append(state + 1) }
+            case .lookaround(let number):
+                if subject.holds(lookaround: number, at: position) { pending.append(state + 1) }
             case .save, .clear: pending.append(state + 1)
-            case .match: return began..<position
+            case .match:
+                found = began..<position
+                if !findsAll { return found }
             }
         }
-        return nil
-    }
-
-    private func holds(_ assertion: PatternNode.Assertion, at position: Int) -> Bool {
-        assertion.holds(at: position, in: scalars)
-    }
-}
-
-extension PatternNode.Assertion {
-    func holds(at position: Int, in scalars: [UInt32]) -> Bool {
-        func isWord(_ position: Int) -> Bool {
-            scalars.indices.contains(position) && PatternNode.CharacterSet.word.contains(scalars[position])
-        }
-        return switch self {
-        case .textStart: position == 0
-        case .textEnd: position == scalars.count
-        case .lastLineEnd:
-            position == scalars.count || (position == scalars.count - 1 && scalars[position] == 0x0A)
-        case .lineStart: position == 0 || scalars[position - 1] == 0x0A
-        case .lineEnd: position == scalars.count || scalars[position] == 0x0A
-        case .wordBoundary: isWord(position - 1) != isWord(position)
-        case .noWordBoundary: isWord(position - 1) == isWord(position)
-        }
+        return found
     }
 }

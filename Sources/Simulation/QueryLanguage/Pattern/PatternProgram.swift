@@ -6,6 +6,7 @@ struct PatternProgram: Sendable, Hashable {
         /// Continues at both, the preferred one first.
         case split(Int, Int)
         case check(PatternNode.Assertion)
+        case lookaround(Int)
         /// Stores the position as a group's start (even) or end (odd).
         case save(Int)
         /// Clears these positions at the start of a repetition's next pass.
@@ -24,9 +25,7 @@ struct PatternProgram: Sendable, Hashable {
     }
 
     private mutating func add(_ instruction: Instruction) throws(CommandError) {
-        guard instructions.count < Self.instructionLimit else {
-            throw .location(51091, Pattern.invalid + "regular expression is too large")
-        }
+        guard instructions.count < Self.instructionLimit else { throw Pattern.tooLarge }
         instructions.append(instruction)
     }
 
@@ -35,6 +34,9 @@ struct PatternProgram: Sendable, Hashable {
         case .empty: return
         case .one(let set): try add(.accept(set))
         case .assertion(let assertion): try add(.check(assertion))
+        case .lookaround(let number, let groups):
+            try add(.lookaround(number))
+            if !groups.isEmpty { try add(.save(2 * groups.lowerBound)) }
         case .sequence(let parts):
             for part in parts { try emit(part) }
         case .choice(let branches): try emit(choice: branches)

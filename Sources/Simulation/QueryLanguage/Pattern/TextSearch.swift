@@ -1,9 +1,9 @@
-/// Finds a text in others in linear time (Knuth, Morris and Pratt, 1977).
+/// Substring search in linear time (Knuth, Morris and Pratt, 1977).
 ///
-/// Places count bytes of UTF-8, in which a text is only found where a character begins.
+/// Positions are byte offsets. In UTF-8 a match can only begin at a character boundary.
 package struct TextSearch: Sendable {
     package let needle: [UInt8]
-    /// For each prefix, the length of the longest shorter one that also ends it.
+    /// For each prefix, the length of its longest proper prefix that is also its suffix.
     private let borders: [Int]
 
     package init(_ needle: [UInt8]) {
@@ -18,8 +18,8 @@ package struct TextSearch: Sendable {
         self.borders = borders
     }
 
-    /// The first place that begins at or after `start` and ends at or before `end`. An empty text is found anywhere, at the
-    /// end too.
+    /// The offset of the first match that begins at or after `start` and ends at or before `end`. An empty needle
+    /// matches anywhere, including at the end.
     package func firstPlace(in bytes: [UInt8], from start: Int = 0, to end: Int? = nil) -> Int? {
         let end = end ?? bytes.count
         guard start + needle.count <= end else { return nil }

@@ -28,7 +28,7 @@ package struct Projection: Sendable {
         elementMatches = parsed.elementMatches
     }
 
-    /// - Parameter matcher: The query's, which determines the positional element.
+    /// - Parameter matcher: The query's filter, which determines the positional element.
     package func apply(
         to document: BSONDocument, matcher: Matcher? = nil, constants: ExpressionConstants = .none
     ) throws(CommandError) -> BSONDocument {
@@ -46,6 +46,15 @@ package struct Projection: Sendable {
             result[name] = found.map { .array([$0]) }
         }
         return result
+    }
+
+    /// Whether a top-level field passes through unchanged.
+    func preserves(_ field: String) -> Bool {
+        switch tree[field] {
+        case nil: field == "_id" ? includesID : !isInclusion
+        case .include?: true
+        default: false
+        }
     }
 
     /// The expressions of computed fields.
@@ -137,7 +146,7 @@ private struct ProjectionRun {
         case .document(let inner): return .document(project(inner, tree, isTop: false, showsID: true))
         case .array(let elements):
             return .array(elements.compactMap { nested($0, tree) })
-        // Computed fields take the place of a value that was no document.
+        // Computed fields replace a value that is not a document.
         default: return tree.hasComputed ? .document(BSONDocument()) : kept(value)
         }
     }

@@ -133,7 +133,7 @@ struct ProjectionParser {
         elementMatches.append((path[0], try MatchParser.parse(["e": ["$elemMatch": .document(filter)]])))
     }
 
-    /// False if the operand has the expression's form.
+    /// Parses a find's `$slice`. Returns false if the operand has the form of the `$slice` expression instead.
     private mutating func slice(
         _ path: [String], _ key: String, _ operand: BSONValue
     ) throws(CommandError) -> Bool {

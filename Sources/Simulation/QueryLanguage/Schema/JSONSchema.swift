@@ -52,28 +52,28 @@ enum SchemaTest: Sendable {
         case schema(JSONSchema)
     }
 
-    // Of numbers.
+    // Keywords for numbers.
     case multipleOf(BSONValue)
     case comparison(Limit, BSONValue, isExclusive: Bool)
-    // Of strings.
+    // Keywords for strings.
     case length(Limit, Int)
     case pattern(Pattern)
-    // Of arrays.
+    // Keywords for arrays.
     case itemCount(Limit, Int)
     case uniqueItems
     case items(JSONSchema)
     case itemsByPosition([JSONSchema])
-    /// Items behind the first ones; without a schema there may be none.
+    /// The items after the first `after` ones; a nil schema forbids them.
     case additionalItems(JSONSchema?, after: Int)
-    // Of documents.
+    // Keywords for documents.
     case properties([(name: String, schema: JSONSchema)])
-    /// Properties that neither `properties` nor `patternProperties` names; without a schema there may be none.
+    /// Properties that neither `properties` nor `patternProperties` names; a nil schema forbids them.
     case additionalProperties(JSONSchema?, besides: [String], [Pattern])
     case patternProperties([(pattern: Pattern, schema: JSONSchema)])
     case required([String])
     case propertyCount(Limit, Int)
     case dependencies([(name: String, needs: Dependency)])
-    // Of any value.
+    // Keywords for any value.
     case allOf([JSONSchema])
     case anyOf([JSONSchema])
     case oneOf([JSONSchema])

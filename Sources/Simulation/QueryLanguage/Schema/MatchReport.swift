@@ -138,7 +138,7 @@ extension MatchReport {
         return report
     }
 
-    /// What a path leads to: of an array its elements, unless it is wanted as a whole. Nil for a missing field.
+    /// The values at a path: an array's elements, unless `leaf` asks for the whole array. Nil for a missing field.
     private func values(at path: String, _ leaf: LeafArrays) -> [BSONValue]? {
         var values: [BSONValue] = []
         var exists = false

@@ -1,7 +1,8 @@
 import BSON
 
 extension SchemaTest {
-    /// Why a value does not pass, in the server's words; nil if it does. A test of another type's values passes.
+    /// Why a value does not pass, in the server's words; nil if it does. A test that applies to another type always
+    /// passes.
     func fault(of value: BSONValue) -> BSONDocument? {
         switch value {
         case .array(let items): faultOfItems(items) ?? faultOfAny(value)
@@ -176,7 +177,7 @@ extension SchemaTest {
     private static func fault(
         of document: BSONDocument, _ properties: [(pattern: Pattern, schema: JSONSchema)]
     ) -> BSONDocument? {
-        // Of each pattern the first property that does not fit.
+        // Reports the first failing property for each pattern.
         let reports = properties.compactMap { pattern, schema -> BSONValue? in
             for (name, value) in document where pattern.matches(name) {
                 let faults = schema.faults(of: value)

@@ -37,7 +37,7 @@ enum ElementOrder: Sendable {
         self = .fields(fields)
     }
 
-    /// The same with the codes of `$sortArray`.
+    /// Parses the order of `$sortArray`, which has its own error codes.
     init(sorting value: BSONValue) throws(CommandError) {
         do throws(CommandError) { try self.init(value) } catch {
             if value.document != nil { throw .location(2_942_505, "BadValue: \(error.message)") }

@@ -45,7 +45,7 @@ package struct SortPattern: Sendable {
     /// `{$natural: 1}`: the order of the collection scan.
     package var isNatural: Bool { fields.count == 1 && fields[0].path.text == "$natural" }
 
-    /// The key that documents are sorted by. Of an array it has the element that comes first in the sort's order.
+    /// The key that documents are sorted by. For an array it uses the element that comes first in the sort's order.
     ///
     /// Fields inside the same array are taken from the same element, as in an index.
     ///

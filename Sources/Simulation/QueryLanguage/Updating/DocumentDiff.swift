@@ -8,9 +8,9 @@ struct DocumentDiff {
     /// Its size as BSON, such as `{u: {a: 1}, d: {b: false}, sitems: {a: true, l: 2, u0: "x"}}`.
     private(set) var bytes = 5
 
-    /// What an oplog entry adds to a diff.
+    /// The bytes that an oplog entry adds to a diff.
     static let entryBytes = 15
-    /// An empty section for deleted, updated or inserted fields.
+    /// The size of an empty section for deleted, updated or inserted fields.
     private static let sectionBytes = 8
 
     /// Nil unless both values are documents or both are arrays, and the diff is smaller than the new one.

@@ -40,6 +40,12 @@ package struct UpdateExpression: Sendable {
         if case .replacement = form { true } else { false }
     }
 
+    /// Whether the server writes the document even if the update changes nothing. It skips a replacement only if that
+    /// is identical, `_id` included.
+    package func alwaysWrites(_ document: BSONDocument) -> Bool {
+        if case .replacement(let new) = form { new != document } else { false }
+    }
+
     private static func pipeline(
         _ stages: [BSONValue], _ constants: ExpressionConstants
     ) throws(CommandError) -> [DocumentStage] {
@@ -63,7 +69,7 @@ package struct UpdateExpression: Sendable {
 extension UpdateExpression {
     /// The updated document; equal to the old one if nothing changes. Throws `ImmutableField` for a changed `_id`.
     ///
-    /// - Parameter matcher: The query's, which determines the positional `$`.
+    /// - Parameter matcher: The query's filter, which determines the positional `$`.
     package func apply(
         to document: BSONDocument, matchedBy matcher: Matcher? = nil, isUpsertInsert: Bool = false,
         constants: ExpressionConstants = .none
@@ -128,8 +134,8 @@ extension UpdateExpression {
         return result
     }
 
-    static let tooLarge = CommandError.location(
-        17419, "Resulting document after update is larger than \(BSONLimits.documentBytes)")
+    static let tooLarge = CommandError.bsonObjectTooLarge(
+        "Resulting document after update is larger than \(BSONLimits.documentBytes)")
 
     static func alteredID(_ id: BSONValue) -> CommandError {
         .immutableField(

@@ -32,7 +32,7 @@ enum UpdateModifier: Sendable {
         }
     }
 
-    /// Whether a value in the way of its path is an error and not just a missing field.
+    /// Whether a value that its path cannot traverse is an error, rather than treated as a missing field.
     var needsPath: Bool {
         switch self {
         case .pop, .pull, .pullAll: true

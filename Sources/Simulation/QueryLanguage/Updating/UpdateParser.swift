@@ -54,8 +54,11 @@ enum UpdateParser {
         guard path.parts.count <= BSONLimits.depth else {
             throw .failedToParse("The update path '\(text)' is too deep")
         }
+        guard path.parts.count(where: { $0 == "$" }) <= 1 else {
+            throw .badValue("Too many positional (i.e. '$') elements found in path '\(text)'")
+        }
         for (index, part) in path.parts.enumerated() where FieldNames.startsWithDollar(part) {
-            // Behind the first component any name may begin with a dollar.
+            // After the first component any name may begin with a dollar.
             if index > 0 { continue }
             if part == "$" {
                 throw .badValue("Cannot have positional (i.e. '$') element in the first position in path '\(text)'")
@@ -104,8 +107,8 @@ enum UpdateParser {
         }
     }
 
-    /// Paths conflict if one contains the other, or if behind a common part one selects array elements by a filter and the
-    /// other does not.
+    /// Paths conflict if one contains the other, or if after a common prefix one selects array elements by a filter and
+    /// the other does not.
     private static func check(_ path: FieldPath, beside other: FieldPath) throws(CommandError) {
         let common = zip(path.parts, other.parts).prefix { $0 == $1 }.count
         if common < path.parts.count, common < other.parts.count {

@@ -236,7 +236,7 @@ extension UpdateRun {
                     "The \(role) field cannot be an array element, '\(path.text)' in doc with \(idText) "
                         + "has an array field called '\(path.parts[index - 1])'")
             default:
-                // The error of a destination is that of `$set`.
+                // For a destination, the `$set` that follows reports the error.
                 guard role == "source" else { return nil }
                 let name = path.parts[index - 1]
                 throw .pathNotViable(
@@ -271,7 +271,7 @@ extension UpdateRun {
         }
     }
 
-    /// An operation's paths with positions for the elements that it selects.
+    /// The concrete paths of an operation, with array positions in place of `$` and `$[…]`.
     private func places(
         _ parts: ArraySlice<String>, in value: BSONValue?, _ operation: UpdateOperation
     ) throws(CommandError) -> [[String]] {

@@ -21,10 +21,11 @@ extension MatchNode {
 }
 
 extension UpdateExpression {
-    /// The document of an upsert: the filter's equalities with the update applied. A replacement takes over only the `_id`.
+    /// The document of an upsert: the filter's equalities with the update applied. A replacement keeps only the
+    /// filter's `_id`.
     ///
-    /// - Throws: NotSingleValueField (54) for a path that the filter matches twice, NotExactValueField (111) for a part of the
-    ///   `_id` beside a replacement.
+    /// - Throws: NotSingleValueField (54) for a path that the filter matches twice, NotExactValueField (111) for a part
+    ///   of the `_id` beside a replacement.
     package func newDocument(
         for matcher: Matcher, constants: ExpressionConstants = .none
     ) throws(CommandError) -> BSONDocument {

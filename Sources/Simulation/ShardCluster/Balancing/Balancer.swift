@@ -4,7 +4,7 @@ package import SimKernel
 package struct Balancer: Sendable, Hashable {
     package enum State: Sendable, Hashable {
         case waiting
-        /// A round's migrations are active; `left` of the `started` ones have not ended.
+        /// A round is in progress: `left` of its `started` migrations are still running.
         case moving(started: Int, left: Int, since: Micros)
     }
 

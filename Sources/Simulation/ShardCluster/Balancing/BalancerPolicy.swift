@@ -127,7 +127,7 @@ package struct BalancerPolicy: Sendable {
         return MigrateInfo(from: from.shard, to: to.shard, chunk: chunks.chunks[index], reason: .chunksImbalance)
     }
 
-    /// Of equally loaded shards the one that joined first.
+    /// The eligible shard with the least data. Ties go to the shard that was added first.
     private func leastLoadedReceiver(inZone zone: String?, _ available: AvailableShards) -> ShardID? {
         var best: ShardStatistics?
         for shard in shards where !shard.isDraining && available.contains(shard.shard) && isMember(shard, of: zone) {

@@ -19,7 +19,7 @@ extension Cluster {
         }
     }
 
-    /// The last migration of a round ends the round.
+    /// Counts a finished migration, and ends the round if it was the last one.
     mutating func balancerMigrationEnded() {
         guard case .moving(let started, let left, let since) = balancer.state else { return }
         guard left <= 1 else {

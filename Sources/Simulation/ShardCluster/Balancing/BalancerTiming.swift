@@ -2,7 +2,7 @@ import SimKernel
 
 /// The balancer's intervals, with the server's values.
 enum BalancerTimes {
-    /// Between rounds that found nothing to move.
+    /// The delay before the next round when a round found nothing to move.
     static let idle: Micros = .milliseconds(10_000)
 }
 
@@ -19,22 +19,22 @@ enum MigrationTimes {
     static let cloneOverhead: Micros = .milliseconds(150)
     /// At least one round of transferring modifications.
     static let catchUp: Micros = .milliseconds(100)
-    /// Writes wait: the last modifications are transferred.
+    /// The critical section blocks writes while the last modifications are transferred.
     static let criticalSection: Micros = .milliseconds(30)
-    /// Reads wait too: the config servers commit.
+    /// Reads are blocked too while the config servers commit.
     static let commit: Micros = .milliseconds(50)
     /// Both shards unregister the migration and persist their metadata.
     static let release: Micros = .milliseconds(70)
     /// How often a recipient checks whether its own orphans in the range are deleted.
     static let rangeDeleterPollInterval: Micros = .milliseconds(1_000)
-    /// Until the range deleter reaches a range that needs no delay.
+    /// How long the range deleter takes to delete a range that has no cleanup delay.
     static let rangeDeletion: Micros = .milliseconds(1_000)
     /// How often a migration checks for a primary or the config servers that it waits for.
     static let faultPollInterval: Micros = .milliseconds(1_000)
-    /// A migration between two partitioned shards fails after this.
+    /// A migration fails once its two shards have been partitioned for this long.
     static let partitionTimeout: Micros = .seconds(20)
 
-    /// Fetching and inserting overlap: the slower of the two decides.
+    /// The duration of cloning. Fetching and inserting overlap, so the slower of the two determines it.
     static func clone(documents: Int, bytes: Int64) -> Micros {
         let fetching = micros(bytes, perSecond: cloneBytesPerSecond)
         let inserting = micros(Int64(documents), perSecond: cloneDocumentsPerSecond)

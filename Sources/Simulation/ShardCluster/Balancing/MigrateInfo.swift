@@ -14,9 +14,9 @@ package struct ShardStatistics: Sendable, Hashable {
     package let bytes: Int64
 }
 
-/// The shards that take part in no migration yet: a round gives each shard at most one.
+/// The shards that are not in a migration yet; a round gives each shard at most one.
 ///
-/// Flags by slot, because the policy asks for every chunk that it walks over.
+/// Stored as flags by slot, because the policy calls `contains` for every chunk that it visits.
 struct AvailableShards {
     private var flags: [Bool] = []
     private var count = 0

@@ -28,14 +28,14 @@ package struct Migration: Sendable {
     /// The steps of a migration, in order.
     package enum Phase: Sendable, Hashable {
         case registering
-        /// The recipient still stores orphans of an earlier ownership of the range.
+        /// The recipient still has orphans from when it last owned the range.
         case waitingForRangeDeletion(since: Micros)
         case cloning(documents: Int, bytes: Int64)
         /// Writes that arrived during cloning are transferred.
         case catchingUp(cloned: Int)
-        /// Writes wait; while committing reads wait too.
+        /// Writes are blocked. The next phase, `committing`, blocks reads too.
         case criticalSection(since: Micros)
-        /// The commit is on its way to the config servers; `wasSent` if they could commit it when it was sent.
+        /// The commit request is in flight. `wasSent` is whether the config servers could commit it when it was sent.
         case committing(since: Micros, wasSent: Bool)
         /// The config servers failed before they replied: reads and writes wait until the outcome is known.
         case undecided(since: Micros, wasSent: Bool)
@@ -54,7 +54,7 @@ package struct Migration: Sendable {
             }
         }
 
-        /// Checking again for orphans is not a new step.
+        /// Whether this phase belongs to the same step as `other`, which is the case when polling for range deletion.
         func continues(_ other: Phase) -> Bool {
             if case .waitingForRangeDeletion = self, case .waitingForRangeDeletion = other { true } else { false }
         }
@@ -84,7 +84,7 @@ package struct Migration: Sendable {
     /// The client already got an error, because the donor's primary changed during the commit; the migration continues.
     package var isClientInterrupted = false
     package var phaseBegan: Micros
-    /// Nil while donor and recipient reach each other.
+    /// When donor and recipient lost contact; nil while they can reach each other.
     var partitionedSince: Micros?
     package var completedSteps: [CompletedStep] = []
 
@@ -130,7 +130,7 @@ package struct MigrationRecord: Sendable, Hashable {
     /// Why the balancer moved the range; nil if a command asked for it.
     package let reason: Migration.Reason?
     package let outcome: Outcome
-    /// Without the last step, which ended when the migration did.
+    /// Excludes the last step, which ended with the migration.
     package let completedSteps: [Migration.CompletedStep]
     package let lastStep: Migration.Step
 }
@@ -141,7 +141,7 @@ package struct MigrationRegistry: Sendable {
     package internal(set) var history = PersistentArray<MigrationRecord>()
     var next: UInt32 = 1
 
-    /// The only active migration that a shard can take part in.
+    /// The active migration that involves a shard. There is at most one.
     package func involving(_ shard: ShardID) -> Migration? { active.first { $0.from == shard || $0.to == shard } }
 
     func index(of id: MigrationID) -> Int? { active.firstIndex { $0.id == id } }

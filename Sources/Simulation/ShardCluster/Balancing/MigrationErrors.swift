@@ -6,7 +6,7 @@ extension CommandError {
         .namespaceNotFound("Collection \(name) does not exist or was sharded again while the range was being moved")
     }
 
-    /// The donor's error when the recipient still stores orphans of an earlier ownership of the range.
+    /// The donor's error when the recipient still has orphans from when it last owned the range.
     static let rangeDeletionTimedOut = CommandError.operationFailed(
         "Command request failed on source shard. :: caused by :: Data transfer error: migrate failed: ExceededTimeLimit: "
             + "Migration failed because the orphans cleanup routine didn't clear yet a portion of the range being migrated "
@@ -26,7 +26,7 @@ extension Cluster {
                 + self[shard].replicaSet.name)
     }
 
-    /// A shard takes part in one migration at a time.
+    /// The error for a shard that is already in the migration `other`; a shard allows one at a time.
     func conflict(on shard: ShardID, with other: Migration) -> CommandError {
         let verb = other.from == shard ? "donating" : "receiving"
         let (relation, peer) = other.from == shard ? ("to", other.to) : ("from", other.from)
@@ -40,7 +40,8 @@ extension Cluster {
             + "\(range.max.document.serverText))"
     }
 
-    /// The server's limit: twice the documents that fill one range size.
+    /// ChunkTooBig if the range exceeds the server's limit, twice the documents that fill one range size; otherwise
+    /// nil.
     func chunkTooBig(
         _ share: DocumentTotals, _ range: ShardKeyRange, of entry: CollectionEntry, on shard: ShardID
     ) -> CommandError? {

@@ -55,7 +55,7 @@ extension Cluster {
         return self.primary(of: .config, seenBy: .member(.shard(shard), primary)) != nil
     }
 
-    /// The config servers' reply to the commit is due; without it the shards don't know who owns the range.
+    /// Handles the config servers' reply to the commit. If none arrives, the shards don't know who owns the range.
     mutating func receiveCommitReply(_ migration: Migration, of entry: CollectionEntry, wasSent: Bool) {
         if configCanCommit, wasSent { return commit(migration, of: entry) }
         log(
@@ -64,8 +64,8 @@ extension Cluster {
         enter(.undecided(since: now, wasSent: wasSent), migration, for: MigrationTimes.faultPollInterval)
     }
 
-    /// Retries until the config servers are back. A commit that reached them before they failed may have been replicated
-    /// to the majority that comes back or not; one that never reached them has not happened.
+    /// Retries until the config servers are back. A commit that reached them before they failed may or may not have
+    /// been replicated to the new majority; one that never reached them is lost.
     mutating func recoverCommit(of migration: Migration, of entry: CollectionEntry, wasSent: Bool) {
         guard configCanCommit(for: migration.from) else {
             return events.schedule(.migrationPhaseEnds(migration.id), at: now + MigrationTimes.faultPollInterval)

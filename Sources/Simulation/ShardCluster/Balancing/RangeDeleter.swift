@@ -38,7 +38,7 @@ extension Cluster {
         self[shard].orphans.contains { $0.namespace == name && $0.range.overlaps(range) }
     }
 
-    /// A cursor that was opened before the range was given away still reads it.
+    /// Whether a cursor that was opened before the range migrated still reads it.
     private func isRead(_ orphan: OrphanRange, on shard: ShardID) -> Bool {
         cursors.open.contains { cursor in
             guard case .query(_, let source) = cursor.origin, cursor.namespace == orphan.namespace.text,

@@ -54,8 +54,8 @@ extension Cluster {
         }
     }
 
-    /// The place of a migration that has not ended. Only a bug can make it nil: an active migration whose next event is
-    /// never scheduled would keep both of its shards busy forever.
+    /// The index of a migration in `migrations.active`. Only a bug can make it nil: an active migration whose next
+    /// event is never scheduled would keep both of its shards busy forever.
     func activeIndex(of migration: Migration) -> Int? {
         let index = migrations.index(of: migration.id)
         if index == nil { assertionFailure("migration \(migration.id.number) has ended") }
@@ -147,7 +147,7 @@ extension Cluster {
         retryAfterCriticalSection()
     }
 
-    /// A noop entry in both oplogs, as on the server; snapshot reads find the time of the move by it.
+    /// Writes a noop entry to both oplogs, as the server does. Snapshot reads use it to find the time of the move.
     private mutating func recordMove(of migration: Migration) {
         let object: BSONDocument = [
             "msg": "migrateRange", "min": .document(migration.range.min.document),

@@ -6,7 +6,7 @@ package struct Catalog: Sendable {
     package let clusterID: ObjectID
     /// Sorted by name.
     package private(set) var databases: [DatabaseEntry] = []
-    /// The databases' names by their lower-case form, in which no two may agree.
+    /// Database names keyed by their lowercase form. No two databases may differ only in case.
     private var namesInLowerCase: [String: String] = [:]
     package var collections = NamespaceMap<CollectionEntry>()
     package var views = NamespaceMap<ViewDefinition>()
@@ -25,7 +25,7 @@ package struct Catalog: Sendable {
 
     private func place(of name: String) -> Int? {
         let place = databases.partitioningIndex { $0.name >= name }
-        return place < databases.count && databases[place].name == name ? place : nil
+        return place < databases.count && databases[place].name.hasSameBytes(as: name) ? place : nil
     }
 
     package mutating func insert(_ entry: DatabaseEntry) {

@@ -26,8 +26,8 @@ extension Cluster {
         try setBalancing(document["noBalance"]?.truthy != true, of: name)
     }
 
-    /// Replaces a document of config.chunks. Only `jumbo` can be changed, which older manuals remove to let the balancer try
-    /// a chunk again.
+    /// Replaces a document of config.chunks. Only `jumbo` can be changed; older manuals unset it so that the balancer
+    /// retries a chunk.
     ///
     /// - Throws: CommandNotSupported (115) for another change.
     mutating func writeChunk(_ document: BSONDocument, over old: BSONDocument) throws(CommandError) {

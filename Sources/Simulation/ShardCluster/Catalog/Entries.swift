@@ -12,7 +12,7 @@ package struct DatabaseEntry: Sendable, Hashable {
     package var primary: ShardID
     package let uuid: BSONBinary
     package let timestamp: BSONTimestamp
-    /// Raised by each movePrimary.
+    /// Incremented by each movePrimary.
     package var lastMod: Int32 = 1
 }
 
@@ -37,7 +37,7 @@ extension [ZoneRange] {
         return self[next - 1].zone
     }
 
-    /// Whether a zone begins or ends at a key, so that chunks on its two sides must not become one.
+    /// Whether a zone begins or ends at a key, in which case the chunks on either side must not be merged.
     func hasBound(at key: KeyBound) -> Bool { contains { $0.range.min == key || $0.range.max == key } }
 }
 

@@ -1,7 +1,7 @@
 package import BSON
 import QueryLanguage
 
-/// A view: what a pipeline makes of a collection, or of another view, of the same database.
+/// A view: a pipeline applied to a collection or another view in the same database.
 package struct ViewDefinition: Sendable {
     package var viewOn: String
     package var pipeline: [BSONValue]

@@ -2,12 +2,12 @@ package import BSON
 package import QueryLanguage
 import SimKernel
 
-/// What a write means to change streams. Oplog entries without one, such as those of migrations, cause no event.
+/// A write as change streams see it. Oplog entries without a `Change`, such as those of migrations, cause no event.
 package enum Change: Sendable {
     case insert
     case update(UpdateStyle, before: BSONDocument)
     case delete(BSONDocument)
-    /// One insert for each of these ranks of a load's batch.
+    /// One insert for each of these ranks in a load's bulk batch.
     case generated(BulkBatch, ranks: [Range<Int64>])
     case transaction(SessionID, number: Int64, [TransactionOperation])
     indirect case definition(DefinitionChange)
@@ -74,7 +74,7 @@ extension Cluster {
 
     /// Records a change of the catalog that has no entry in a shard's oplog.
     ///
-    /// - Parameter time: A cluster time that the command has taken for the change; nil takes a new one.
+    /// - Parameter time: The cluster time that the command assigned to the change; nil allocates a new one.
     mutating func recordCatalogChange(_ change: DefinitionChange, of name: Namespace, at time: BSONTimestamp? = nil) {
         guard let shard = catalog.database(name.database)?.primary, time != nil || rules.timesCatalogChanges else {
             return

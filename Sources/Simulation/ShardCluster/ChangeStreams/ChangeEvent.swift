@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// One change in an oplog entry. The entry of a transaction or of a load's batch has many.
+/// One change in an oplog entry. The entry of a transaction or a bulk batch has many.
 struct ChangeEvent {
     let token: ResumeToken
     let namespace: String

@@ -55,12 +55,13 @@ extension Cluster {
             stream.sources.append(try tailSource(on: shard, for: request.node, stream.preference))
         }
         try requireResumable(stream)
-        // A router returns events from the first getMore on.
+        // A router's first batch is empty; events start with the first getMore.
         let count = stream.isRouted ? 0 : batchSize ?? CrudLimits.firstBatch
         return try openCursor(.changes(stream), namespace: scope.namespace, count: count)
     }
 
-    /// A router also reads the shards that were removed, whose last events a stream may not have seen yet.
+    /// The shards that a stream on this node reads. A router includes removed shards, whose last events the stream may
+    /// not have seen yet.
     func watchedShards(from node: NodeAddress) throws(CommandError) -> [ShardID] {
         switch node {
         case .router: return storingShards

@@ -10,7 +10,7 @@ extension CommandError {
         message: "Resume of change stream was not possible, as the resume point may no longer be in the oplog."
     ).labelled(.nonResumableStream)
 
-    /// With the label that makes drivers resume a change stream, if the server gives it to this code.
+    /// This error with the label that makes drivers resume a change stream, if the server adds it for this code.
     var labelledForChangeStream: CommandError {
         // StaleShardVersion, FailedToSatisfyReadPreference, StaleEpoch, RetryChangeStream, StaleConfig.
         let isResumable = RetryableErrors.ofDrivers.contains(code) || [63, 133, 150, 234, 13_388].contains(code)

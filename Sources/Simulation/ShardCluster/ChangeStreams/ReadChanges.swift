@@ -63,7 +63,7 @@ extension ChangeStream {
 private struct UpdateLookup {
     private let sources: [TailSource]
     private let isRouted: Bool
-    /// The collection of the previous event: going back to a commit point takes time.
+    /// The collection of the previous event, cached because reconstructing it at a commit point is expensive.
     private var cached: (namespace: String, source: ReadSource)?
 
     init(_ stream: ChangeStream) {

@@ -9,9 +9,9 @@ struct ResumeToken: Sendable, Hashable, Comparable {
     let time: BSONTimestamp
     /// Counts an entry's events from 1; 0 is before all of them.
     let number: UInt64
-    /// The `invalidate` that follows that event.
+    /// Whether this is the token of the `invalidate` that follows event `number`.
     var isInvalidate = false
-    /// Counts the fragments of a split event from 1, except for the last one.
+    /// The fragment of a split event, from 1. The last fragment and unsplit events have `UInt8.max`.
     var fragment = UInt8.max
 
     var isEvent: Bool { number > 0 }

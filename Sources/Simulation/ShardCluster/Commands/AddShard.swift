@@ -7,9 +7,9 @@ package struct AddShardRequest: Sendable {
     let replicaSet: String
     let shard: String
     let began: Micros
-    /// The set, where it was initiated manually; nil until the config servers have found its primary.
+    /// The replica set, if it was initiated manually; nil until the config servers have found its primary.
     var initiated: ShardID?
-    /// Given for a manually initiated set.
+    /// The seed list, given only for a manually initiated set.
     var seeds: ShardSeeds?
 }
 
@@ -51,7 +51,7 @@ extension Cluster {
         answer(operation, success(["shardAdded": .string(request.shard)]), latency: CommandCosts.roundTrip)
     }
 
-    /// A set that runs is a shard already, or was one until it was removed.
+    /// Adds a running replica set, which is either a shard already or a removed shard.
     private mutating func addRunningSet(
         _ text: String, _ arguments: CommandArguments
     ) throws(CommandError) -> CommandOutcome {
@@ -77,7 +77,7 @@ extension Cluster {
         return isConfig ? .hostOfSet(configServers.name) : .unreachableShard(host)
     }
 
-    /// Whether a text without a port names a node, and not a set.
+    /// Whether a name without a port refers to a node rather than a replica set.
     private func isNode(_ text: String) -> Bool {
         switch address(of: text) {
         case nil, .primary, .config: false
@@ -85,7 +85,7 @@ extension Cluster {
         }
     }
 
-    /// A node's whole address, for a host without its port.
+    /// Expands a host name without a port to the node's `host:port`; returns any other text unchanged.
     private func resolvingPort(of text: String) -> String {
         text.contains("/") || text.contains(":") ? text : address(of: text).map(host(of:)) ?? text
     }

@@ -71,12 +71,12 @@ struct KeyCharacteristics {
     private let isUnique: Bool
     private var distinct = 0
     private var common: [(value: BSONDocument, frequency: Int)] = []
-    /// Between key order and insertion order; nil where the insertion order is unknown.
+    /// The correlation between key order and insertion order; nil where the insertion order is unknown.
     private var correlation: Double?
 
-    /// numMostCommonValues.
+    /// How many of the most common values are reported: the server's `numMostCommonValues`.
     private static let mostCommon = 5
-    /// analyzeShardKeyMonotonicityCorrelationCoefficientThreshold.
+    /// The server's `analyzeShardKeyMonotonicityCorrelationCoefficientThreshold`.
     private static let monotonic = 0.7
 
     /// - Throws: IllegalOperation (20) for an empty collection or a key without an index.

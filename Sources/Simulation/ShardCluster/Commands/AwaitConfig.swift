@@ -6,8 +6,7 @@ extension Cluster {
     /// Interval between two polls for a primary.
     private static let pollInterval: Micros = .milliseconds(500)
 
-    /// Makes a command wait for a primary of the config servers, as long as a router waits for a shard's; nil if there
-    /// is one.
+    /// Makes a command wait for a config server primary, up to the server selection timeout; nil if it need not wait.
     mutating func awaitConfig(_ request: CommandRequest, limit: Micros?) -> CommandOutcome? {
         guard !configCanCommit, independentSet(at: request.node) == nil else { return nil }
         let operation = operations.open(.awaitingConfig(request, until: now + Self.selectionTimeout))

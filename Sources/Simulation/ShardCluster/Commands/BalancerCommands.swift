@@ -2,7 +2,6 @@ import BSON
 package import QueryLanguage
 import SimKernel
 
-/// The commands about the balancer.
 extension CommandTable {
     static let balancerCommands: [CommandDefinition] = [
         CommandDefinition(
@@ -100,7 +99,7 @@ extension Cluster {
 }
 
 extension Migration.Reason {
-    /// As balancerCollectionStatus calls it.
+    /// The name that balancerCollectionStatus reports.
     package var name: String {
         switch self {
         case .draining: "draining"

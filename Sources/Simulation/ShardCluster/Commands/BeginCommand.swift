@@ -104,7 +104,7 @@ extension Cluster {
                 + "{ ts: \(BSONValue.timestamp(clock.latest).serverText) }")
     }
 
-    /// Adds a command to the trace; of a long one, such as a batch of documents, only its length.
+    /// Adds a command to the trace hash. A long one, such as a batch of documents, adds only its length.
     private mutating func note(_ command: BSONDocument) {
         trace.combine(now)
         trace.combine(Int64(command.bytes.count))

@@ -1,6 +1,6 @@
 import QueryLanguage
 
-/// The commands that move and shape chunks.
+/// The commands that move, split and merge chunks.
 extension CommandTable {
     static let chunkCommands: [CommandDefinition] = [
         CommandDefinition(

@@ -20,7 +20,7 @@ extension Cluster {
         return .waiting(operations.open(.cleaningOrphans(name, on: shard)))
     }
 
-    /// Replies to the commands whose orphans are deleted.
+    /// Replies to the commands that were waiting for orphans to be deleted.
     mutating func answerCleanups() {
         for id in operations.ids {
             switch operations[id] {

@@ -2,7 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The commands about collections.
 extension CommandTable {
     static let collectionCommands: [CommandDefinition] = [
         CommandDefinition(

@@ -79,8 +79,7 @@ struct CommandArguments {
     }
 
     private static func unknown(_ name: String, of command: String) -> CommandError {
-        CommandError(
-            code: 40415, codeName: "IDLUnknownField", message: "BSON field '\(command).\(name)' is an unknown field.")
+        CommandError.unknownField(at: "\(command).\(name)")
     }
 
     subscript(field: String) -> BSONValue? { names.mayContain(field) ? document[field] : nil }
@@ -88,7 +87,7 @@ struct CommandArguments {
     /// The first field's value as a string.
     func subject() throws(CommandError) -> String { try require(string(command), command) }
 
-    /// The first field's value as a full name of a collection.
+    /// The first field's value as a namespace (`database.collection`).
     func namespace() throws(CommandError) -> Namespace { try Namespace(parsing: subject()) }
 
     func string(_ field: String) throws(CommandError) -> String? {

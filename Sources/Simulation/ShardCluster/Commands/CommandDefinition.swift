@@ -49,7 +49,7 @@ package final class CommandDefinition: Sendable {
 
     var isWrite: Bool { traits.contains(.write) }
 
-    /// Refuses a command on a node or database where the server does.
+    /// Rejects a command on a node or database outside its scope, as the server does.
     func check(_ request: CommandRequest) throws(CommandError) {
         switch scope {
         case .router where !request.isOnRouter, .adminOnRouter where !request.isOnRouter,

@@ -16,7 +16,7 @@ package struct CommandRequest: Sendable {
     package var writeConcern = WriteConcern.implicit
     /// The session named by `lsid`, if any.
     package var session: SessionInfo?
-    /// Nil where the command has none: the primary.
+    /// Nil if the command has no read preference, which means primary.
     package var readPreference: ReadPreference?
     /// Set when a find with `allowPartialResults` runs again after its search for members has timed out.
     var omitsUnavailableShards = false
@@ -32,7 +32,7 @@ package struct CommandRequest: Sendable {
         self.client = client
     }
 
-    /// The definition's spelling, whichever was typed. Compare this one.
+    /// The canonical name, even if an alias was typed. Use it for comparisons.
     package var name: String { definition?.name ?? calledAs }
     var traits: CommandTraits { definition?.traits ?? [] }
 
@@ -44,7 +44,7 @@ package struct CommandRequest: Sendable {
 
     var isOnRouter: Bool { if case .router = node { true } else { false } }
 
-    /// An unknown command, in the words of a router or a member.
+    /// The error for an unknown command, which routers and members word differently.
     var noSuchCommand: CommandError {
         .commandNotFound(isOnRouter ? "no such cmd: \(calledAs)" : "no such command: '\(calledAs)'")
     }

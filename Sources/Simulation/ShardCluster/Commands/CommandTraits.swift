@@ -34,9 +34,9 @@ package struct CommandTraits: OptionSet, Sendable {
     static let needsNoReplicaSet = CommandTraits(rawValue: 1 << 14)
     /// Requires that the member's replica set has been initiated.
     static let isAboutReplicaSet = CommandTraits(rawValue: 1 << 15)
-    /// Is about a cursor that an earlier command has opened, so it has no read concern of its own.
+    /// Operates on a cursor that an earlier command has opened, so it has no read concern of its own.
     package static let continuesCursor = CommandTraits(rawValue: 1 << 17)
-    /// Works on collections only: refused for a view in its first field.
+    /// Works on collections only: rejected if its first field names a view.
     static let refusesViews = CommandTraits(rawValue: 1 << 16)
     /// Lists databases, collections or indexes. Drivers may retry it, as they do reads of documents.
     package static let readsCatalog = CommandTraits(rawValue: 1 << 18)

@@ -2,7 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The commands about databases.
 extension CommandTable {
     static let databaseCommands: [CommandDefinition] = [
         CommandDefinition(
@@ -71,7 +70,7 @@ extension Cluster {
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
-    /// The error for a database that every server has.
+    /// The error for an attempt to create a built-in database, such as admin.
     static func ownDatabase(_ name: String) -> CommandError {
         .invalidOptions("Cannot manually create database '\(name)'")
     }

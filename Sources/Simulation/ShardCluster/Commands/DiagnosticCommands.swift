@@ -145,7 +145,7 @@ extension Cluster {
         return success(reply)
     }
 
-    /// An operation as a router shows it: its `opid` begins with the shard's name, as killOp takes it.
+    /// An operation as a router shows it: its `opid` begins with the shard's name, as killOp expects.
     func routed(_ operation: BSONDocument, from shard: ShardID?) -> BSONDocument {
         guard let shard, let number = operation["opid"]?.int64 else { return operation }
         return operation.setting("opid", .string("\(self[shard].name):\(number)"))

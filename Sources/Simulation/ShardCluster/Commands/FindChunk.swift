@@ -1,12 +1,13 @@
 import BSON
 import QueryLanguage
 
-/// The errors of a command that takes a chunk by `find` or by `bounds`. Each has its own wording, and codes or none.
+/// The errors of a command that selects a chunk by `find` or by `bounds`. Each command has its own wording, and some
+/// have no error codes.
 struct ChunkChoice {
-    /// Neither is given, or both.
+    /// The errors when neither `find` nor `bounds` is given, and when both are.
     let none: CommandError
     let both: CommandError
-    /// Null where the server gives no code.
+    /// Nil where the server gives no error code.
     let keyCode: Int32?
     let boundsCode: Int32?
     let chunkCode: Int32?
@@ -28,7 +29,7 @@ struct ChunkChoice {
         code.map { .location($0, message) } ?? .withoutCode(message)
     }
 
-    /// A field of split, for which an empty document counts as none.
+    /// Reads a document field. For split, an empty document counts as missing.
     func document(_ field: String, _ arguments: CommandArguments) throws(CommandError) -> BSONDocument? {
         guard keyCode == nil else { return try arguments.document(field) }
         guard let value = arguments[field] else { return nil }

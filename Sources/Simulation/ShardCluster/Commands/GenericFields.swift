@@ -1,7 +1,7 @@
 import BSON
 
-/// Which of the fields that every command accepts are present: one pass over the names, so that absent fields cost
-/// nothing more.
+/// The generic fields that a command contains, found in one pass over its field names so that absent fields need no
+/// further lookup.
 struct GenericFields: OptionSet {
     let rawValue: UInt8
 

@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 
 extension Migration {
-    /// Its `opid` in currentOp, which a router shows with the shard's name in front.
+    /// The migration's `opid` in currentOp; a router prefixes it with the shard's name.
     var operationNumber: Int64 { Int64(id.number) }
 }
 

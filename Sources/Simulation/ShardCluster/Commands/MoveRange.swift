@@ -79,7 +79,7 @@ extension Cluster {
         return try entry.pattern.bound(given)
     }
 
-    /// A missing bound is one range size away, or the chunk's own bound.
+    /// The range to move and its shard. A missing bound is one range size from the given one, or the chunk's own bound.
     private func rangeToMove(
         min: KeyBound?, max: KeyBound?, of entry: CollectionEntry
     ) throws(CommandError) -> (ShardKeyRange, ShardID) {

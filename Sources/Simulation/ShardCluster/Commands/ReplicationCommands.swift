@@ -2,7 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// Commands about replica sets.
 extension CommandTable {
     static let replicationCommands: [CommandDefinition] = [
         CommandDefinition(
@@ -128,7 +127,7 @@ extension Cluster {
         answer(operation, success(), latency: CommandCosts.roundTrip)
     }
 
-    /// replSetFreeze: a secondary starts no election for a number of seconds; 0 ends that.
+    /// replSetFreeze: a secondary starts no election for a number of seconds; 0 unfreezes it.
     mutating func freeze(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         _ = try CommandArguments(request, fields: [])
         let (set, member) = try processAddressed(request)

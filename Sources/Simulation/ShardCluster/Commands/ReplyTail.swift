@@ -31,7 +31,7 @@ enum ReplyTail {
         }
     }()
 
-    /// Whether a reply is an error, which begins with `ok: 0`.
+    /// Whether a reply lacks these fields, because it is an error and begins with `ok: 0`.
     static func isMissing(from reply: BSONDocument) -> Bool {
         reply.withCursor { cursor in cursor.next() && cursor.keyEquals("ok") && !cursor.value.truthy }
     }

@@ -1,7 +1,6 @@
 import BSON
 import QueryLanguage
 
-/// Commands about shards.
 extension CommandTable {
     static let shardCommands: [CommandDefinition] = [
         CommandDefinition(

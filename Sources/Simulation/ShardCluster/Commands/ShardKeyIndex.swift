@@ -60,7 +60,7 @@ struct ShardKeyIndexes {
     }
 
     private func isCandidate(_ index: IndexSpec) -> Bool {
-        !index.sparse && index.collation.isSimple && pattern.isExactPrefix(of: index.key)
+        !index.sparse && index.special == nil && index.collation.isSimple && pattern.isExactPrefix(of: index.key)
     }
 
     private var optionFaults: String {

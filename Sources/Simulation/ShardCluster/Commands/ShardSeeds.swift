@@ -1,6 +1,6 @@
 import QueryLanguage
 
-/// What addShard is to add: "set/host:port,host:port", or a single host.
+/// The argument of addShard: "set/host:port,host:port", or a single host.
 struct ShardSeeds: Sendable {
     let text: String
     /// Nil for a single host.
@@ -24,7 +24,7 @@ struct ShardSeeds: Sendable {
 }
 
 extension Cluster {
-    /// The shard that is added again, which succeeds; nil if the seeds are new.
+    /// The existing shard that the seeds name (adding it again succeeds); nil if the seeds are new.
     ///
     /// - Throws: IllegalOperation (20) if a host, the set or the name belongs to another shard.
     func knownShard(of seeds: ShardSeeds) throws(CommandError) -> ShardID? {

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 
-/// Commands that shard collections, and routing tables.
+/// Commands that shard and reshard collections, or manage routing tables.
 extension CommandTable {
     static let shardingCommands: [CommandDefinition] = [
         CommandDefinition(

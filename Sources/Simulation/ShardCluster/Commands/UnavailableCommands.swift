@@ -1,8 +1,9 @@
 import QueryLanguage
 
-/// Commands that servers have and the sandbox does not, so that they are not taken for misspelt ones.
+/// MongoDB commands that the sandbox does not implement, listed so that they are not reported as unknown.
 ///
-/// Those of `listCommands` on a router and on a shard, without the internal ones that begin with an underscore.
+/// The lists come from `listCommands` on a router and on a shard, without the internal commands that begin with an
+/// underscore.
 enum UnavailableCommands {
     /// - Returns: Unauthorized (13) on a database where the server refuses the command, CommandNotSupported (115) for one
     ///   that only the sandbox lacks, else CommandNotFound (59).
@@ -24,7 +25,7 @@ enum UnavailableCommands {
         everywhere[request.calledAs] ?? (request.isOnRouter ? onRouters : onMembers)[request.calledAs]
     }
 
-    /// An exclamation mark stands behind a command for the admin database.
+    /// Parses a list of command names. A trailing `!` marks a command that runs only on the admin database.
     private static func table(_ text: String) -> [String: Bool] {
         var table: [String: Bool] = [:]
         for name in text.split(separator: " ") {

@@ -1,7 +1,7 @@
 package import BSON
 
 extension CommandTable {
-    /// Whether a command may change data or settings. Logins and the upkeep of sessions do not count.
+    /// Whether a command may change data or settings. Logins and session management do not count.
     package static func mayWrite(_ command: BSONDocument) -> Bool {
         guard let definition = definition(of: command) else { return false }
         if definition.isWrite || definition.traits.contains(.changesDocuments) { return true }

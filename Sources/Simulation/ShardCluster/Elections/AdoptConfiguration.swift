@@ -16,7 +16,7 @@ extension Cluster {
         }
     }
 
-    /// Installs a changed configuration where it was written; the others learn it from heartbeats.
+    /// Installs a new configuration on the member that wrote it; the others learn it from heartbeats.
     mutating func adopt(_ configuration: SetConfiguration, at member: Int, in set: SetRef) {
         disturb(set)
         let before = self[set].members.map(\.isConfigured)

@@ -19,7 +19,8 @@ extension Cluster {
         askForVotes(member, in: set)
     }
 
-    /// The dry run is won: the candidate raises the term, votes for itself and requests votes again.
+    /// Starts the real election after the dry run: the candidate increments the term, votes for itself and requests
+    /// votes.
     private mutating func startElection(_ member: Int, in set: SetRef) {
         let term = self[set].members[member].ballot.term + 1
         self[set].members[member].ballot.term = term
@@ -52,12 +53,12 @@ extension Cluster {
         conclude(member, in: set)
     }
 
-    /// A host without the process refuses the connection at once instead of timing out.
+    /// Whether `other` is down but its host is reachable, so that a connection is refused instead of timing out.
     private func refusesConnections(_ other: Int, of member: Int, in set: SetRef) -> Bool {
         self[set].members[other].isDown && network.isOpen(from: .member(set, member), to: .member(set, other))
     }
 
-    /// replSetRequestVotes at the voter.
+    /// Handles replSetRequestVotes on the voter.
     mutating func answer(_ request: VoteRequest, _ message: Message, in set: SetRef) {
         let (member, candidate) = (message.to, message.from)
         if !request.isDryRun { learnTerm(request.term, at: member, in: set) }
@@ -104,7 +105,7 @@ extension Cluster {
         "{ ts: Timestamp(\(point.timestamp.seconds), \(point.timestamp.increment)), t: \(point.term) }"
     }
 
-    /// The primary that a member knows from heartbeats, if it leads in the member's own term.
+    /// The primary that a member knows from heartbeats, if both are in the same term.
     func knownPrimary(of member: Int, in set: SetRef) -> Int? {
         let (peers, term) = read(set) { ($0.members[member].election.peers, $0.members[member].ballot.term) }
         return peers.indices.first { other in
@@ -120,7 +121,7 @@ extension Cluster {
         self[set].members[member].ballot.term = max(term, self[set].members[member].ballot.term)
     }
 
-    /// The reply to replSetRequestVotes at the candidate.
+    /// Handles a reply to replSetRequestVotes on the candidate.
     mutating func count(_ vote: Vote, _ message: Message, in set: SetRef) {
         let (member, voter) = (message.to, message.from)
         learnTerm(vote.term, at: member, in: set)

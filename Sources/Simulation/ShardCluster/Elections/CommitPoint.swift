@@ -36,7 +36,7 @@ extension Cluster {
         electionLog.note("\(own.host): primary of term \(term) without what is committed")
     }
 
-    /// A forced reconfiguration may violate both, as the server's manual warns.
+    /// Whether the set had a forced reconfiguration, which may violate both checks above, as the server's manual warns.
     private func wasForced(_ shard: ShardID) -> Bool {
         self[shard].replicaSet.configurations.contains { $0.version.term < 0 }
     }

@@ -23,7 +23,7 @@ extension Cluster {
             after: ElectionTimes.initialSyncStart + bytes / ElectionTimes.initialSyncBytesPerMicrosecond)
     }
 
-    /// Retries later if the member is down or has no sync source.
+    /// Completes an initial sync, or retries later if the member is down or has no sync source.
     mutating func endInitialSync(of member: Int, in set: SetRef) {
         guard case .startingUp(let start) = self[set].members[member].role else { return }
         switch set {

@@ -5,7 +5,7 @@ package struct Disturbance: Sendable, Hashable {
     var messages = MessagesInFlight()
     /// Incremented each time the set becomes disturbed; events of an earlier round are ignored.
     var round: UInt32 = 0
-    /// Since when nothing has been wrong with the set; it becomes calm after `ElectionTimes.settling`.
+    /// When the set last became healthy. It becomes calm `ElectionTimes.settling` later.
     var settledSince: Micros?
 }
 
@@ -55,12 +55,12 @@ extension Cluster {
         scheduleElectionTimer(of: member, in: set)
     }
 
-    /// A set with members in several regions is always disturbed: its members are never at the same point.
+    /// Disturbs a set with members in several regions. Such a set is never calm, because its members always lag.
     mutating func disturbIfMultiRegion(_ set: SetRef) {
         if !canBeCalm(set) { disturb(set) }
     }
 
-    /// Makes a set calm once nothing has been wrong with it for `ElectionTimes.settling`.
+    /// Makes a set calm (stops simulating it event by event) once it has been healthy for `ElectionTimes.settling`.
     mutating func settle(_ set: SetRef) {
         guard isSettled(set) else {
             self[set].disturbance.settledSince = nil

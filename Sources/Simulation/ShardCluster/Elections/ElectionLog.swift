@@ -8,7 +8,7 @@ package struct ElectionLog: Sendable, Hashable {
         let choice: Int
     }
 
-    /// Only the newest entries: votes of one term are cast within seconds.
+    /// Only the newest entries are kept, because all votes of a term are cast within seconds.
     private var recent: [Entry] = []
     /// The newest commit point of each disturbed shard.
     var committed: [ShardID: CommitPoint] = [:]

@@ -1,8 +1,8 @@
 package import SimKernel
 
-/// What a member's process knows of the others and has planned. Kept in memory only, unlike its `Ballot`.
+/// A member's view of its peers, and its election timers. Kept in memory only, unlike its `Ballot`.
 package struct ElectionState: Sendable, Hashable {
-    /// By index in `ReplicaSet.members`.
+    /// Indexed like `ReplicaSet.members`.
     package internal(set) var peers: [Peer] = []
     /// When it starts an election, unless it hears from a primary before.
     var electionDue: Micros = .max
@@ -19,9 +19,9 @@ package struct ElectionState: Sendable, Hashable {
     package internal(set) var isCatchingUp = false
     /// Set by replSetMaintenance.
     var isInMaintenance = false
-    /// Of the last election it won.
+    /// Metrics of the last election that this member won.
     package internal(set) var candidate: CandidateMetrics?
-    /// Of the last vote it cast.
+    /// Metrics of the last real (not dry-run) vote request that this member answered.
     package internal(set) var participant: ParticipantMetrics?
 
     struct Takeover: Sendable, Hashable {
@@ -34,7 +34,7 @@ package struct ElectionState: Sendable, Hashable {
 package struct Peer: Sendable, Hashable {
     /// When its last heartbeat reply arrived.
     package internal(set) var lastAnswer: Micros?
-    /// When its last own heartbeat arrived.
+    /// When its last heartbeat request arrived.
     package internal(set) var lastRequest: Micros?
     package internal(set) var isUp = true
     package internal(set) var report: HeartbeatReport
@@ -42,7 +42,7 @@ package struct Peer: Sendable, Hashable {
     /// Why it is unreachable.
     package internal(set) var failure = ""
 
-    /// A reply to the heartbeat that was sent at `since`.
+    /// Records the reply to the heartbeat that was sent at `since`.
     mutating func recordReply(_ report: HeartbeatReport, at now: Micros, since: Micros) {
         lastAnswer = now
         isUp = true
@@ -52,7 +52,7 @@ package struct Peer: Sendable, Hashable {
     }
 }
 
-/// A member's own state, as its heartbeats and replies contain it.
+/// A member's own state, as sent in its heartbeats and heartbeat replies.
 package struct HeartbeatReport: Sendable, Hashable {
     package let term: Int64
     package let role: Member.Role

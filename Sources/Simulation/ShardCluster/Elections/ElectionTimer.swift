@@ -2,15 +2,14 @@ import BSON
 import SimKernel
 
 extension Cluster {
-    /// Random, up to 15 % of the election timeout.
+    /// A random delay of up to 15 % of the election timeout.
     mutating func electionJitter(in set: SetRef) -> Micros {
         let timeout = read(set) { $0.configuration.settings.electionTimeout }
         let limit = UInt64(max(0, Double(timeout) * ElectionTimes.jitter))
         return Micros(generator.below(limit))
     }
 
-    /// Restarts a member's election timeout, because it has heard from a primary. The only member of a set waits for
-    /// nobody.
+    /// Resets a member's election timeout, as when it hears from a primary. The only member of a set skips the timeout.
     mutating func postponeElection(of member: Int, in set: SetRef) {
         let due: Micros
         if read(set, { $0.isAlone(member) }) {

@@ -10,7 +10,7 @@ enum ElectionTimes {
     static let takeoverFreshnessSeconds: UInt32 = 2
     /// From the end of catching up to the first write of the term, while the applier is drained.
     static let drain: Micros = .milliseconds(10)
-    /// How long nothing may be wrong with a disturbed set before it becomes calm.
+    /// How long a disturbed set must be healthy before it becomes calm.
     static let settling: Micros = .seconds(10)
     /// The part of an initial sync that does not depend on size: listing collections and indexes, applying the oplog.
     static let initialSyncStart: Micros = .seconds(5)

@@ -14,7 +14,7 @@ extension Cluster {
         schedule(.message(set, place: UInt32(place), round: round), after: delay)
     }
 
-    /// A member's heartbeat interval has ended.
+    /// Sends a member's heartbeats at the end of its heartbeat interval.
     mutating func sendHeartbeats(of member: Int, in set: SetRef, round: UInt32) {
         // Read first, so that the closure does not copy the cluster.
         let now = now
@@ -44,7 +44,7 @@ extension Cluster {
         }
     }
 
-    /// A host without the process refuses the connection at once; a silent one counts as down after the timeout.
+    /// Marks a peer as down: at once if its host refuses the connection, after the timeout if it does not respond.
     private mutating func detectUnreachable(_ other: Int, at member: Int, in set: SetRef, after timeout: Micros) {
         let (lastAnswer, isDown) = read(set) {
             ($0.members[member].election.peers[other].lastAnswer ?? 0, $0.members[other].isDown)
@@ -96,8 +96,8 @@ extension Cluster {
         send(.heartbeatReply(self.report(of: member, in: set), since: sent), from: member, to: other, in: set)
     }
 
-    /// A member that learns of a new primary sends heartbeats at once, as the server does: "Restarting heartbeats after
-    /// learning of a new primary".
+    /// Whether `primary` is new to this member, which then sends heartbeats at once, as the server does: "Restarting
+    /// heartbeats after learning of a new primary".
     private func isNewPrimary(_ primary: Int, of term: Int64, at member: Int, in set: SetRef) -> Bool {
         read(set) { !$0.members[member].isPrimary && term == $0.members[member].ballot.term }
             && knownPrimary(of: member, in: set) != primary

@@ -12,7 +12,7 @@ extension Cluster {
             timeoutMillis: configuration.settings.electionTimeoutMillis, priorPrimary: candidacy.priorPrimary)
     }
 
-    /// The new primary accepts no writes before it has caught up with the others.
+    /// Makes the candidate primary. It accepts no writes until it has caught up with the others.
     mutating func win(_ member: Int, in set: SetRef) {
         guard let candidacy = self[set].members[member].election.candidacy else { return }
         self[set].members[member].election.candidate = candidateMetrics(member, in: set, candidacy)

@@ -20,7 +20,7 @@ extension Cluster {
         schedule(.processUp(set, UInt8(member)), after: ElectionTimes.processStart)
     }
 
-    /// A started process has loaded its configuration.
+    /// Finishes the startup of a process, which has now loaded its configuration.
     mutating func processUp(_ member: Int, in set: SetRef) {
         guard self[set].members[member].isDown else { return }
         self[set].members[member].startedAt = now
@@ -34,7 +34,8 @@ extension Cluster {
         processStarted(member, in: set)
     }
 
-    /// A started process knows no other member yet, and waits a whole election timeout before it starts an election.
+    /// Resets a member after a start: it has heard from no peer, and waits a full election timeout before running for
+    /// election.
     mutating func resetElectionState(of member: Int, in set: SetRef) {
         disturb(set)
         var election = ElectionState()
@@ -49,13 +50,13 @@ extension Cluster {
         postponeElection(of: member, in: set)
     }
 
-    /// SIGSTOP.
+    /// Pauses a process, like SIGSTOP.
     mutating func pause(_ member: Int, in set: SetRef) {
         disturb(set)
         self[set].members[member].isPaused = true
     }
 
-    /// SIGCONT: the process continues, and its overdue timers fire.
+    /// Resumes a process, like SIGCONT. Its overdue timers fire.
     mutating func resume(_ member: Int, in set: SetRef) {
         disturb(set)
         self[set].members[member].isPaused = false

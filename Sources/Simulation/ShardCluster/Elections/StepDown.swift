@@ -30,7 +30,7 @@ extension Cluster {
         if case .secondary = self[set].members[member].role { true } else { false }
     }
 
-    /// replSetStepUp with `skipDryRun`, as a primary that steps down sends it.
+    /// Handles the replSetStepUp with `skipDryRun` that a primary sends after stepping down.
     mutating func stepUp(_ member: Int, in set: SetRef, asked term: Int64) {
         guard unelectableReason(member, in: set, for: .stepUpRequestSkipDryRun) == nil else { return }
         startCandidacy(member, in: set, because: .stepUpRequestSkipDryRun)

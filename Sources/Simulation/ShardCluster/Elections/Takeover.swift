@@ -3,7 +3,7 @@ import SimKernel
 
 /// Priority takeover and catchup takeover: elections against a primary that is up.
 extension Cluster {
-    /// Why a planned takeover must not take place after all; nil if it may.
+    /// Why a planned takeover must be cancelled; nil if it can proceed.
     func takeoverObstacle(_ member: Int, in set: SetRef, for reason: ElectionReason) -> String? {
         switch reason {
         case .priorityTakeover: priorityTakeoverObstacle(member, in: set)

@@ -20,7 +20,7 @@ package struct TimelineEntry: Sendable, Hashable {
         case synced
         /// No oplog has the entries that the member needs next.
         case tooStale
-        /// By replSetInitiate; the set has no primary yet.
+        /// replSetInitiate has run; the set has no primary yet.
         case initiated
     }
 

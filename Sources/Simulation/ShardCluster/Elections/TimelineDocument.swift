@@ -35,7 +35,7 @@ extension Cluster {
 }
 
 extension TimelineEntry.Kind {
-    /// The kind in a word or two.
+    /// A short display name.
     package var name: String {
         switch self {
         case .electionStarted: "election started"

@@ -39,8 +39,8 @@ extension Cluster {
         }
     }
 
-    /// Fails where the client's driver could not connect. A set without a primary accepts connections: a command that needs
-    /// one waits for it.
+    /// Throws if the client's driver could not connect. A set without a primary accepts connections; a command that
+    /// needs a primary waits for one.
     ///
     /// - Throws: HostUnreachable (6), NetworkTimeout (89).
     func requireConnection(to node: NodeAddress) throws(CommandError) {
@@ -58,7 +58,7 @@ extension Cluster {
                 + "\(host) :: caused by :: Socket operation timed out")
     }
 
-    /// What a client's socket to a node would notice.
+    /// The state of a node as seen from a client's socket.
     package func reachability(of node: NodeAddress) -> Reachability {
         guard isReachable(node) else { return .down }
         guard let process = process(at: node) else { return .reachable }
@@ -66,7 +66,7 @@ extension Cluster {
         return network.hasNoFaults || reaches(.client, process) ? .reachable : .silent
     }
 
-    /// The process at an address; for a set the primary that the client finds.
+    /// The process at an address. For a set, this is the primary that the client can reach.
     private func process(at node: NodeAddress) -> NodeID? {
         switch node {
         case .router(let router): .router(router)
@@ -95,14 +95,14 @@ extension Cluster {
         }
     }
 
-    /// "host" or the host's first label, each with or without the port.
+    /// Whether `text` is the host's full name or its first label, with or without the port.
     private func names(_ text: String, _ host: String) -> Bool {
         if host == text || host.hasPrefix(text + ":") || host.hasPrefix(text + ".") { return true }
         guard let colon = text.lastIndex(of: ":") else { return false }
         return host.hasSuffix(text[colon...]) && host.hasPrefix(text[..<colon] + ".")
     }
 
-    /// The client's own machine, where manuals put a router, with or without its port.
+    /// Whether `text` is localhost, where manuals run a router, with or without the router's port.
     private func isLocal(_ text: String) -> Bool {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         return ["localhost", "127.0.0.1"].contains(parts[0])

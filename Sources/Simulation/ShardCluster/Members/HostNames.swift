@@ -19,7 +19,7 @@ enum HostNames {
 
     static func isLocal(_ address: String) -> Bool { ["localhost", "127.0.0.1"].contains(host(of: address)) }
 
-    /// The address under which other hosts reach a process that a host calls `localhost:port`.
+    /// Replaces `localhost` in an address with `host`, so that other hosts can reach it.
     static func resolved(_ address: String, on host: String?) -> String {
         guard let host, isLocal(address) else { return address }
         return host + address.drop { $0 != ":" }

@@ -25,7 +25,7 @@ package struct Member: Sendable, Hashable {
     package internal(set) var replication = ReplicationState()
     /// Cloud region; nil for `Topology.region`.
     package internal(set) var region: String?
-    /// Its instance size, if a rolling update has changed it and the set's is still the old one.
+    /// Overrides the set's instance size once a rolling update has changed this member, until the whole set is updated.
     package internal(set) var tier: String?
     /// Stopped by SIGSTOP: the process does not respond, and later continues where it was.
     package internal(set) var isPaused = false

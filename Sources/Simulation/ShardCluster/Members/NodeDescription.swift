@@ -1,6 +1,6 @@
 package import BSON
 
-/// What a client's socket to a node notices.
+/// The state of a node as seen from a client's socket.
 package enum Reachability: Sendable, Hashable {
     case reachable
     /// The node is paused or cut off: nothing arrives, not even an error.
@@ -17,7 +17,7 @@ package struct NodeDescription: Sendable {
     package let reachability: Reachability
     /// The reply to `{hello: 1}`.
     package let hello: BSONDocument
-    /// Whether `failCommand` names hello, so that the cluster has to see each one.
+    /// Whether a `failCommand` fail point lists hello, in which case each hello must go through the cluster.
     package let failsHello: Bool
     /// The SCRAM mechanisms of each user, by "database.name".
     package let mechanisms: [String: [String]]

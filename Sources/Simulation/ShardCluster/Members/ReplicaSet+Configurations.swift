@@ -19,7 +19,7 @@ extension ReplicaSet {
             ?? configuration.priority(of: member)
     }
 
-    /// Whether a member's configuration has no other one.
+    /// Whether a member is the only one in its configuration.
     func isAlone(_ member: Int) -> Bool {
         let configuration = configuration(of: member)
         return configuration.entries.count == 1 && configuration.entries[0].member == member
@@ -52,7 +52,7 @@ extension ReplicaSet {
         install(configuration, at: member)
     }
 
-    /// Keeps the newest one and those that a member still uses.
+    /// Drops all configurations except the newest and those that a member still uses.
     mutating func forgetOldConfigurations() {
         let newest = configuration
         configurations.removeAll { old in old != newest && !members.contains { $0.installed == old.version } }

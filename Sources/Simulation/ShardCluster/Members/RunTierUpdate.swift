@@ -46,7 +46,7 @@ extension Cluster {
         events.schedule(.tierUpdate, at: now + TierUpdateTimes.pollInterval)
     }
 
-    /// Takes the first member of another tier, in the order of shards, secondaries before the primary.
+    /// Picks the next member to update: shard by shard, secondaries before the primary.
     private mutating func chooseMember(_ update: TierUpdate) {
         guard let shard = activeShards.first(where: { self[$0].replicaSet.tier != update.tier }) else {
             topology.tier = update.tier

@@ -5,7 +5,7 @@ package struct TierUpdate: Sendable, Hashable {
     /// The step of the member that is being updated.
     enum Phase: Sendable, Hashable {
         case choosing
-        /// Its process is stopped, until a machine of the new size has its disk.
+        /// The member is stopped while its disk is attached to a machine of the new size.
         case replacing(ShardID, Int)
         /// Its process has started, and it catches up.
         case returning(ShardID, Int, since: Micros)
@@ -24,7 +24,7 @@ package struct TierUpdate: Sendable, Hashable {
         /// Nil if it was not primary.
         package internal(set) var steppedDown: Micros?
         package internal(set) var stopped: Micros?
-        /// When it had caught up again.
+        /// When the member caught up after its restart.
         package internal(set) var returned: Micros?
     }
 
@@ -41,12 +41,12 @@ package struct TierUpdate: Sendable, Hashable {
 
 /// Times of a rolling update (Docs/reference/Models.md).
 enum TierUpdateTimes {
-    /// From the stop of a process until a machine of the new size has its disk.
+    /// The time from stopping a process until its disk is attached to a machine of the new size.
     static let machineSeconds: ClosedRange<Int64> = 90...150
     /// From a primary's step-down until its successor is asked to start an election. With the election, writes pause for
     /// slightly less than two seconds.
     static let handOverMs: ClosedRange<Int64> = 1_650...1_850
-    /// Between a member's return and the next one's stop.
+    /// The pause between one member catching up and the next one being stopped.
     static let settling: Micros = .seconds(5)
     /// How often the state of a member is checked.
     static let pollInterval: Micros = .seconds(1)

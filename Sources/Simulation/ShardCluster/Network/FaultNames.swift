@@ -1,4 +1,4 @@
-/// Faults and nodes as people read them.
+/// Display names of faults and nodes.
 extension Cluster {
     /// A node's host without domain and port: `shard-01-a`.
     package func shortName(of node: NodeID) -> String { String(name(of: node).prefix { $0 != "." }) }

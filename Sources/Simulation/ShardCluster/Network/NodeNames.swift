@@ -30,7 +30,7 @@ extension Cluster {
 
     /// The nodes of a fault's target: a host, the primary of a shard or of the config servers, or a whole region.
     ///
-    /// - Throws: BadValue (2) whose `extra` holds the unknown name; for a set without a primary.
+    /// - Throws: BadValue (2) for an unknown name (which `extra` holds), or for a set without a primary.
     package func nodes(named text: String) throws(CommandError) -> [NodeID] {
         if text == "client" { return [.client] }
         if let node = serverNode(named: text) { return [node] }

@@ -1,12 +1,13 @@
 package import SimKernel
 
-/// Round trips between cloud regions, for cluster and platform.
+/// Round-trip times between cloud regions, used by both the cluster and the cloud platform.
 ///
-/// A region is known by its provider's name ("us-east-1", Google's "us-east1") and by Atlas' ("US_EAST_1"). Figures are
-/// whole milliseconds, the same in both directions, and never vary: Docs/reference/Models.md names the source of each
-/// pair.
+/// A region can be given by its provider's name ("us-east-1", Google's "us-east1") or by its Atlas name ("US_EAST_1").
+/// Figures are whole milliseconds, the same in both directions, and never vary. Docs/reference/Models.md names the
+/// source of each pair.
 package enum RegionLatency {
-    /// Within one region, between its zones: from 0.25 ms inside a zone to 3.4 ms between far ones, mostly under one.
+    /// The round trip within a region. Real ones range from 0.25 ms inside a zone to 3.4 ms between distant zones, and
+    /// are mostly under 1 ms.
     package static let withinRegion: Micros = 500
 
     /// Region names in the order of the table.
@@ -15,7 +16,7 @@ package enum RegionLatency {
     /// A region's row in the table. One lookup, because it is called for each message between regions.
     package static func index(of region: String) -> Int? { places[region] }
 
-    /// Rows by provider's and Atlas' names.
+    /// Row indexes by provider name and by Atlas name.
     private static let places: [String: Int] = Dictionary(
         regions.enumerated().flatMap { [($1, $0), (atlasName($1), $0)] }, uniquingKeysWith: { first, _ in first })
 
@@ -25,7 +26,7 @@ package enum RegionLatency {
         return roundTrip(first, second)
     }
 
-    /// Between two rows of the table.
+    /// The round trip between two regions, given by their rows in the table.
     package static func roundTrip(_ a: Int, _ b: Int) -> Micros {
         guard a != b else { return withinRegion }
         return .milliseconds(Int64(RegionTable.rows[max(a, b)].toEarlier[min(a, b)]))

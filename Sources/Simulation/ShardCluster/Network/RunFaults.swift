@@ -41,7 +41,7 @@ extension Cluster {
         }
     }
 
-    /// Starts one node, and removes it from the fault that has killed it; without nodes the fault ends.
+    /// Restarts one node and removes it from the fault that killed it. A fault with no nodes left ends.
     package mutating func restart(_ node: NodeID) {
         var ended: [Fault] = []
         for index in network.faults.indices {

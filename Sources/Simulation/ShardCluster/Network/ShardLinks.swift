@@ -6,7 +6,7 @@ extension Cluster {
         return reaches(.member(.shard(a), from), .member(.shard(b), to))
     }
 
-    /// Whether each of some shards' primaries reaches all others.
+    /// Whether the primaries of these shards can all reach each other.
     func areLinked(_ shards: [ShardID]) -> Bool {
         network.hasNoFaults || shards.allSatisfy { one in shards.allSatisfy { isLinked(one, $0) } }
     }

@@ -2,7 +2,7 @@ import SimKernel
 
 /// Split brain: a client that still finds the old primary writes to that member's own history.
 extension Cluster {
-    /// The acting member of a shard before a command temporarily replaced it.
+    /// A shard's acting member and history, saved while a command temporarily uses another member.
     struct ActingPrimaryOverride: Sendable {
         let shard: ShardID
         let history: HistoryID

@@ -6,7 +6,7 @@ import SimKernel
 extension Cluster {
     enum Attempt: Sendable {
         case done(reply: BSONDocument, latency: Micros)
-        /// It continues as another operation.
+        /// The command continues as another operation.
         case elsewhere(OperationID)
         case waiting(ReplicationWait)
     }
@@ -40,7 +40,7 @@ extension Cluster {
         let met = context
         context = outer
         if let obstacle = met.obstacle {
-            // It may also have begun to wait for a transaction; the retry decides that again.
+            // The command may also have started waiting for a transaction. Drop that operation; the retry checks again.
             if case .waiting(let operation)? = outcome { operations[operation] = nil }
             if let before { restore(before) }
             return retry(request, after: obstacle, began: began)

@@ -5,7 +5,7 @@ import SimKernel
 ///
 /// It has no effect on the simulation and is not part of the state hash.
 struct EarlyAcknowledgements: Sendable {
-    /// One list per term, each in ascending order.
+    /// The writes' optimes: one ascending list per term.
     private var terms: [[OpTime]] = []
 
     private static let maxTerms = 8
@@ -25,7 +25,7 @@ struct EarlyAcknowledgements: Sendable {
         terms[index].removeFirst(Self.count(in: terms[index], upTo: committed))
     }
 
-    /// How many of them a history has after one point and up to another; O(log n).
+    /// The number of these writes in `history` after `start` and up to `end`; O(log n).
     func count(in history: History, after start: OpTime, upTo end: OpTime) -> Int {
         terms.reduce(0) { sum, points in
             let (first, last) = (Self.count(in: points, upTo: start), Self.count(in: points, upTo: end))

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// Calls from elections and processes to replication.
+/// Hooks through which elections and process starts and stops notify replication.
 extension Cluster {
     /// A new primary has caught up: commands use its collections from now on, and it writes its term's first entry.
     ///
@@ -46,7 +46,7 @@ extension Cluster {
         schedule(.maintenance(shard), after: ReplicationTimes.maintenanceInterval)
     }
 
-    /// All members have all entries, so that branches and undo entries are not needed any more.
+    /// Stops simulating replication by events. All members have all entries, so branches and undo entries are dropped.
     mutating func becameCalm(_ set: SetRef) {
         guard case .shard(let shard) = set else { return }
         disturbedSets -= 1

@@ -35,7 +35,8 @@ extension Cluster {
 }
 
 extension History {
-    /// Members whose last entry is no longer in the oplog need a resync, so that they need no undo entries.
+    /// Trims the undo log to what this history's members need. A member whose last entry is no longer in the oplog
+    /// needs a resync instead of undo entries.
     fileprivate mutating func forget(_ members: [Member]) {
         var oldest = tip
         for member in members where member.history == id && member.isDataBearing {

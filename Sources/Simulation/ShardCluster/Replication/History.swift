@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// Unique within a shard.
+/// Identifies a `History` within a shard.
 package struct HistoryID: Sendable, Hashable {
     let number: UInt32
     package static let first = HistoryID(number: 1)
@@ -9,8 +9,8 @@ package struct HistoryID: Sendable, Hashable {
 
 /// A sequence of writes of a replica set, and the collections that result from it.
 ///
-/// Members share a history as long as none of them has an entry that the others' oplogs contradict; each is at its own point
-/// of it. After a split brain there are two, which differ after a common point, until one is rolled back.
+/// Members share a history as long as their oplogs do not conflict; each member is at its own point in it. After a
+/// split brain there are two histories, which diverge after a common point, until one is rolled back.
 package struct History: Sendable {
     package let id: HistoryID
     /// The point before its first entry.

@@ -2,7 +2,7 @@ package import BSON
 package import QueryLanguage
 package import SimKernel
 
-/// A batch of a load that waits for its write concern.
+/// A batch of a load's writes that is waiting for its write concern.
 package struct LoadWrite: Sendable, Hashable {
     private(set) var places: [Place] = []
     /// Documents that were rolled back; reported when all shards are done.
@@ -15,14 +15,14 @@ package struct LoadWrite: Sendable, Hashable {
         var written: OperationContext.Written
         /// Documents of the batch on this shard.
         var count: Int64
-        /// Nil while the shard has a primary.
+        /// When the shard was first seen without a primary; nil while it has one.
         var withoutPrimarySince: Micros?
     }
 
     package enum Outcome: Sendable {
         case acknowledged
         case pending
-        /// This number of documents was rolled back before it was acknowledged.
+        /// This many documents were rolled back before they were acknowledged.
         case lost(Int64)
         case failed(CommandError)
     }

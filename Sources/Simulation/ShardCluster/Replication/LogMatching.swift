@@ -1,5 +1,6 @@
 extension Cluster {
-    /// Compares only the last 64 entries before the point where histories diverge, to be cheap enough for every election.
+    /// Checks Raft's log matching. Compares only the last 64 entries before the histories diverge, which is cheap
+    /// enough for every election.
     mutating func checkLogMatching(on shard: ShardID) {
         for fault in self[shard].logMatchingFaults(depth: 64) { electionLog.note(fault) }
     }
@@ -26,7 +27,7 @@ extension Shard {
 }
 
 extension History {
-    /// True also if the oplog no longer reaches back to the point.
+    /// Like `contains`, but also true if the point is older than the oplog.
     func mayContain(_ point: OpTime) -> Bool {
         if let first = oplog.first, oplog.hasDropped, point < first.optime { return true }
         return contains(point) || point <= root

@@ -13,12 +13,12 @@ struct OperationContext: Sendable {
     private(set) var concern = ReadConcern.implicit
     /// The primaries that it used for writing, each with the newest entry that must be acknowledged.
     private(set) var written: [Written] = []
-    /// Primaries of a linearizable read, which must confirm before the reply that they still lead.
+    /// The primaries of a linearizable read, which must confirm that they are still primary before the reply.
     private(set) var confirming: [Written] = []
     private(set) var reader: NodeID?
     /// The cluster time of a read with read concern snapshot.
     private(set) var readTime: BSONTimestamp?
-    /// Why it cannot complete now.
+    /// Why the command cannot complete now.
     private(set) var obstacle: Obstacle?
     /// By how much the longest round trip to a member exceeds one within a region.
     private(set) var extraRoundTrip: Micros = 0

@@ -14,7 +14,7 @@ extension Cluster {
         wakeFollowers(of: writer, on: shard)
     }
 
-    /// Lets members fetch new entries of a source, those without a sync source too.
+    /// Wakes the members that sync from `source`, and those without a sync source, so that they fetch new entries.
     private mutating func wakeFollowers(of source: Int, on shard: ShardID) {
         for member in shards[shard.slot].replicaSet.members.indices where member != source {
             let present = shards[shard.slot].replicaSet.members[member].syncSource

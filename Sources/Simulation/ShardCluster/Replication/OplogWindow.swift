@@ -8,9 +8,8 @@ extension Member {
 }
 
 extension Cluster {
-    /// During a fault the oplog may exceed its size to keep the commit point, as on a server, and the entries for
-    /// members
-    /// that are fetching, since here one large command could overtake them.
+    /// The oldest point that the oplog must keep during a fault, even if it then exceeds its size. That is the commit
+    /// point, as on a server, or the position of a fetching member, which one large command could otherwise overtake.
     func oldestNeededPoint(on shard: ShardID) -> OpTime? {
         guard rules.keepsStaleMembersRecovering else { return nil }
         let acting = shards[shard.slot].acting
@@ -64,6 +63,6 @@ extension Cluster {
         return .reply(success(), latency: CommandCosts.local)
     }
 
-    /// The server's limits.
+    /// The server's limits on the oplog size.
     private static let oplogMegabytes: ClosedRange<Int64> = 990...(1 << 30)
 }

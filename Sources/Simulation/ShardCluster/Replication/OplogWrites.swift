@@ -54,14 +54,14 @@ extension Cluster {
 }
 
 extension Cluster {
-    /// A command that has nothing left to do still waits until the primary's newest entry is acknowledged, because its
-    /// result may depend on that.
+    /// Makes a command that wrote nothing wait until the primary's newest entry is acknowledged, because its result may
+    /// depend on that entry.
     mutating func awaitLatestEntry(of shard: ShardID) {
         requirePrimary(of: shard)
         context.wrote(self[shard].history.tip, on: shard, by: self[shard].acting)
     }
 
-    /// A command that writes waits if its node finds another primary or none.
+    /// Blocks the running write if its node sees no primary, or one that is not the acting member.
     private mutating func requirePrimary(of shard: ShardID) {
         guard let node = context.node, shards[shard.slot].replicaSet.isDisturbed else { return }
         if writablePrimary(of: shard, for: node) != shards[shard.slot].acting {
@@ -77,7 +77,8 @@ extension Cluster {
         appendUndo(.collection(shards[shard.slot].collections[name]), of: name, on: shard)
     }
 
-    /// Writes an entry for a change that has none in a calm set, so that the secondaries of a disturbed one receive it.
+    /// In a disturbed set, writes a noop entry for a change that has no entry of its own, so that secondaries receive
+    /// it.
     mutating func recordCollectionChange(of name: Namespace, _ what: String, on shard: ShardID) {
         guard shards[shard.slot].replicaSet.isDisturbed else { return }
         record(.noop, in: name, ["msg": .string(what)], on: shard)

@@ -88,7 +88,7 @@ extension Cluster {
         sendCommitPoint(by: member, on: shard)
     }
 
-    /// Heartbeats also carry a member's progress: a member without a sync source, because it is up to date, sends no
+    /// Takes a member's progress from its heartbeat, because an up-to-date member without a sync source sends no
     /// reports.
     mutating func learnProgress(_ report: HeartbeatReport, of member: Int, at primary: Int, in set: SetRef) {
         guard case .shard(let shard) = set, self[shard].replicaSet.members[primary].isPrimary,
@@ -97,7 +97,8 @@ extension Cluster {
         receiveProgress(of: member, at: primary, report.durable, term: report.term, on: shard)
     }
 
-    /// Any member may announce the commit point. A receiver whose last entry is of the same term has the same history.
+    /// Accepts a commit point from any member's heartbeat if the receiver's last entry is in the same term, which means
+    /// that both have the same history.
     mutating func learnCommitPoint(_ point: OpTime, byHeartbeatAt member: Int, in set: SetRef) {
         guard case .shard(let shard) = set, point.term == self[set].members[member].applied.term else { return }
         learnCommitPoint(point, member, on: shard)

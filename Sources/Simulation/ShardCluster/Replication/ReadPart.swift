@@ -4,7 +4,8 @@ import SimKernel
 
 /// Reads of a shard: the read preference selects the member, the read concern the point of its history.
 extension Cluster {
-    /// Nil if the shard does not store the collection, or the command has met an obstacle.
+    /// A shard's part of a collection as the running command sees it; nil if the shard does not store the collection or
+    /// the command is blocked.
     ///
     /// - Throws: NotPrimaryNoSecondaryOk (13435), NotPrimaryOrSecondary (13436), NotWritablePrimary (10107),
     ///   SnapshotTooOld (239).
@@ -99,7 +100,7 @@ extension Cluster {
         self[shard].history.point(at: time, upTo: self[shard].history.tip)?.timestamp ?? BSONTimestamp(raw: 0)
     }
 
-    /// The cluster time of a read with read concern snapshot, which its reply tells; nil for other levels.
+    /// The cluster time of a read with read concern snapshot, which its reply reports; nil for other levels.
     mutating func readTime(of targets: [ShardID]) -> BSONTimestamp? {
         guard context.concern.level == .snapshot else { return nil }
         if let time = context.concern.atClusterTime {
@@ -112,7 +113,7 @@ extension Cluster {
         return time
     }
 
-    /// `atClusterTime` of a reply; nil for other read concerns than snapshot.
+    /// `atClusterTime` of a reply; nil unless the read concern is snapshot.
     var shownReadTime: BSONTimestamp? {
         guard context.concern.level == .snapshot else { return nil }
         return context.readTime ?? context.concern.atClusterTime ?? clock.latest
@@ -150,7 +151,7 @@ extension History {
 }
 
 extension CollectionEntry {
-    /// A shard that received a range after a time: it has no older versions of its documents.
+    /// A target shard that received a range after `time`, and so has no older versions of its documents.
     ///
     /// The recipient's and donor's oplog entries take the two clock ticks after `onCurrentShardSince`.
     func arrival(after time: BSONTimestamp, on targets: [ShardID]) -> ShardID? {

@@ -1,10 +1,11 @@
 import SimKernel
 
-/// For steps whose modelled duration includes waiting for a majority: migrations and changes of sharded collections.
+/// Immediate replication, for steps whose modelled duration already includes waiting for a majority: migrations and
+/// changes of sharded collections.
 extension Cluster {
-    /// Gives all entries to the members that the primary reaches; returns whether they are a majority.
+    /// Copies all entries to the members that the primary can reach, and returns whether they form a majority.
     ///
-    /// Not only whether the newest entry is committed, since the caller also needs a majority for its next write.
+    /// It is not enough that the newest entry is committed: the caller also needs a majority for its next write.
     @discardableResult
     mutating func replicateNow(on shard: ShardID) -> Bool {
         guard self[shard].replicaSet.isDisturbed else { return true }

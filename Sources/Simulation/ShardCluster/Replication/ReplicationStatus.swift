@@ -19,7 +19,7 @@ extension Cluster {
         ]
     }
 
-    /// The oplog's timestamps have a resolution of one second.
+    /// An optime's wall-clock time, with the oplog's resolution of one second.
     func wallTime(_ point: OpTime) -> BSONValue { .date(Int64(point.timestamp.seconds) * 1_000) }
 
     /// The commit point, as far as a member knows.

@@ -3,7 +3,7 @@ import SimKernel
 /// How long replication takes in a disturbed set, in virtual time. The figures are this model's
 /// (Docs/reference/Models.md).
 enum ReplicationTimes {
-    /// The most entries of a batch.
+    /// The maximum number of entries in a batch.
     static let batchEntries = 5_000
     /// Applying a batch and writing it to the journal.
     static let batch: Micros = 1_000
@@ -12,7 +12,7 @@ enum ReplicationTimes {
     /// storage.journal.commitIntervalMs.
     static let journal: Micros = .milliseconds(100)
     static let maintenanceInterval: Micros = .seconds(1)
-    /// Between two checkpoints of the storage.
+    /// The interval between storage checkpoints.
     static let checkpoint: Micros = .seconds(60)
     /// `maxSyncSourceLagSecs`: how far a sync source may be behind the best one.
     static let maxSyncSourceLagSeconds: UInt32 = 30
@@ -20,6 +20,6 @@ enum ReplicationTimes {
     static let rollback: Micros = .seconds(2)
     /// Reverting one entry and writing its document to a rollback file.
     static let rollbackEntry: Micros = 20
-    /// Of a resync.
+    /// The copy rate of a resync.
     static let copyBytesPerSecond: Int64 = 100_000_000
 }

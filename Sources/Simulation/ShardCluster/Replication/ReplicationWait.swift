@@ -41,7 +41,7 @@ package struct PendingWrite: Sendable {
     let deadline: Micros?
     let limit: Limit
     let node: NodeAddress
-    /// Nil while all its primaries are reachable.
+    /// When one of its primaries became unreachable; nil while all are reachable.
     var unreachableSince: Micros?
 
     enum Limit: Sendable, Hashable {
@@ -114,8 +114,8 @@ extension Cluster {
         }
     }
 
-    /// Skips commands that wait for a primary while their router finds none, except for transactions' statements: their
-    /// transaction may have ended.
+    /// False while a command waits for a primary and its router finds none. Statements of transactions are always
+    /// retried, because their transaction may have ended.
     private func canRetry(_ command: PendingCommand) -> Bool {
         guard case .noMember(let shard, let preference) = command.obstacle, preference.mode == .primary,
             case .router(let router) = command.request.node, command.request.session?.isTransaction != true
@@ -123,7 +123,7 @@ extension Cluster {
         return primary(of: .shard(shard), seenBy: .router(router)) != nil
     }
 
-    /// The latency includes the longest path back from a primary.
+    /// Replies to a waiting write. The latency includes the longest return path from a primary.
     private mutating func answer(
         _ id: OperationID, _ reply: BSONDocument, readyAt: Micros, from node: NodeAddress,
         on written: [OperationContext.Written]

@@ -30,7 +30,7 @@ package struct RollbackRecord: Sendable {
 }
 
 extension Cluster {
-    /// A member has entries that its sync source lacks.
+    /// Starts the rollback of a member that has entries that its sync source lacks.
     mutating func startRollback(of member: Int, from source: Int, on shard: ShardID) {
         guard let common = commonPoint(of: member, with: source, on: shard) else {
             return startResync(to: member, from: source, on: shard)
@@ -69,18 +69,19 @@ extension Cluster {
         }
     }
 
-    /// For a member without a common point, or whose next entries are no longer in the source's oplog.
+    /// Starts a resync of a member that has no common point with its source, or whose next entries are no longer in the
+    /// source's oplog.
     mutating func startResync(to member: Int, from source: Int, on shard: ShardID) {
         shards[shard.slot].replicaSet.members[member].role = .startingUp(since: now)
         scheduleRecovery(of: member, resyncDuration(on: shard), since: now, on: shard)
     }
 
-    /// The rollback or resync that began at `start` ends, if there is a sync source. A member that went down meanwhile begins
-    /// again after its restart, with another `start`.
+    /// Finishes the rollback or resync that began at `start`, if there is a sync source. A member that went down in the
+    /// meantime starts over after its restart, with another `start`.
     mutating func recover(_ member: Int, since start: Micros, on shard: ShardID) {
         let me = self[shard].replicaSet.members[member]
         guard !me.isDown else { return }
-        // A paused process finishes after it continues.
+        // A paused process finishes after it resumes.
         guard !me.isPaused else {
             return schedule(.recovered(shard, member: UInt8(member), since: start), after: .seconds(1))
         }

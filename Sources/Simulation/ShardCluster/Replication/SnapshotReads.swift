@@ -1,9 +1,9 @@
 import BSON
 import SimKernel
 
-/// The data of snapshot reads, which later reads with the same `atClusterTime` see again.
+/// Saved data of snapshot reads, so that later reads with the same `atClusterTime` see the same data.
 ///
-/// A calm set keeps no older versions of its documents, so these are the only times at which it can be read.
+/// A calm set keeps no older versions of its documents, so these are the only past times at which it can be read.
 struct SnapshotReads: Sendable {
     private struct Moment: Sendable {
         let time: BSONTimestamp

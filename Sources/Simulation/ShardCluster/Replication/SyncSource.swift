@@ -4,7 +4,7 @@ import SimKernel
 extension Cluster {
     /// The current sync source while it is suitable, otherwise the nearest member that is ahead.
     ///
-    /// Of equally near ones the primary, then the first of the configuration. A source must not lag more than
+    /// Ties go to the primary, then to the first member of the set. A source must not lag more than
     /// `ReplicationTimes.maxSyncSourceLagSeconds` behind the best one.
     func syncSource(of member: Int, on shard: ShardID) -> Int? {
         let members = shards[shard.slot].replicaSet.members
@@ -28,7 +28,7 @@ extension Cluster {
         return best?.member
     }
 
-    /// The oldest last entry that a source may have, in seconds; 0 if all members are close together.
+    /// The earliest time, in seconds, that a source's last entry may have; 0 if no member lags far behind.
     private func oldestSource(of member: Int, on shard: ShardID) -> UInt32 {
         let members = shards[shard.slot].replicaSet.members
         let (newest, least) = members.indices.reduce(into: (UInt32.min, UInt32.max)) { bounds, other in
@@ -42,7 +42,8 @@ extension Cluster {
         return best > ReplicationTimes.maxSyncSourceLagSeconds ? best - ReplicationTimes.maxSyncSourceLagSeconds : 0
     }
 
-    /// Readable, reachable and not more restricted than the member itself.
+    /// Whether `source` is readable, reachable, and no more restricted (hidden, delayed, without indexes) than the
+    /// member.
     private func isSuitableSource(_ source: Int, for member: Int, on shard: ShardID) -> Bool {
         let members = shards[shard.slot].replicaSet.members
         if !members[source].isPrimary, !shards[shard.slot].replicaSet.configuration.settings.chainingAllowed {

@@ -49,7 +49,7 @@ struct UndoLog: Sendable {
         bytes += entry.bytes
     }
 
-    /// The newest entry, if the change was made after a point.
+    /// Removes and returns the newest entry, if its change was made after `point`.
     mutating func popLast(behind point: OpTime) -> UndoEntry? {
         guard let last = blocks.last?.last, last.after >= point else { return nil }
         blocks[blocks.count - 1].removeLast()

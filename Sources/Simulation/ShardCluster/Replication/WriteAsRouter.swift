@@ -4,8 +4,8 @@ import QueryLanguage
 extension Cluster {
     /// Runs a load's write on the primaries that its router finds.
     ///
-    /// It does not wait for a write concern; the caller does, with `written`.
-    /// - Throws: FailedToSatisfyReadPreference (133) where a primary is missing; then nothing is written.
+    /// It does not wait for a write concern; the caller does, using `written`.
+    /// - Throws: FailedToSatisfyReadPreference (133) if a shard has no primary; then nothing is written.
     mutating func writeAsRouter<Result>(
         _ router: Int, _ body: (inout Cluster) throws(CommandError) -> Result
     ) throws(CommandError) -> (result: Result, written: [OperationContext.Written]) {

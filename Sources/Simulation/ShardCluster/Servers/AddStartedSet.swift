@@ -26,7 +26,7 @@ extension Cluster {
         return .waiting(operation)
     }
 
-    /// How long the config servers search for a set's primary, and how often they ask.
+    /// How long the config servers search for a set's primary, and how often they poll.
     private static let selectionTime: Micros = .seconds(20)
     private static let setPollInterval: Micros = .milliseconds(500)
 

@@ -11,7 +11,7 @@ struct ConfigurationFile {
     /// Options with their values; a flag has none.
     private(set) var options: [(name: String, value: String?)] = []
 
-    /// Which option a setting stands for, if it takes a value.
+    /// Maps each setting that takes a value to its command-line option.
     private static let values: [String: String] = [
         "net.bindIp": "bind_ip", "net.maxIncomingConnections": "maxConns", "net.port": "port",
         "processManagement.pidFilePath": "pidfilepath", "replication.localPingThresholdMs": "localThreshold",
@@ -20,7 +20,7 @@ struct ConfigurationFile {
         "storage.dbPath": "dbpath", "storage.engine": "storageEngine",
         "storage.wiredTiger.engineConfig.cacheSizeGB": "wiredTigerCacheSizeGB", "systemLog.path": "logpath",
     ]
-    /// Settings that are true or false.
+    /// Maps each boolean setting to its command-line flag.
     private static let flags: [String: String] = [
         "net.bindIpAll": "bind_ip_all", "net.ipv6": "ipv6", "processManagement.fork": "fork",
         "storage.directoryPerDB": "directoryperdb", "systemLog.logAppend": "logappend", "systemLog.quiet": "quiet",
@@ -77,7 +77,7 @@ struct ConfigurationFile {
         }
     }
 
-    /// Reads nested maps of plain values, which is all that these files have, as "net.port" and "27018".
+    /// Flattens nested maps of scalars, the only YAML that these files use, into pairs such as ("net.port", "27018").
     private static func settings(
         _ text: String, _ program: ServerProgram
     ) throws(CommandError) -> [(String, String)] {

@@ -21,7 +21,7 @@ extension Cluster {
         }
     }
 
-    /// Puts a set's own catalog in the place of the cluster's, for one command.
+    /// Swaps in a set's own catalog for the duration of one command.
     mutating func enter(independentSet set: ShardID) {
         exchangeCatalogs(with: set)
         independentSet = set
@@ -48,7 +48,7 @@ extension Cluster {
         }
     }
 
-    /// Makes a new shard the primary shard of the databases that it brings along.
+    /// Makes a new shard the primary shard of the databases that its replica set already has.
     mutating func adoptDatabases(of shard: ShardID) {
         for database in independentCatalogs.removeValue(forKey: shard)?.databases ?? [] {
             catalog.insert(

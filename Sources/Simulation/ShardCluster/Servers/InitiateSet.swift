@@ -49,7 +49,7 @@ extension Cluster {
         return reply
     }
 
-    /// Every failed check of a first configuration is reported as InvalidReplicaSetConfig.
+    /// Parses a first configuration, and reports every failed check as InvalidReplicaSetConfig.
     private func read(_ document: BSONDocument, on host: String) throws(CommandError) -> ConfigurationDocument {
         do throws(CommandError) {
             return try ConfigurationDocument(document, on: host)
@@ -209,7 +209,7 @@ extension ReplicaSet {
 }
 
 extension CommandError {
-    /// A mongod without `--replSet`.
+    /// The error of a mongod that was started without `--replSet`.
     static let noReplication = CommandError(
         code: 76, codeName: "NoReplicationEnabled", message: "This node was not started with replication enabled.")
 }

@@ -21,7 +21,7 @@ extension Cluster {
         return keyRefusal(of: other, by: own)
     }
 
-    /// Members and routers authenticate each other by their key files.
+    /// Why authentication by key file fails between two processes; nil if it succeeds.
     func keyRefusal(of other: ServerProcess, by own: ServerProcess) -> String? {
         if own.key == other.key { return nil }
         return own.key == nil ? Self.noKey : Self.otherKey

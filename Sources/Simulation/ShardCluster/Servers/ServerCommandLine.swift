@@ -27,7 +27,7 @@ package struct ServerCommandLine: Sendable, Hashable {
     /// `--configdb`: the set's name and its seeds.
     package let configSet: String
     package let configHosts: [String]
-    /// The server parameter, which can only be set at startup.
+    /// The server parameter `allowMultipleArbiters`, which can only be set at startup.
     let allowsMultipleArbiters: Bool
 
     /// - Parameter file: The text of a file on the host; nil if there is none.

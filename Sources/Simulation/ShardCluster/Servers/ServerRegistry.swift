@@ -5,7 +5,7 @@ package import SimKernel
 package struct ServerRegistry: Sendable, Hashable {
     /// In the order of the sandbox's configuration.
     package let hosts: [String]
-    /// In the order of their first start. Ended ones stay, with their data.
+    /// Ordered by first start. Stopped processes stay in the list, with their data.
     package internal(set) var processes: [ServerProcess] = []
     private(set) var files: [HostFile] = []
     private var nextPID = 1_001
@@ -58,7 +58,7 @@ package struct ServerRegistry: Sendable, Hashable {
         return there.count == 1 ? there[0] : nil
     }
 
-    /// Adds nothing in a ready-made cluster, whose hashes stay as they were.
+    /// Adds the files and processes to a hash. A ready-made cluster has none, so its hash is unaffected.
     func hash(into trace: inout TraceHash) {
         for file in files { for text in [file.host, file.path, file.text] { trace.combine(bytes: text.utf8) } }
         for process in processes {

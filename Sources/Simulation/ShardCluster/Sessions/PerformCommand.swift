@@ -52,7 +52,7 @@ extension Cluster {
         if open.state == .inProgress { abort(open.serial, reason: "a newer retryable write") }
     }
 
-    /// Whether the error of a statement fails its whole command. A router reports each statement's own.
+    /// Whether a statement's error fails its whole command. A router reports errors per statement instead.
     func endsCommand(_ error: CommandError, _ request: CommandRequest) -> Bool {
         error.isSessionError && !(rules.failsRetriesByStatement && request.isOnRouter && topology.sharded)
     }

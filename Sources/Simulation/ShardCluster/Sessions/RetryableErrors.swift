@@ -9,8 +9,8 @@ package enum RetryableErrors {
     /// Source: the drivers' specifications of retryable writes and of retryable reads.
     package static let ofDrivers: Set<Int32> = [6, 7, 89, 91, 189, 262, 9_001, 10_107, 11_600, 11_602, 13_435, 13_436]
 
-    /// With FailedToSatisfyReadPreference, where a router found no primary in time. Drivers report it, but clients that
-    /// must complete their writes, such as loads, retry until there is one.
+    /// `ofDrivers` plus FailedToSatisfyReadPreference, which means that a router found no primary in time. Drivers
+    /// report that error, but clients that must complete their writes, such as loads, retry until there is a primary.
     package static let ofPersistentClients = ofDrivers.union([133])
 
     /// Whether a driver retries after this reply, because of its error or its write concern error.

@@ -11,7 +11,7 @@ struct RunningStatement: Sendable {
     }
 
     let id: StatementID
-    /// Most statements write once.
+    /// The first write is stored apart from `others`, because most statements write only once.
     private(set) var first: Written?
     private(set) var others: [Written] = []
     /// Whether the statement moved a document to another shard, which servers do in a transaction.
@@ -134,7 +134,7 @@ extension History {
 extension Oplog {
     enum Knowledge { case present, truncated, absent }
 
-    /// Whether the oplog has an entry. Older ones than its first were truncated.
+    /// Whether the oplog has an entry. Entries older than its first one count as truncated if it has dropped any.
     func knows(_ point: OpTime) -> Knowledge {
         if let first, point < first.optime { return hasDropped ? .truncated : .absent }
         return contains(point) ? .present : .absent

@@ -4,7 +4,7 @@ import SimKernel
 struct SessionCache: Sendable {
     private var lastUse: [SessionID: Micros] = [:]
 
-    /// Beyond this number, new sessions are not remembered before others have expired.
+    /// At this many sessions, new ones are not cached until others expire.
     private static let limit = 10_000
 
     mutating func use(_ session: SessionID, at now: Micros) {

@@ -65,7 +65,7 @@ struct SessionTable: Sendable {
 
     /// logicalSessionTimeoutMinutes.
     static let timeout: Micros = .minutes(30)
-    /// Expired sessions are dropped whenever their table has grown to a multiple of this number.
+    /// Expired sessions are dropped whenever the table has grown to a multiple of this number.
     private static let reapingCount = 1_000
 
     var isEmpty: Bool { entries.isEmpty }

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 
-/// A cache of how a routing table distributes batches of one shape over shards, because a load sends thousands of equal
+/// Caches how a routing table distributes batches of one shape over shards, because a load sends thousands of equal
 /// batches.
 struct BulkRoutes: Sendable {
     /// The documents of each batch that belong to one shard.
@@ -19,11 +19,11 @@ struct BulkRoutes: Sendable {
         let parts: [Part]
     }
 
-    /// Rarely more loads run at the same time.
+    /// The maximum number of cached routes. More loads than this rarely run at once.
     private static let limit = 8
     private var routes: [Route] = []
 
-    /// Calculated on the first call for a table and shape.
+    /// The route for a table and shape, computed on the first call and then cached.
     mutating func route(_ shape: BulkShape, by table: RoutingTable) throws(CommandError) -> Route {
         if let known = routes.first(where: { $0.table === table && $0.shape == shape }) { return known }
         let route = Route(table: table, shape: shape, parts: try Self.parts(of: shape, by: table))

@@ -7,7 +7,7 @@ extension Cluster {
         try shardedCollection(name, else: .namespaceNotSharded("Expected collection \(name) to be sharded"))
     }
 
-    /// The same with a command's own error for a collection that is not sharded.
+    /// Like `shardedCollection(_:)`, but throws the given error for a collection that is not sharded.
     func shardedCollection(_ name: Namespace, else error: CommandError) throws(CommandError) -> CollectionEntry {
         if let entry = catalog.collections[name], !entry.unsplittable { return entry }
         guard catalog.database(name.database) != nil else {

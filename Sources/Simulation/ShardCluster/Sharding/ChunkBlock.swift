@@ -1,7 +1,7 @@
 /// Adjacent chunks with an index for routing and balancing. Immutable, so that routing tables, snapshots and forks share all
 /// blocks that did not change.
 package final class ChunkBlock: Sendable {
-    /// The most chunks of a block, which is what a change copies.
+    /// The maximum number of chunks in a block. A change copies a whole block.
     static let limit = 256
     /// A block with fewer chunks is merged with an adjacent one.
     static let few = 64

@@ -35,7 +35,7 @@ package struct ChunkList: Sendable {
             if let found = block.chunks.firstIndex(where: { $0.shard == shard && passes($0) }) {
                 return starts[place] + found
             }
-            // The balancer searches past all jumbo chunks in every round, and a load can create them without end.
+            // The balancer scans past all jumbo chunks in every round, and a load can create any number of them.
             WorkMeter.spend(block.chunks.count / 64)
         }
         return nil

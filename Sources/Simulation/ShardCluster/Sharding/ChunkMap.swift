@@ -55,9 +55,9 @@ package struct ChunkMap: Sendable, Equatable {
         replace(index..<index + 1, with: pieces)
     }
 
-    /// Moves a range inside one chunk to another shard. The range gets the next major version, and the rest of the chunk on
-    /// both sides the minor versions after it. If there is no rest, another chunk of the donor does, so that the donor's
-    /// version rises too.
+    /// Moves a range inside one chunk to another shard. The range gets the next major version, and the remainders on
+    /// either side get the following minor versions. If there is no remainder, another chunk of the donor gets one, so
+    /// that the donor's version increases too.
     package mutating func move(
         _ range: ShardKeyRange, to shard: ShardID, since: BSONTimestamp, keepsJumbo: Bool = true, newID: () -> ObjectID
     ) {
@@ -116,8 +116,8 @@ package struct ChunkMap: Sendable, Equatable {
 
     /// Replaces chunks and updates the counters.
     ///
-    /// A shard's version never has to be searched again: if its newest chunk is replaced and it keeps others, `new` contains
-    /// a chunk of it with a newer version.
+    /// A shard's version never has to be recomputed: if its newest chunk is replaced and it keeps others, `new`
+    /// contains a chunk of it with a newer version.
     private mutating func replace(_ range: Range<Int>, with new: [Chunk]) {
         for index in range {
             let old = chunks[index]

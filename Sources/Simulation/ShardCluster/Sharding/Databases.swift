@@ -58,12 +58,12 @@ extension Cluster {
         try createCollection(checked, on: primary, options: options)
     }
 
-    /// The shard with the least data, of equals the one that was added first.
+    /// The non-draining shard with the least data. Ties go to the shard that was added first.
     private var leastLoadedShard: ShardID? {
         activeShards.filter { !self[$0].isDraining }.min { self[$0].dataBytes < self[$1].dataBytes }
     }
 
-    /// Version 4, from the cluster's own generator.
+    /// A version 4 UUID from the cluster's seeded generator.
     mutating func newUUID() -> BSONBinary {
         var bytes: [UInt8] = []
         for word in [generator.next(), generator.next()] {

@@ -5,7 +5,8 @@ extension Cluster {
     /// Whether a collection exists, sharded or not.
     package func exists(_ name: Namespace) -> Bool { catalog.collections[name] != nil || firstShare(of: name) != nil }
 
-    /// False for a collection that moveCollection or unshardCollection has placed, although it has an entry in the catalog.
+    /// Whether a collection is sharded. One that moveCollection or unshardCollection has placed is not, although it has
+    /// an entry in the catalog.
     package func isSharded(_ name: Namespace) -> Bool {
         catalog.collections.read(name) { !$0.unsplittable } ?? false
     }

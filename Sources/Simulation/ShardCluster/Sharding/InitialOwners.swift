@@ -16,7 +16,7 @@ struct DefaultRandomEngine {
     private static let modulus: UInt64 = 2_147_483_647
     private static let values = modulus - 1
 
-    /// From 0 to `modulus` - 2.
+    /// The next random value, from 0 to `modulus` - 2.
     private mutating func next() -> UInt64 {
         state = state * 16_807 % Self.modulus
         return state - 1
@@ -31,7 +31,7 @@ struct DefaultRandomEngine {
         }
     }
 
-    /// Each element changes places with one before it or itself. One number decides the places of two elements.
+    /// Swaps each element with itself or an earlier one. One random number determines the swaps of two elements.
     mutating func shuffle<Element>(_ elements: inout [Element]) {
         guard elements.count > 1 else { return }
         var index = 1

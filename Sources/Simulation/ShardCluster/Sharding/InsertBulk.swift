@@ -3,7 +3,7 @@ package import QueryLanguage
 
 /// Where a batch of a load was inserted.
 package struct BulkResult: Sendable {
-    /// Shards without documents are left out.
+    /// The number of documents on each shard. Shards that received none are omitted.
     package let perShard: [(shard: ShardID, count: Int64)]
     /// How often the router had to refresh its routing table.
     package let refreshes: Int

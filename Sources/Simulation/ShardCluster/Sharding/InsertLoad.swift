@@ -2,12 +2,13 @@ import BSON
 package import QueryLanguage
 
 extension Cluster {
-    /// Inserts a load's batch in closed form or, if `insertBulk` refuses it with IllegalOperation (20), document by document.
-    /// The latter is necessary for a hashed shard key, a unique index, or a shard key of another field.
+    /// Inserts a load's batch in closed form (without storing each document) or, if `insertBulk` refuses it with
+    /// IllegalOperation (20), document by document. The latter is necessary for a hashed shard key, a unique index, or
+    /// a shard key on another field.
     ///
-    /// - Throws: the errors of `insertBulk` and insert, and ExceededMemoryLimit (146) if documents stored one by one would
-    ///   exceed `CrudLimits`; then nothing is written. After DuplicateKey (11000) the documents before it remain, as in an
-    ///   ordered batch.
+    /// - Throws: the errors of `insertBulk` and insert, and ExceededMemoryLimit (146) if documents stored one by one
+    ///   would exceed `CrudLimits`; then nothing is written. After DuplicateKey (11000) the documents before it remain,
+    ///   as in an ordered batch.
     package mutating func insertLoad(
         _ name: Namespace, _ batch: BulkBatch, router: Int = 0
     ) throws(CommandError) -> BulkResult {
@@ -44,7 +45,7 @@ extension Cluster {
             refreshes: routers[router].refreshes - before)
     }
 
-    /// The limit applies to all individually stored documents of the cluster.
+    /// Throws if the batch would exceed the limit on individually stored documents, which applies to the whole cluster.
     private func checkMemoryLimit(for shape: BulkShape, in name: Namespace) throws(CommandError) {
         var documents: Int64 = 0
         var bytes: Int64 = 0

@@ -100,7 +100,7 @@ extension Cluster {
         recordCollectionChange(of: entry.namespace, "range deletion", on: shard)
     }
 
-    /// A collection with the same UUID, indexes and options.
+    /// An empty collection with the same UUID, indexes and options.
     func emptyCopy(of stored: StoredCollection) throws(CommandError) -> StoredCollection {
         try StoredCollection(
             namespace: stored.namespace, uuid: stored.uuid, indexes: stored.indexes, options: stored.options,
@@ -121,7 +121,9 @@ extension ShardKeyPattern {
 
     /// Whether an index begins with the shard key's fields, as the server requires for sharding.
     package func isSupported(by index: IndexSpec) -> Bool {
-        guard !index.sparse, index.partialFilter == nil, index.collation.isSimple else { return false }
+        guard !index.sparse, index.partialFilter == nil, index.special == nil, index.collation.isSimple else {
+            return false
+        }
         var indexed = index.key.makeIterator()
         for field in fields {
             guard let (name, kind) = indexed.next(), name == field.name else { return false }
@@ -142,8 +144,8 @@ extension StoredCollection {
         }
     }
 
-    /// The first index that has the shard key as its prefix, if possible one without arrays: in it each document has one
-    /// entry.
+    /// The first index that has the shard key as its prefix. Prefers one that is not multikey, because it has one entry
+    /// per document.
     package func keyIndex(for pattern: ShardKeyPattern) -> String? {
         var multikey: String?
         for place in storedIndexes.indices {

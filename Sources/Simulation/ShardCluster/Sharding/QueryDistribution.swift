@@ -10,7 +10,7 @@ struct QueryDistribution {
     private let pattern: ShardKeyPattern
     private let samples: [QuerySampler.Sample]
     private let routings: [(routing: Routing, ranges: [KeyRange])]
-    /// Ranges of the key with about equally many documents.
+    /// Ranges of the key that hold about the same number of documents.
     private let parts: [KeyRange]
 
     /// analyzeShardKeyNumRanges.

@@ -5,7 +5,7 @@ import SimKernel
 /// The queries of a collection that routers have sampled for analyzeShardKey.
 struct QuerySampler: Sendable {
     struct Sample: Sendable {
-        /// The command's name, by which analyzeShardKey counts.
+        /// The command's name, by which analyzeShardKey groups samples.
         let command: String
         let filter: BSONDocument
         let isMulti: Bool
@@ -13,15 +13,15 @@ struct QuerySampler: Sendable {
         let changed: [FieldPath]
     }
 
-    /// Nil while sampling is off; the samples stay.
+    /// Nil while sampling is off. Existing samples are kept.
     var samplesPerSecond: Double?
     private(set) var samples: [Sample] = []
-    /// The samples that may still be taken, and when that was calculated.
+    /// A token bucket: how many samples may still be taken, and when that was last updated.
     private var allowance = 0.0
     private var since: Micros = 0
 
     static let highestRate = 50.0
-    /// When there are so many, the older half is dropped.
+    /// At this many samples, the older half is dropped.
     private static let limit = 10_000
 
     mutating func start(_ rate: Double, at now: Micros) {

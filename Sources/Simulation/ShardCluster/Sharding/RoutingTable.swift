@@ -41,7 +41,7 @@ package final class RoutingTable: Sendable {
         return owners.sorted()
     }
 
-    /// Stops early when all shards are found.
+    /// Adds the owners of an interval, and stops early once all shards are found.
     private func add(ownersIn interval: KeyRange, to owners: inout [ShardID], of all: Int) {
         let index = chunks.index(containing: interval.low)
         let chunk = chunks.chunks[index]

@@ -21,10 +21,10 @@ package struct Shard: Sendable {
     package internal(set) var history: History
     /// Histories of members that have diverged from the acting member's, or are ahead of it.
     package internal(set) var branches: [History] = []
-    /// The primary, or the last one if there is none.
+    /// The acting member: the primary, or the last primary if there is none.
     package internal(set) var acting = 0
     var nextHistory: UInt32 = 2
-    /// The oldest first.
+    /// Past rollbacks, oldest first.
     package internal(set) var rollbacks = PersistentArray<RollbackRecord>()
     var earlyAcknowledgements = EarlyAcknowledgements()
     package var orphans: [OrphanRange] = []

@@ -64,10 +64,10 @@ package struct ShardKeyPattern: Sendable, Hashable {
 
     var hasHashedPrefix: Bool { fields[0].hashed }
 
-    /// Each field at MinKey.
+    /// The bound with every field at MinKey.
     package var globalMin: KeyBound { parts.keySpace.min }
 
-    /// Each field at MaxKey.
+    /// The bound with every field at MaxKey.
     package var globalMax: KeyBound { parts.keySpace.max }
 
     package var keySpace: ShardKeyRange { parts.keySpace }

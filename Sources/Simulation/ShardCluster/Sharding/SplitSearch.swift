@@ -36,7 +36,7 @@ struct SplitSearch {
 
     /// Where to split so that one side fills `bytes`; nil if the range should stay whole.
     ///
-    /// If the other side would have less than 80 % of that, both get the same number of documents, or all stay together.
+    /// If the other side would have less than 80 % of that, the range is split evenly or not at all.
     func point(filling side: Side, with bytes: Int64) -> KeyBound? {
         guard stored.count > 0, stored.dataBytes >= bytes else { return nil }
         let full = Self.documents(filling: bytes, of: stored)

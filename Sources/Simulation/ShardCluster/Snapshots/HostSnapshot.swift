@@ -32,7 +32,7 @@ package struct HostSnapshot: Sendable, Equatable {
 }
 
 extension Cluster {
-    /// In the order of the hosts.
+    /// Snapshots of all processes and empty hosts, in the order of the hosts.
     package var hostSnapshots: [HostSnapshot] {
         servers.hosts.flatMap { host -> [HostSnapshot] in
             let empty = HostSnapshot(host: host, file: servers.files.last { $0.host == host }?.path)

@@ -15,7 +15,7 @@ package struct KeyAxis: Sendable, Equatable {
         package let move: UInt32?
     }
 
-    /// Where a key is: in which segment, and after which share of that segment's documents.
+    /// The position of a key: its segment, and the fraction of that segment's documents that come before it.
     package struct Place: Sendable, Equatable {
         package let segment: Int
         package let share: Double
@@ -39,7 +39,7 @@ package struct KeyAxis: Sendable, Equatable {
     package var segments: [Segment] = []
     package var isSample = false
     package var zones: [Zone] = []
-    /// A sample of the new documents.
+    /// The positions of a sample of the newly inserted documents.
     package var arrivals: [Place] = []
     /// The documents of the shell's last insert, for each of `ShardingSnapshot.shards`.
     package var inserted: [Int]?
@@ -80,7 +80,8 @@ extension Cluster {
         return axis
     }
 
-    /// The catalog splits a chunk only when a migration commits, but the moving part is known from the start.
+    /// Divides a chunk around its migrating range. The catalog splits the chunk only at the commit, but the range is
+    /// known from the start.
     private func segments(of chunk: Chunk, _ entry: CollectionEntry, _ ids: [ShardID]) -> [KeyAxis.Segment] {
         guard let shard = ids.firstIndex(of: chunk.shard) else { return [] }
         let moving = migrations.active.first {

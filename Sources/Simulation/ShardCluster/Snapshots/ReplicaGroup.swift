@@ -21,7 +21,7 @@ package struct ReplicaGroup: Sendable, Equatable {
         package var state: State
         /// Whether `to` copies the log of `from`.
         package var carriesLog = false
-        /// Only between regions.
+        /// The round-trip time; nil unless the two members are in different regions.
         package var roundTrip: Double?
 
         package init(from: Int, to: Int, state: State) { (self.from, self.to, self.state) = (from, to, state) }
@@ -50,7 +50,7 @@ package struct ReplicaGroup: Sendable, Equatable {
 
     package struct Update: Sendable, Equatable {
         package var tier: String
-        /// Whether it cannot continue for now.
+        /// Whether the update is currently blocked.
         package var isBlocked: Bool
     }
 
@@ -60,12 +60,12 @@ package struct ReplicaGroup: Sendable, Equatable {
     package var links: [Link] = []
     /// The primary of the newest term; nil while none is running.
     package var primary: Int?
-    /// PostgreSQL calls it a timeline.
+    /// The current term, which PostgreSQL calls a timeline.
     package var term = 1
     /// The votes that win an election; 0 without elections.
     package var majority = 0
     package var election: Election?
-    /// The most recent one.
+    /// The most recent loss of writes.
     package var loss: Loss?
     /// A change of tier in progress.
     package var update: Update?
@@ -89,25 +89,25 @@ package struct ReplicaMember: Sendable, Equatable {
     package var state = State.running
     package var term = 1
     package var votes = false
-    /// Running, but a partition separates it from the majority, or in a database from the other members.
+    /// Running, but partitioned from the majority or, for PostgreSQL and Redis, from the other members.
     package var isCutOff = false
     package var isHidden = false
     package var hasFullDisk = false
-    /// A primary that runs and takes no writes, to protect them.
+    /// A running primary that rejects writes so that they cannot be lost.
     package var refusesWrites = false
-    /// The share that is left of the timeout after which it starts an election or is no longer primary.
+    /// The remaining fraction of the timeout after which the member starts an election or stops being primary.
     package var timeLeft: Double?
     /// Nil for an arbiter, and until a new member has copied the data.
     package var log: ReplicaLog?
     package var lag = 0.0
-    /// Only if the members are in several regions.
+    /// Nil unless the members are in several regions.
     package var region: String?
     package var tier: String?
-    /// In percent.
+    /// CPU utilization in percent.
     package var cpu: Double?
-    /// Failed health checks in a row while a balancer still uses it.
+    /// Consecutive failed health checks while a load balancer still routes to it.
     package var failedChecks = 0
-    /// Whether a balancer has taken it out.
+    /// Whether a load balancer has stopped routing to it.
     package var isOutOfRotation = false
 
     package init(name: String) { self.name = name }
@@ -129,9 +129,10 @@ package struct ReplicaLog: Sendable, Equatable {
     /// The last few terms, oldest first.
     package var stretches: [Stretch]
     package var length: Int
-    /// Up to here it equals the log of the newest primary.
+    /// The position up to which this log matches that of the newest primary.
     package var shared: Int
-    /// Up to here a majority has it. In a database: a replica has applied it, or the primary has passed it on.
+    /// The position up to which a majority has the log. For PostgreSQL and Redis: up to which a replica has applied it,
+    /// or the primary has sent it.
     package var settled: Int
     /// Acknowledged writes after `settled`.
     package var atRisk = 0

@@ -33,12 +33,12 @@ extension Cluster {
         return preference.suitableServers(servers).compactMap { indices.firstIndex(of: $0.member) }
     }
 
-    /// The `w` that applies to a client which names none.
+    /// The `w` that applies when a client specifies none.
     package func defaultAcknowledgement(on shard: ShardID) -> WriteConcern.Acknowledgement {
         writeConcern(ofClient: nil).acknowledgement ?? self[shard].replicaSet.defaultAcknowledgement
     }
 
-    /// The oplog entries of the last full second.
+    /// The number of oplog entries in the last full second.
     package func recentOplogEntries(on shard: ShardID) -> Int {
         let oplog = self[shard].oplog
         let second = UInt32(clamping: VirtualDate.ms(now) / 1_000)
@@ -51,7 +51,7 @@ extension Cluster {
         return members.indices.filter { members[$0].isConfigured }
     }
 
-    /// The first label of its host, unless another member has the same.
+    /// The first label of a member's host, or the whole host if another member has the same label.
     private func memberName(_ host: String, in set: ReplicaSet) -> String {
         let label = host.utf8.prefix { $0 != UInt8(ascii: ".") }
         let isAmbiguous = set.members.contains {
@@ -81,7 +81,7 @@ extension Cluster {
         let votesInReach = indices.reduce(0) { $0 + (separated.contains($1) ? 0 : set.members[$1].votes) }
         member.isCutOff = !own.isDown && votesInReach < set.majority
         member.timeLeft = timeLeft(of: index, on: shard)
-        // Nobody is behind a primary whose writes cannot be committed.
+        // Lag is not reported while the primary cannot commit its writes.
         if !own.isArbiter, own.applied != .none, canCommit(.shard(shard)) {
             member.lag = max(
                 0, Double(self[shard].history.tip.timestamp.seconds) - Double(own.applied.timestamp.seconds))
@@ -108,7 +108,7 @@ extension Cluster {
         }
     }
 
-    /// Nil while heartbeats arrive on time.
+    /// The remaining fraction of a member's election or liveness timeout; nil while heartbeats arrive on time.
     private func timeLeft(of index: Int, on shard: ShardID) -> Double? {
         let set = self[shard].replicaSet
         let own = set.members[index]

@@ -6,7 +6,7 @@ package import SimKernel
 package struct ShardingSnapshot: Sendable, Equatable {
     package struct Holder: Sendable, Equatable {
         package let name: String
-        /// The position in the order of joining, from 0, which a removal does not change.
+        /// The shard's position in the order in which shards were added, from 0. Removing a shard does not change it.
         package let order: Int
         package let zones: [String]
         package let isDraining: Bool
@@ -21,7 +21,7 @@ package struct ShardingSnapshot: Sendable, Equatable {
         /// Indexes into `shards`.
         package let from: Int
         package let to: Int
-        /// Nil if a command asked for it.
+        /// Why the balancer started the move; nil if a command requested it.
         package let reason: Migration.Reason?
         /// From 0 to 1.
         package var progress = 1.0
@@ -42,7 +42,7 @@ package struct ShardingSnapshot: Sendable, Equatable {
 
     /// Nil if the cluster has no collection to show.
     package var namespace: Namespace?
-    /// In the order of joining.
+    /// The shards, in the order in which they were added.
     package var shards: [Holder] = []
     /// Nil unless the collection is sharded.
     package var axis: KeyAxis?
@@ -59,7 +59,7 @@ package struct ShardingSnapshot: Sendable, Equatable {
 }
 
 extension Cluster {
-    /// The sharded collections, without the cluster's own.
+    /// The sharded collections, except those of the config database.
     package var shardedNamespaces: [Namespace] { catalog.collections.names.filter { $0.database != "config" } }
 
     /// When a collection was last sharded, or used by the shell; nil if neither has happened.

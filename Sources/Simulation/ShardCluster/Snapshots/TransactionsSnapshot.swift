@@ -16,7 +16,7 @@ package struct TransactionsSnapshot: Sendable, Equatable {
         package let namespace: Namespace
         package let id: BSONValue
         package let shard: ShardID
-        /// What other clients read.
+        /// The version that clients outside the transaction read.
         package let outside: BSONDocument?
         /// The latest write of a transaction.
         package var change: TransactionLog.Change?
@@ -27,9 +27,9 @@ package struct TransactionsSnapshot: Sendable, Equatable {
     package let entries: [TransactionLog.Entry]
     package let open: [Open]
     package let records: [Record]
-    /// Sessions that a shell variable holds.
+    /// The name of the shell variable that holds each session.
     package let sessionNames: [SessionID: String]
-    /// By slot.
+    /// Shard names, indexed by slot.
     package let shardNames: [String]
     package let presentShards: [ShardID]
 

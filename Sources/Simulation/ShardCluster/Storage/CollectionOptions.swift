@@ -1,7 +1,7 @@
 package import BSON
 package import QueryLanguage
 
-/// The options of a collection that differ from the defaults. A change makes new ones.
+/// The options of a collection that differ from the defaults. Immutable: a change creates a new instance.
 package final class CollectionOptions: Sendable {
     /// The limits of a capped collection, which deletes its oldest documents beyond them.
     package struct Capped: Sendable, Hashable {
@@ -28,7 +28,7 @@ package final class CollectionOptions: Sendable {
     package let validator: Validator?
     package let validationLevel: ValidationLevel?
     package let validationAction: ValidationAction?
-    /// The default of commands and indexes, and the collation of the `_id` index.
+    /// The default collation of commands and indexes, and the collation of the `_id` index.
     package let collation: Collation
     /// `changeStreamPreAndPostImages`.
     package let recordsImages: Bool

@@ -1,7 +1,7 @@
-/// References to the children of a block that is about to be copied or freed.
+/// Speeds up copying and freeing a tree block by prefetching its children.
 enum SharedNodes {
-    /// Prefetches the referenced nodes. Changing their reference counts one by one would wait for memory each time, because
-    /// no later read can overtake an atomic operation.
+    /// Prefetches the referenced nodes. Changing their reference counts one by one would stall on each cache miss,
+    /// because later reads cannot be reordered before an atomic operation.
     ///
     /// - Parameter references: words that contain an object's address or zero.
     @inline(__always)

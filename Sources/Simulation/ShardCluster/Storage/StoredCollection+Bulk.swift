@@ -73,7 +73,8 @@ extension StoredCollection {
         return records
     }
 
-    /// A collection that checks or limits its documents takes them one by one.
+    /// Throws `IllegalOperation` if the collection cannot take a bulk batch. A collection with options, such as a cap
+    /// or a validator, needs its documents inserted one by one.
     func checkTakesBulk(field: String) throws(CommandError) {
         guard options == nil else {
             throw .illegalOperation("\(namespace) is capped or has a validator, so it takes no generated documents")

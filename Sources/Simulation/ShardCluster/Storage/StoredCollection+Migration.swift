@@ -43,7 +43,8 @@ extension StoredCollection {
         while let entry = cursor.next() { remove(RecordID(raw: entry.record)) }
     }
 
-    /// The integer keys in a range of the key index. If all generated documents have the same index key, all or none.
+    /// The integer keys in a range of the key index. If all generated documents have the same index key, the result
+    /// covers all keys or none.
     private func keys(
         in range: KeyRange, _ indexing: BulkIndexing, _ name: String
     ) throws(CommandError) -> Range<Int64> {

@@ -57,7 +57,7 @@ private struct RangeSearch {
     enum Wanted {
         /// The first key with enough documents before it.
         case reached
-        /// The last key without.
+        /// The last key without enough documents before it.
         case notReached
     }
 
@@ -77,7 +77,7 @@ private struct RangeSearch {
         firstNumber = indexing?.first(atLeast: range.lowBound) ?? 0
     }
 
-    /// The key among stored documents, and that among generated ones.
+    /// The matching key among stored documents and the one among generated documents.
     func both(_ wanted: Wanted) -> [Found] { [stored(wanted), generated(wanted)].compactMap { $0 } }
 
     private func stored(_ wanted: Wanted) -> Found? {

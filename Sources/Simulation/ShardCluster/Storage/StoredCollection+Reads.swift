@@ -21,7 +21,7 @@ extension StoredCollection {
         try forEach(access, keys: &keys, body)
     }
 
-    /// Also adds the number of examined index keys to `keys`.
+    /// Like `forEach(_:_:)`, but also adds the number of examined index keys to `keys`.
     func forEach(
         _ access: Access, keys: inout Int, _ body: (RecordID?, BSONDocument) throws(CommandError) -> Bool
     ) throws(CommandError) {

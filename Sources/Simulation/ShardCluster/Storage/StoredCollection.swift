@@ -9,7 +9,7 @@ package struct StoredCollection: Sendable {
     package var namespace: String
     package let uuid: [UInt8]
     var records = RecordTree()
-    /// The `_id` index first.
+    /// The indexes, with the `_id` index first.
     var storedIndexes: [StoredIndex]
     var bulk = BulkStore()
     /// BSON bytes of the stored documents.
@@ -40,7 +40,7 @@ package struct StoredCollection: Sendable {
     package var dataBytes: Int64 { realBytes &+ bulk.totals.bytes }
     package var indexes: [IndexSpec] { storedIndexes.map(\.spec) }
 
-    /// The collection's part of the sandbox's memory limit, in bytes.
+    /// The bytes that the collection counts toward the sandbox's memory limit.
     package var modelBytes: Int64 {
         var entries = 0
         for place in 0..<storedIndexes.count { entries += storedIndexes[place].tree.count }

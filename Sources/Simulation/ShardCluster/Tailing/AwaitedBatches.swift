@@ -12,15 +12,18 @@ struct AwaitedBatches: Sendable {
     }
 
     fileprivate var waiters: [Waiter] = []
-    /// The cluster time up to which all have read; nil if a commit point can move without a write.
+    /// The cluster time up to which all waiters have read; nil while a commit point can move without a write.
     fileprivate var seen: BSONTimestamp?
     private var readersExpireAt: Micros = 0
 
     var isEmpty: Bool { waiters.isEmpty }
+    var operations: [OperationID] { waiters.map(\.operation) }
+
+    func cursorID(of operation: OperationID) -> Int64? { waiters.first { $0.operation == operation }?.cursor.id }
 
     mutating func noteReader(at now: Micros) { readersExpireAt = now + CrudLimits.cursorIdle }
 
-    /// Whether a tail may still be open.
+    /// Whether a tailable cursor or change stream may still be open.
     func mayHaveReader(at now: Micros) -> Bool { now < readersExpireAt }
 }
 

@@ -14,7 +14,7 @@ struct CappedTail: Sendable {
     fileprivate let node: NodeAddress
     fileprivate let readsMajority: Bool
     let awaitsData: Bool
-    /// Its `skip` and `limit` count down.
+    /// The query, whose `skip` and `limit` are decremented as documents match.
     fileprivate var query: FindQuery
     fileprivate var position: Position
 

@@ -75,7 +75,7 @@ extension Cluster {
         return .reply(reply(batch, as: "firstBatch", of: cursor), latency: CommandCosts.roundTrip)
     }
 
-    /// Also puts the cursor into the table, unless the batch is its last.
+    /// Builds the reply for a batch, and stores the cursor in the cursor table unless the batch is its last.
     mutating func reply(_ batch: TailBatch, as field: StaticString, of cursor: TailCursor) -> BSONDocument {
         if !batch.isLast { cursors.insert(cursor.entry(at: now)) }
         var builder = BSONBuilder(reservingCapacity: batch.documents.reduce(320) { $0 + $1.bytes.count + 8 })
@@ -91,7 +91,7 @@ extension Cluster {
     }
 }
 
-/// A tail while a command uses it.
+/// A `Tail` that a command has checked out of the cursor table.
 struct TailCursor: Sendable {
     let id: Int64
     let namespace: String

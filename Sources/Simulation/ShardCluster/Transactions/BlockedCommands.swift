@@ -33,24 +33,9 @@ extension Cluster {
         return .waiting(block(request))
     }
 
-    /// Background loads are left out, because they would fill the log.
+    /// Logs a command from outside of transactions. Background loads are omitted, because they would fill the log.
     private mutating func logOutside(_ message: TransactionLog.Message, _ request: CommandRequest) {
         if request.client != .trusted { transactions.log.append(message) }
-    }
-
-    /// Whether a command changes the definition of a collection that an open transaction has written to.
-    private func changesCollectionInUse(_ request: CommandRequest) -> Bool {
-        guard request.traits.contains(.changesCollection) else { return false }
-        let name = request.target.string ?? ""
-        return transactions.open.contains { transaction in
-            transaction.participants.contains { participant in
-                participant.operations.contains { change in
-                    change.namespace.text == name || change.namespace == Namespace(request.database, name)
-                        || (request.name == "dropDatabase" && change.namespace.database == request.database)
-                        || change.namespace.database == name
-                }
-            }
-        }
     }
 
     mutating func block(_ request: CommandRequest) -> OperationID {

@@ -41,8 +41,8 @@ extension Cluster {
         return awaitCommit(of: transaction.serial, request)
     }
 
-    /// Only a transaction's own router knows its participants. Another one can just ask the shard in the recovery token
-    /// for the outcome, and that shard aborts a transaction whose commit has not begun.
+    /// Only a transaction's own router knows its participants. Another router can only ask the shard in the recovery
+    /// token for the outcome, and that shard aborts the transaction if its commit has not begun.
     ///
     /// - Throws: NoSuchTransaction (251).
     private mutating func requireOwnRouter(_ transaction: Transaction, _ request: CommandRequest) throws(CommandError) {
@@ -58,8 +58,8 @@ extension Cluster {
         participant.state == .inProgress && participant.term != self[participant.shard].history.term
     }
 
-    /// Repeats the reply of a commit, which may have been lost, once a majority has the commit's entries and unless
-    /// they were rolled back.
+    /// Replies again to a retried commit, whose first reply may have been lost. Waits until a majority has the commit's
+    /// entries, and fails if they were rolled back.
     private mutating func repeatedCommitReply(
         _ transaction: Transaction, _ request: CommandRequest
     ) throws(CommandError) -> BSONDocument {
@@ -115,9 +115,7 @@ extension Cluster {
         for change in participant.operations {
             try Self.apply(change, to: &staged, of: participant)
         }
-        var names: [Namespace] = []
-        for change in participant.operations where !names.contains(change.namespace) { names.append(change.namespace) }
-        for name in names { saveUndoCopy(of: name, on: shard) }
+        for name in participant.written { saveUndoCopy(of: name, on: shard) }
         shards[shard.slot].collections = staged
         let object: BSONDocument
         if asPrepared {

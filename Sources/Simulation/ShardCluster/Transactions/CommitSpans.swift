@@ -12,7 +12,8 @@ struct CommitSpans: Sendable {
     /// The oldest first.
     private var spans: [Span] = []
 
-    /// Enough for reads, which go back no further than the slowest member's commit point.
+    /// The minimum number of spans kept. It is enough for reads, which go back no further than the slowest member's
+    /// commit point.
     private static let kept = 256
 
     mutating func note(_ serial: UInt32, at time: BSONTimestamp) {
@@ -24,7 +25,7 @@ struct CommitSpans: Sendable {
         spans.append(Span(serial: serial, first: time, last: time))
     }
 
-    /// The latest time up to the given one that is within no commit.
+    /// The latest time at or before `time` that is not inside a commit's span.
     func outside(_ time: BSONTimestamp) -> BSONTimestamp {
         var time = time
         // Commits overlap: the time before one may be within another.

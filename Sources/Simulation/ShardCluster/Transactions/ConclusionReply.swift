@@ -1,9 +1,10 @@
 import BSON
 
 extension Cluster {
-    /// The reply of a commitTransaction or abortTransaction that has done its work.
+    /// The reply to a commitTransaction or abortTransaction that has completed.
     ///
-    /// If a shard can never satisfy the command's write concern, the reply says so; the outcome stays.
+    /// If a shard can never satisfy the command's write concern, the reply has a `writeConcernError`, but the
+    /// transaction's outcome is unchanged.
     func concluded(_ transaction: Transaction?, _ concern: WriteConcern) -> BSONDocument {
         // A command that waits for members gets the error from its write concern.
         guard context.node == nil else { return success() }

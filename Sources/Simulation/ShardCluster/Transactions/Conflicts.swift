@@ -11,15 +11,18 @@ extension Cluster {
         _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, target: BSONDocument?,
         _ record: ChangeRecord?, on shard: ShardID
     ) {
+        if operation != .noop, active?.failure == nil, let conflict = catalogConflict(writing: name, on: shard) {
+            active?.failure = conflict
+        }
         guard let serial = active?.serial, operation != .noop, active?.failure == nil,
             let base = transactions[serial]?.participants.first(where: { $0.shard == shard })?.base[name],
             let id = (target ?? object)["_id"]
         else { return collectCreation(operation, in: name, object, record, on: shard) }
         let real = active?.displaced.first { $0.shard == shard }?.collections[name]
         let before = base.document(withID: id)
-        var keys = base.uniqueKeys(of: before, on: shard)
+        var keys = base.uniqueKeys(of: before, on: shard, rules)
         if operation != .delete {
-            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, on: shard)
+            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, on: shard, rules)
         } else if keys.isEmpty {
             keys = [base.idKey(id, on: shard)]
         }
@@ -46,7 +49,7 @@ extension Cluster {
             keys = [LockKey(shard: shard, namespace: name.text, index: "", key: IndexKey(Int64(0)))]
         } else {
             // No other transaction can see its new collection.
-            keys = self[shard].collections[name]?.uniqueKeys(of: object, on: shard) ?? []
+            keys = self[shard].collections[name]?.uniqueKeys(of: object, on: shard, rules) ?? []
         }
         let change = TransactionOperation(
             operation: operation, namespace: name, object: object, target: nil, before: nil, record: record)
@@ -63,6 +66,9 @@ extension Cluster {
         _ = transactions.update(serial) { transaction in
             guard let place = transaction.participants.firstIndex(where: { $0.shard == shard }) else { return }
             transaction.participants[place].operations.append(change)
+            if !transaction.participants[place].written.contains(change.namespace) {
+                transaction.participants[place].written.append(change.namespace)
+            }
             transaction.participants[place].locks += keys
         }
     }
@@ -81,7 +87,7 @@ extension Cluster {
             let stored = self[shard].collections[name]
         else { return }
         let keys =
-            operation == .delete ? [stored.idKey(id, on: shard)] : stored.uniqueKeys(of: object, on: shard)
+            operation == .delete ? [stored.idKey(id, on: shard)] : stored.uniqueKeys(of: object, on: shard, rules)
         if keys.contains(where: { transactions.holder(of: $0) != nil }) { conflictsWithTransaction = true }
     }
 
@@ -124,11 +130,13 @@ extension StoredCollection {
     }
 
     /// A document's keys in the unique indexes.
-    func uniqueKeys(of document: BSONDocument?, on shard: ShardID) -> [LockKey] {
+    func uniqueKeys(of document: BSONDocument?, on shard: ShardID, _ rules: ClusterRules) -> [LockKey] {
         guard let document else { return [] }
         var found: [LockKey] = []
         for index in storedIndexes where index.isUnique {
-            guard let keys = try? index.fields.keys(of: document) else { continue }
+            let keys =
+                try? rules.locksOnlyIndexedKeys ? index.definition.keys(of: document) : index.fields.keys(of: document)
+            guard let keys else { continue }
             let all: [IndexKey] =
                 switch keys {
                 case .one(let key): [key]

@@ -31,11 +31,11 @@ package struct Coordinator: Sendable, Hashable {
 
 /// Durations of a commit's rounds in virtual time, for nodes in one region (Docs/reference/Models.md).
 enum CommitTimes {
-    /// One way between two shards.
+    /// The one-way network delay between two shards.
     static let oneWay: Micros = CommandCosts.roundTrip / 2
     /// A majority write of the coordinator.
     static let majorityWrite: Micros = DocumentCosts.majority
-    /// Interval between retries of a blocked step.
+    /// The longest interval between retries of a blocked step.
     static let retry: Micros = .milliseconds(500)
 }
 
@@ -79,7 +79,26 @@ extension Cluster {
     private mutating func continueCommit(_ serial: UInt32, in span: Micros) {
         guard transactions[serial]?.coordinator?.isScheduled == false else { return }
         _ = transactions.update(serial) { $0.coordinator?.isScheduled = true }
+        if rules.commitsWithMajority { requestJournalFlushes(for: serial) }
         events.schedule(.transactionStep(serial), at: now + span)
+    }
+
+    /// Flushes the participants' journals now: like any majority write, a step does not wait for the commit interval.
+    private mutating func requestJournalFlushes(for serial: UInt32) {
+        for participant in transactions[serial]?.participants ?? [] {
+            let (shard, writer): (ShardID, Int) = (participant.shard, self[participant.shard].acting)
+            guard self[shard].replicaSet.isDisturbed, self[shard].replicaSet.members[writer].replication.isFlushing
+            else { continue }
+            schedule(.flushed(shard, member: UInt8(writer)), after: 0)
+        }
+    }
+
+    /// Retries a blocked step after an eighth of its elapsed time, so that it finishes soon after it is unblocked.
+    private mutating func retryStep(_ serial: UInt32) {
+        guard rules.commitsWithMajority, let start = transactions[serial]?.coordinator?.stepStartedAt else {
+            return continueCommit(serial, in: CommitTimes.retry)
+        }
+        continueCommit(serial, in: min(max((now - start) / 8, CommitTimes.oneWay), CommitTimes.retry))
     }
 
     /// Writes the coordinator's document to its shard's oplog.
@@ -108,7 +127,7 @@ extension Cluster {
         guard let transaction = transactions[serial], transaction.state == .committing,
             let coordinator = transaction.coordinator, let home = transaction.participants.first?.shard
         else { return }
-        guard shardCanCommit(home) else { return continueCommit(serial, in: CommitTimes.retry) }
+        guard shardCanCommit(home) else { return retryStep(serial) }
         if hangs(coordinator, on: home) {
             _ = transactions.update(serial) { $0.coordinator?.isHung = true }
             log(.hung(coordinator.step), of: serial)
@@ -116,11 +135,11 @@ extension Cluster {
         }
         switch coordinator.step {
         case .writingParticipantList:
-            guard isDurable(coordinator.list, on: home) else { return continueCommit(serial, in: CommitTimes.retry) }
+            guard isDurable(coordinator.list, on: home) else { return retryStep(serial) }
             enter(.waitingForVotes, serial)
         case .waitingForVotes: collectVotes(serial)
         case .writingDecision:
-            guard isDurable(coordinator.decided, on: home) else { return continueCommit(serial, in: CommitTimes.retry) }
+            guard isDurable(coordinator.decided, on: home) else { return retryStep(serial) }
             enter(.waitingForDecisionAcks, serial)
         case .waitingForDecisionAcks: executeDecision(serial, home: home)
         case .deletingCoordinatorDoc: break
@@ -157,7 +176,8 @@ extension Cluster {
             }
         }
         if isComplete { return decide(.commit, serial) }
-        continueCommit(serial, in: isNew ? CommitTimes.majorityWrite + CommitTimes.oneWay : CommitTimes.retry)
+        guard isNew else { return retryStep(serial) }
+        continueCommit(serial, in: CommitTimes.majorityWrite + CommitTimes.oneWay)
     }
 
     private mutating func decide(_ decision: Coordinator.Decision, _ serial: UInt32) {
@@ -206,16 +226,25 @@ extension Cluster {
                 transactionFaults.append("a prepared transaction could not be committed: \(error.message)")
             }
         }
+        let awaitsAcks = awaitsAcknowledgements(transaction, home: home)
         if !coordinator.isPropagated {
             _ = transactions.update(serial) { $0.coordinator?.isPropagated = true }
-            answerCommit(serial, nil)
+            if !awaitsAcks { answerCommit(serial, nil) }
             scheduleRetries()
             return continueCommit(serial, in: CommitTimes.oneWay)
         }
         for participant in transactions[serial]?.participants ?? []
         where !isDurable(participant.committed, on: participant.shard) { isComplete = false }
-        guard isComplete else { return continueCommit(serial, in: CommitTimes.retry) }
+        if rules.commitsWithMajority, isComplete || !awaitsAcks { answerCommit(serial, nil) }
+        guard isComplete else { return retryStep(serial) }
         enter(.deletingCoordinatorDoc, serial)
+    }
+
+    /// Whether the reply waits until the locks are released. In calm sets they are released before it arrives, and it
+    /// does not wait for a participant that is unavailable.
+    private func awaitsAcknowledgements(_ transaction: Transaction, home: ShardID) -> Bool {
+        rules.commitsWithMajority && transaction.participants.contains { self[$0.shard].replicaSet.isDisturbed }
+            && transaction.participants.allSatisfy { shardCanCommit($0.shard) && isLinked(home, $0.shard) }
     }
 
     private mutating func executeAbort(_ serial: UInt32, _ reason: String) {

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 
-/// Collections and indexes that a transaction creates, on one shard, with its commit.
+/// Creation of collections and indexes inside a transaction. It is limited to one shard and takes effect at the commit.
 extension Cluster {
     /// Enters the transaction's view of the database's primary shard, where its own new collections are.
     mutating func enterPrimary(of name: Namespace) throws(CommandError) {

@@ -11,13 +11,13 @@ extension Cluster {
         /// Nil if the command runs, and its reply gets only a write concern error or arrives late.
         fileprivate(set) var error: CommandError?
         fileprivate(set) var writeConcernError: BSONDocument?
-        /// Those of the write concern error; nil to give it the usual ones.
+        /// The labels for the write concern error; nil for the default labels.
         fileprivate var errorLabels: BSONValue?
         /// `blockTimeMS`
         fileprivate(set) var delay: Micros = 0
     }
 
-    /// Nil where no fail point applies.
+    /// The effect of `failCommand` on a command; nil if no fail point applies.
     mutating func failure(of request: CommandRequest) -> FailedCommand? {
         guard !failPoints.isEmpty else { return nil }
         let host = host(of: request.node)
@@ -58,7 +58,7 @@ extension Cluster {
         return failure
     }
 
-    /// Replies to a command as the fail point says; it runs unless that is an error.
+    /// Applies a fail point to a command. The command still runs unless the fail point gives it an error.
     mutating func run(
         _ definition: CommandDefinition, _ request: CommandRequest, _ failure: FailedCommand, limit: Micros?
     ) throws(CommandError) -> CommandOutcome {
@@ -77,7 +77,7 @@ extension Cluster {
             reply["writeConcernError"] = .document(error)
             let code = error["code"]?.int64.flatMap(Int32.init(exactly:)) ?? 0
             let usual = CommandError(code: code, codeName: "", message: "").labelled(for: request)
-            // The statement of a transaction has run, so neither it nor the transaction may be retried.
+            // The statement has run, so neither it nor its transaction may be retried.
             let isStatement = request.session?.isTransaction == true && !request.traits.contains(.controlsTransaction)
             let labels = failure.errorLabels ?? (isStatement ? nil : usual.extra?["errorLabels"])
             if let labels { reply["errorLabels"] = labels }
@@ -101,7 +101,7 @@ extension Cluster {
             message: "Hit the '\(FailPoint.failGetMore)' failpoint")
     }
 
-    /// A day.
+    /// The maximum `blockTimeMS`: one day.
     private static let maxBlockMs: Int64 = 86_400_000
 }
 

@@ -7,9 +7,9 @@ struct FailPoint: Sendable, Hashable {
     /// The host of the process. A restart clears the fail point, and another primary does not have it.
     let host: String
     let name: String
-    /// Nil for always on.
+    /// How many more times it triggers; nil for `alwaysOn`.
     var times: Int?
-    /// How often the place is passed before it takes effect.
+    /// How many more times it is skipped before it triggers.
     var skips = 0
     /// What `failCommand` fails, and how.
     var data = BSONDocument()
@@ -19,13 +19,13 @@ struct FailPoint: Sendable, Hashable {
     static let failCommand = "failCommand"
     /// Fails a getMore and closes its cursor.
     static let failGetMore = "failGetMoreAfterCursorCheckout"
-    /// Those that hang a coordinator, which only members of shards have.
+    /// The fail points that hang a two-phase commit's coordinator. Routers do not have them.
     static let ofCoordinators = [
         "hangBeforeWaitingForParticipantListWriteConcern", "hangBeforeSendingPrepare",
         "hangBeforeWaitingForDecisionWriteConcern", "hangBeforeSendingCommit", "hangBeforeSendingAbort",
     ]
 
-    /// Counts a pass; whether the fail point takes effect. `isOver` then says that it has done so for the last time.
+    /// Evaluates the fail point once. Returns whether it triggers, and whether it is now exhausted.
     mutating func strike() -> (takesEffect: Bool, isOver: Bool) {
         if skips > 0 {
             skips -= 1

@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The transaction whose statement is running. Its views replace the shards' stores meanwhile.
+/// The transaction whose statement is running. While it runs, its views replace the shards' stores.
 struct ActiveTransaction: Sendable {
     let serial: UInt32
     /// The stores that its views have replaced.
@@ -68,7 +68,8 @@ extension Cluster {
     mutating func enter(_ shard: ShardID, for name: Namespace) throws(CommandError) {
         guard let serial = active?.serial, let transaction = transactions[serial] else { return }
         do throws(CommandError) { try enter(shard, for: name, in: transaction) } catch {
-            // As a write error it would hide its label, and drivers would not retry the transaction.
+            // Fail the whole command: as a write error it would lose its label, and drivers would not retry the
+            // transaction.
             if rules.failsStatementsOnTransientErrors { active?.failure = error }
             throw error
         }
@@ -112,7 +113,7 @@ extension Cluster {
         }
     }
 
-    /// Each participant aborts the transaction after its own lifetime limit.
+    /// Applies a new participant's lifetime limit. The transaction expires at the earliest limit of its participants.
     private mutating func limitLifetime(of serial: UInt32, by shard: ShardID) {
         guard let transaction = transactions[serial] else { return }
         let due = now + span(.transactionLifetimeLimitSeconds, of: .shard(shard))

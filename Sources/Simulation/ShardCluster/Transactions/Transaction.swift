@@ -28,7 +28,7 @@ package struct Transaction: Sendable {
     var lastActiveAt: Micros
     /// The total duration of its statements.
     var activeTime: Micros = 0
-    /// When the first participant's transactionLifetimeLimitSeconds expires.
+    /// The earliest time at which a participant's transactionLifetimeLimitSeconds expires.
     var expiresAt: Micros
     /// The commitTransaction commands that wait for the outcome.
     var waiting: [OperationID] = []
@@ -59,6 +59,8 @@ package struct Participant: Sendable {
     let base: NamespaceMap<StoredCollection>
     var view: NamespaceMap<StoredCollection>
     package var operations: [TransactionOperation] = []
+    /// The collections of `operations`, in the order of their first writes.
+    var written: [Namespace] = []
     var locks: [LockKey] = []
     package internal(set) var state = State.inProgress
     var prepared: OpTime?

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 
-/// Commands that end transactions, and coordinators' internal ones.
+/// Commands that end transactions, and the internal commands of two-phase commits.
 extension CommandTable {
     static let transactionCommands: [CommandDefinition] = [
         CommandDefinition(

@@ -3,7 +3,7 @@ import SimKernel
 
 /// Transactions for the shell and for views.
 extension Cluster {
-    /// Finished ones first, in the order of their end, then the open ones.
+    /// All transactions: finished ones in the order in which they ended, then open ones.
     package var transactionFacts: [BSONDocument] {
         transactions.history.map(fact) + transactions.open.map(fact)
     }

@@ -1,9 +1,10 @@
 package import BSON
 
-/// The latest messages between sessions, coordinators and shards, for the sequence diagram. Nothing depends on it.
+/// The latest messages between sessions, coordinators and shards, for the sequence diagram. It does not affect the
+/// simulation.
 package struct TransactionLog: Sendable {
     package struct Entry: Sendable, Hashable {
-        /// Counts all entries, including those that were dropped.
+        /// The entry's sequence number, which also counts dropped entries.
         package let number: Int
         /// The transaction's serial number; nil for a command outside of transactions.
         package let transaction: UInt32?
@@ -26,7 +27,7 @@ package struct TransactionLog: Sendable {
         /// The coordinator stopped before it sent the messages of this step.
         case hung(Coordinator.Step)
         case timedOut
-        /// A new primary of the coordinator's shard continues.
+        /// A new primary of the coordinator's shard resumed the commit.
         case recovered
         case commit(ShardID)
         /// The client was told that the transaction has committed.

@@ -26,7 +26,7 @@ package struct TransactionTable: Sendable {
     }
     var hasLocks: Bool { !holders.isEmpty }
     var hasPrepared: Bool { all.contains { $0.participants.contains { $0.state == .prepared } } }
-    /// Those that have not finished.
+    /// The transactions that have not finished.
     package var open: [Transaction] { all.filter { $0.state == .inProgress || $0.state == .committing } }
 
     subscript(serial: UInt32) -> Transaction? { place(of: serial).map { all[$0] } }

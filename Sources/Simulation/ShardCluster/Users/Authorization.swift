@@ -54,7 +54,7 @@ extension Cluster {
         request.traits.contains(.allowedBeforeFirstUser) && request.database == "admin"
     }
 
-    /// Users may see their own entry.
+    /// Whether the command is a usersInfo for the client's own user, which needs no privilege.
     private func asksAboutItself(_ request: CommandRequest, _ names: [AccountName]) -> Bool {
         request.name == "usersInfo"
             && names.contains { $0.name == request.target.string && $0.database == request.database }
@@ -105,7 +105,8 @@ extension Cluster {
     private func outputs(_ request: CommandRequest) -> [(String, Resource)] {
         guard request.name == "aggregate" else { return [] }
         var requirements: [(String, Resource)] = []
-        for stage in request.document["pipeline"]?.array ?? [] {
+        var pending: [BSONValue] = request.document["pipeline"]?.array ?? []
+        while let stage = pending.popLast() {
             guard let (name, value) = stage.document?.first else { continue }
             switch name {
             case "$out", "$merge":
@@ -117,6 +118,8 @@ extension Cluster {
             case "$lookup", "$graphLookup", "$unionWith":
                 let from = value.string ?? value.document?["from"]?.string ?? value.document?["coll"]?.string
                 if let from { requirements.append(("find", .collection(database: request.database, name: from))) }
+                pending += value.document?["pipeline"]?.array ?? []
+            case "$facet": pending += (value.document ?? [:]).flatMap { $0.value.array ?? [] }
             default: break
             }
         }

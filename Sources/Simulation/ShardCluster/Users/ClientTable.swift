@@ -23,7 +23,7 @@ package struct ClientID: Sendable, Hashable {
     private static let firstExternal: Int32 = 200_000_000
 }
 
-/// The connections of external clients, and others that have a login or have started one.
+/// The state of all external connections, and of other clients that are logged in or logging in.
 struct ClientTable: Sendable {
     struct Client: Sendable {
         let id: ClientID
@@ -43,7 +43,7 @@ struct ClientTable: Sendable {
 
     private var clients: [Client] = []
     var failures: [Failure] = []
-    /// External connections, including closed ones.
+    /// The number of external connections ever opened.
     var totalOpened: Int64 = 0
 
     var external: [Client] { clients.filter { $0.id.connection != nil } }
@@ -57,6 +57,15 @@ struct ClientTable: Sendable {
             if !newValue.users.isEmpty || newValue.conversation != nil || id.connection != nil {
                 clients.append(newValue)
             }
+        }
+    }
+
+    /// Ends the logins of dropped users, so that a new user with the same name does not inherit them.
+    mutating func logOut(where isDropped: (AccountName) -> Bool) {
+        for index in clients.indices {
+            clients[index].users.removeAll(where: isDropped)
+            guard let login = clients[index].conversation, isDropped(login.account) else { continue }
+            clients[index].conversation = nil
         }
     }
 

@@ -24,7 +24,7 @@ extension Cluster {
         return last.closesConnection ? .closed : .blocked
     }
 
-    /// Whether latencies come from faults or distances, and not only from the model of a healthy cluster.
+    /// Whether faults or distances between regions add to the latencies of a healthy cluster.
     package var isSlowed: Bool {
         !network.hasNoFaults || !topology.memberRegions.isEmpty || !topology.shardRegions.isEmpty
     }
@@ -32,14 +32,15 @@ extension Cluster {
     /// Whether a client may stop servers, which is the privilege that faults need.
     package func mayInjectFaults(_ client: ClientID) -> Bool { !topology.authorization || holds("shutdown", client) }
 
-    /// Takes over the connections of the cluster that this earlier copy replaces.
+    /// Takes over the connections of a cluster that is being restored to this earlier copy.
     ///
-    /// The random generator continues, so that the ID of a cursor that a driver still holds is not given out again. So
-    /// does the cluster time that sessions have seen, unless it is in this copy's future.
+    /// The random generator is carried over, so that the ID of a cursor that a driver still holds is not reused. So is
+    /// the cluster time that sessions have seen, unless it is later than this copy's clock.
     package mutating func adoptConnections(of replaced: Cluster) {
         clients = replaced.clients
         clients.failures = []
         generator = replaced.generator
         if Int64(replaced.clock.latest.seconds) <= VirtualDate.seconds(now) { clock.advance(to: replaced.clock.latest) }
+        adoptChangeStreams(of: replaced)
     }
 }

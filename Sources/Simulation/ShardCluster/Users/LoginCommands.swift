@@ -41,7 +41,7 @@ extension Cluster {
             throw .badValue("The first SCRAM message may have at most \(Self.maxFirstMessageBytes) bytes")
         }
         let directory = users
-        let conversation = try ScramConversation(
+        var conversation = try ScramConversation(
             mechanism, database: request.database, message: message, nonce: clients[request.client].nonce + nonce()
         ) { name throws(CommandError) in
             guard let found = directory.user(AccountName(name, request.database))?.credential(mechanism) else {
@@ -49,6 +49,13 @@ extension Cluster {
             }
             return found
         }
+        if rules.logsInAsServer, request.client.connection != nil,
+            clients.users(of: request.client).contains(where: { $0 != conversation.account })
+        {
+            throw .authenticationFailed("Each client connection may only be authenticated once.")
+        }
+        let options = try arguments.document("options")
+        conversation.skipsEmptyExchange = !rules.logsInAsServer || options?["skipEmptyExchange"]?.truthy == true
         clients[request.client].conversation = conversation
         return step(conversation.serverFirst, isDone: false)
     }
@@ -63,20 +70,23 @@ extension Cluster {
         if conversation.isProven, message.isEmpty { return finish(conversation, "", request.client) }
         do throws(CommandError) {
             let answer = try conversation.verify(message)
-            return finish(conversation, answer, request.client)
+            if conversation.skipsEmptyExchange { return finish(conversation, answer, request.client) }
+            clients[request.client].conversation = conversation
+            return step(answer, isDone: false)
         } catch {
             clients[request.client].conversation = nil
             throw error
         }
     }
 
-    /// A connection has at most one user per database; another one of the same database replaces it.
+    /// Completes a login. The shell has at most one user per database, so this replaces an earlier user of that
+    /// database.
     private mutating func finish(
         _ conversation: ScramConversation, _ answer: String, _ client: ClientID
     ) -> CommandOutcome {
         var state = clients[client]
         state.users.removeAll { $0.database == conversation.database }
-        state.users.append(AccountName(conversation.user, conversation.database))
+        state.users.append(conversation.account)
         state.conversation = conversation
         clients[client] = state
         return step(answer, isDone: true)
@@ -100,7 +110,7 @@ extension Cluster {
         }
     }
 
-    /// A random nonce of 24 letters for SCRAM.
+    /// A random SCRAM nonce of 24 Base64 characters.
     package mutating func nonce() -> String {
         Base64.text((0..<18).map { _ in UInt8(truncatingIfNeeded: generator.next() >> 24) })
     }

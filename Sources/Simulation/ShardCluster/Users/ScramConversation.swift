@@ -12,21 +12,30 @@ struct ScramConversation: Sendable, Hashable {
     private let clientFirst: String
     let serverFirst: String
     private(set) var isProven = false
+    /// If false, the client sends one more, empty message after the server's proof.
+    var skipsEmptyExchange = false
 
-    /// - Parameter find: returns a user's credential; nil for an unknown user.
+    var account: AccountName { AccountName(user, database) }
+
+    /// - Parameter find: returns a user's credential, or throws for an unknown user.
     /// - Throws: AuthenticationFailed (18), BadValue (2) for an invalid message.
     init(
         _ mechanism: ScramMechanism, database: String, message: [UInt8], nonce: String,
         find: (String) throws(CommandError) -> ScramCredential
     ) throws(CommandError) {
         let text = String(decoding: message, as: UTF8.self)
-        guard text.hasPrefix("n,,") || text.hasPrefix("y,,") else {
+        let header = text.split(separator: ",", maxSplits: 2, omittingEmptySubsequences: false)
+        guard header.count == 3, header[0] == "n" || header[0] == "y", header[1].isEmpty || header[1].hasPrefix("a=")
+        else {
             throw .badValue("Incorrect SCRAM client message prefix: \(text.prefix(3))")
         }
-        let bare = String(text.dropFirst(3))
+        let bare = String(header[2])
         let fields = ScramMessage(bare)
         guard let name = fields["n"], let clientNonce = fields["r"], !clientNonce.isEmpty else {
             throw .badValue("Incorrect number of arguments for first SCRAM client message")
+        }
+        guard header[1].isEmpty || header[1].dropFirst(2) == name else {
+            throw .badValue("SCRAM user name \(name) does not match authzid \(header[1].dropFirst(2))")
         }
         self.mechanism = mechanism
         self.database = database

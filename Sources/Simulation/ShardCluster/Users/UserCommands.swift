@@ -116,15 +116,20 @@ extension Cluster {
         let arguments = try CommandArguments(request, fields: [])
         let user = try existingUser(AccountName(try arguments.subject(), request.database))
         try requireAccountsWritable(request)
-        users.removeUsers { $0.name == user.name }
+        removeUsers { $0 == user.name }
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
     fileprivate mutating func dropAllUsers(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         try requireAccountsWritable(request)
         let before = users.users.count
-        users.removeUsers { $0.name.database == request.database }
+        removeUsers { $0.database == request.database }
         return .reply(success(["n": .integer(before - users.users.count)]), latency: CommandCosts.metadata)
+    }
+
+    private mutating func removeUsers(where isDropped: (AccountName) -> Bool) {
+        users.removeUsers { isDropped($0.name) }
+        if rules.logsOutDroppedUsers { clients.logOut(where: isDropped) }
     }
 
     fileprivate mutating func changeRoles(

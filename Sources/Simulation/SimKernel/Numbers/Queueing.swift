@@ -1,7 +1,7 @@
 /// Closed forms for c equal servers with exponential service and Poisson arrivals (M/M/c).
 ///
-/// The offered load is arrival rate times mean service time, in servers kept busy. From one load per server up the
-/// queue grows without limit and waits are infinite.
+/// The offered load is arrival rate times mean service time, in servers kept busy. Once it reaches the number of
+/// servers, the queue grows without limit and waits are infinite.
 package enum Queueing {
     /// Erlang's C formula: the probability that an arrival has to wait. Takes O(servers).
     package static func erlangC(servers: Int, offeredLoad: Double) -> Double {

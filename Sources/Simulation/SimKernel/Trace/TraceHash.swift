@@ -40,7 +40,7 @@ package struct TraceHash: Sendable, Hashable {
         combine(count)
     }
 
-    /// Gives the same hash, and reads whole words.
+    /// Gives the same hash as the overload for sequences, but reads whole words.
     @inlinable
     package mutating func combine(bytes: [UInt8]) {
         bytes.withUnsafeBytes { buffer in

@@ -40,7 +40,7 @@ extension Connection {
         }
     }
 
-    /// Ends the wait of a hello.
+    /// Answers the hello that is waiting for a change, if there is one.
     func nodeDidChange() {
         guard case .awaitingHello(let envelope, let command, let timer) = state else { return }
         timer?.cancel()
@@ -68,7 +68,7 @@ extension Connection {
     /// - Parameter fresh: the backend's reply to this hello, if it has seen it.
     func sendHello(_ command: WireCommand, _ envelope: Envelope, fresh: BSONDocument?) {
         guard let channel = context?.channel else { return }
-        // The stream of a monitor that has stopped reading would pile up.
+        // Close the connection of a monitor that has stopped reading, or its streamed replies would pile up.
         guard channel.isWritable else { return close() }
         let hello = HelloReply(
             request: command.document, node: node, registry: registry, connection: id.connection ?? 0,

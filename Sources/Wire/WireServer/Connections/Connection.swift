@@ -14,7 +14,7 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
 
     enum State {
         case idle
-        /// The backend has the command.
+        /// The backend is running the command.
         case running(Envelope, WireCommand)
         /// A hello waits for a change, for its timer, or for a silent node.
         case awaitingHello(Envelope, WireCommand, timer: Scheduled<Void>?)
@@ -136,7 +136,7 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
             var next: Envelope = envelope
             next.requestID = send(reply, to: envelope, moreToCome: true)
             if case .idle = state { state = .exhausting(next, command) }
-            // Other connections get their turn between two batches.
+            // Yield to other connections between two batches.
             return context.eventLoop.execute { self.process() }
         } else {
             send(addingProcessStats(to: reply, of: command), to: envelope)

@@ -3,7 +3,7 @@ import Glibc
 import MongoWire
 import NIOCore
 
-/// What a listener has served since it started.
+/// A listener's traffic counters since it started.
 struct Traffic {
     var connections: Int64 = 0
     var requests: Int64 = 0

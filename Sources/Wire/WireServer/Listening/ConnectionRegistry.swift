@@ -8,7 +8,7 @@ final class ConnectionRegistry: @unchecked Sendable {
     // Only the network thread uses it.
     private let backend: any WireBackend
     private let loop: any EventLoop
-    /// Nil once it is closed.
+    /// Nil once the listener is closed.
     var listener: WireListener?
     private(set) var nodes: [ServedNode] = []
     private(set) var connections: [ClientID: Connection] = [:]

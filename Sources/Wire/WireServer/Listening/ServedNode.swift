@@ -33,7 +33,7 @@ final class ServedNode {
     enum Change {
         case none
         case state
-        /// The process has ended, even if a new one is running by now.
+        /// The node's process has exited, even if it has restarted since.
         case exit
     }
 

@@ -49,7 +49,7 @@ package final class WireListener: Sendable {
         }
     }
 
-    /// Names the routers, or the members of a plain replica set.
+    /// A connection string that lists the routers, or the members of a plain replica set.
     package var connectionString: String {
         let routers: [Endpoint] = endpoints.filter { if case .router = $0.node { true } else { false } }
         let hosts: [String] = (setName == nil ? routers : endpoints).map { Self.address(host, $0.port) }

@@ -18,14 +18,29 @@ extension LiveSandbox {
     ]
 
     mutating func administer(_ command: ClientCommand) -> BSONDocument {
+        guard command.database == "admin" else {
+            return CommandError.unauthorized("shardlab may only be run against the admin database.").reply
+        }
+        guard current.sandbox.cluster.mayInjectFaults(command.client) else {
+            let message = "shardlab requires authentication as a user with the role root or hostManager."
+            return CommandError.unauthorized(message).reply
+        }
+        return reply(to: command.document)
+    }
+
+    /// The command does not go through a node, so it needs no login, and no fault affects it.
+    mutating func administer(json: String) -> BSONDocument {
+        guard let command = (try? ExtendedJSON.parse(json))?.document, command.firstKey == Self.adminCommand else {
+            let example = #"{"shardlab": "wait", "arguments": ["30s"]}"#
+            return CommandError.failedToParse("Expected an admin command in JSON, such as \(example).").reply
+        }
+        return reply(to: command)
+    }
+
+    private mutating func reply(to command: BSONDocument) -> BSONDocument {
+        mayHaveChangedNodes = true
         do throws(CommandError) {
-            guard command.database == "admin" else {
-                throw .unauthorized("shardlab may only be run against the admin database.")
-            }
-            guard current.sandbox.cluster.mayInjectFaults(command.client) else {
-                throw .unauthorized("shardlab requires authentication as a user with the role root or hostManager.")
-            }
-            let (method, arguments) = try Self.call(in: command.document)
+            let (method, arguments) = try Self.call(in: command)
             let result: BSONValue = try perform(method, arguments)
             return ["result": result, "now": .date(current.sandbox.date), "ok": .double(1)]
         } catch {
@@ -59,10 +74,25 @@ extension LiveSandbox {
         case "save": try save(as: try Self.snapshotName(method, arguments))
         case "restore": try restore(try Self.snapshotName(method, arguments))
         case "discard": try discard(try Self.snapshotName(method, arguments))
-        case _ where method.contains("."): return try current.sandbox.callForClient(method, arguments)
+        case _ where method.contains("."):
+            guard let records = history(method) else { return try current.sandbox.callForClient(method, arguments) }
+            guard arguments.isEmpty else { throw .badValue("\(method) takes no arguments in the admin command.") }
+            return .array(records.map { .document($0) })
         default: throw .commandNotFound("shardlab has no method \"\(method)\". \(Self.methods)")
         }
         return .null
+    }
+
+    /// The result of a shell method that lists what has happened; nil for other methods.
+    private func history(_ method: String) -> [BSONDocument]? {
+        let cluster: Cluster = current.sandbox.cluster
+        switch method {
+        case "cluster.events": return cluster.timeline.entries.map { cluster.document(of: $0) }
+        case "cluster.migrations": return cluster.migrations.history.map { cluster.document(of: $0) }
+        case "cluster.rollbacks": return cluster.rollbackDocuments
+        case "cluster.transactions": return cluster.transactionFacts
+        default: return nil
+        }
     }
 
     private mutating func wait(_ arguments: [BSONValue]) throws(CommandError) {

@@ -10,7 +10,7 @@ struct ClockedSandbox {
     var sandbox: Sandbox
     var clock: WallClock
 
-    /// Handles the events up to the present; false if there were none.
+    /// Runs the simulation's events up to the current time; false if there were none.
     @discardableResult
     mutating func catchUp() -> Bool {
         let target: Micros = clock.now
@@ -30,7 +30,8 @@ struct LiveSandbox {
     /// Whether a saved copy's clock is paused until it is restored.
     let hasFixedDate: Bool
     private var snapshots: [String: ClockedSandbox] = [:]
-    /// What has to go to the listener.
+    private var hasEverRestored = false
+    /// Output that has yet to be passed to the listener.
     var answers: [ClientAnswer] = []
     var mayHaveChangedNodes = false
     var hasRewound = false
@@ -52,9 +53,12 @@ struct LiveSandbox {
 
     mutating func handle(_ event: ClientEvent) {
         if case .command(let command) = event, command.document.firstKey == Self.adminCommand {
-            mayHaveChangedNodes = true
             let reply: BSONDocument = administer(command)
             answers.append(ClientAnswer(client: command.client, reply: reply))
+        } else if hasEverRestored, case .command(let command) = event,
+            let error = current.sandbox.cluster.errorForResumingInFuture(command.document)
+        {
+            answers.append(ClientAnswer(client: command.client, reply: error.reply))
         } else if let answer = current.sandbox.handle(event) {
             answers.append(answer)
         }
@@ -76,8 +80,9 @@ struct LiveSandbox {
         answers += restored.sandbox.adoptConnections(of: replaced)
         current = restored
         hasRewound = true
+        hasEverRestored = true
         mayHaveChangedNodes = true
-        // Freeing the documents that were written since takes longer than all the rest.
+        // Free the old sandbox in the background, because that takes longer than the rest of the restore.
         DispatchQueue.global(qos: .utility).asyncAfter(deadline: .now() + .milliseconds(1)) {
             withExtendedLifetime(replaced) {}
         }

@@ -73,6 +73,12 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
 
     package func restore(_ name: String) throws(CommandError) { try attempt { try $0.restore(name) } }
 
+    /// Runs an admin command of the process that started the sandbox. Command and reply are Extended JSON.
+    package func administer(json: String) -> String {
+        let reply: BSONDocument = wait { $0.administer(json: json) }
+        return ExtendedJSON.relaxed(.document(reply))
+    }
+
     private func attempt(_ body: (inout LiveSandbox) throws -> Void) throws(CommandError) {
         let failure: CommandError? = wait { live in
             do { try body(&live) } catch { return error as? CommandError }

@@ -16,6 +16,7 @@ from support.tools import missing, require
 from support.waiting import TIMEOUT, eventually
 
 from ..known_failures import reason_for
+from ..network import in_new_namespace
 
 SUITE = TOOLS / "pymongo-tests"
 KNOWN = json.loads(Path(__file__).with_name("known-failures.json").read_text())
@@ -29,22 +30,12 @@ RUN_TIMEOUT = 1700
 pytestmark = pytest.mark.timeout(2 * RUN_TIMEOUT)
 
 
-@pytest.fixture(scope="session")
-def unshare():
-    """The prefix that runs a program in a new network namespace."""
-    for options in (["--net"], ["--net", "--map-root-user"]):
-        command = [require("unshare"), *options]
-        attempt = subprocess.run([*command, "true"], capture_output=True, text=True, timeout=TIMEOUT)
-        if attempt.returncode == 0:
-            return command
-    pytest.skip(f"cannot create a network namespace: {attempt.stderr.strip()}")
-
-
 @pytest.fixture
-def run_workers(program, unshare):
+def run_workers(program):
     """Runs a job (see worker.py), and returns the results by test name."""
     if not (SUITE / "installed").exists():
         missing("pymongo's test suite")
+    unshare = in_new_namespace()
     # The suite reads its servers, credentials and options from the environment.
     environment = {name: os.environ[name] for name in ("PATH", "TMPDIR", "LD_LIBRARY_PATH") if name in os.environ}
     environment |= {"DB_IP": "localhost", "DB_PORT": "27017", "PYTHONPATH": str(ROOT / "Tests/EndToEnd")}

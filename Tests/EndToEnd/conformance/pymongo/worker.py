@@ -5,14 +5,11 @@ that has only loopback. It runs in the folder of the suite, and appends a line o
 """
 
 import contextlib
-import fcntl
 import importlib
 import json
 import os
 import random
 import signal
-import socket
-import struct
 import sys
 import time
 import unittest
@@ -23,6 +20,8 @@ import pymongo
 from support.mongodb import RealCluster
 from support.program import Program
 from support.sandbox import Sandbox
+
+from ..network import enable_loopback
 
 MODULES = [
     "test_crud_unified", "test_crud_v1", "test_collection", "test_cursor", "test_bulk", "test_client_bulk_write",
@@ -50,14 +49,6 @@ class Job:
     seed: int = 1
     part: int = 0
     parts: int = 1
-
-
-def enable_loopback():
-    if [name for _, name in socket.if_nameindex()] != ["lo"]:
-        sys.exit("The network namespace has interfaces other than loopback.")
-    set_flags, up = 0x8914, 0x1  # SIOCSIFFLAGS, IFF_UP
-    with socket.socket() as control:
-        fcntl.ioctl(control, set_flags, struct.pack("16sH22x", b"lo", up))
 
 
 @contextlib.contextmanager

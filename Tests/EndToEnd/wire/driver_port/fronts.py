@@ -53,9 +53,6 @@ class Terminal:
         self.process.stdin.flush()
         return "\n".join(record.get("text") or json.dumps(record) for record in self.read_until("status")[:-1])
 
-    def step_text(self):
-        return self.type(":text")
-
 
 class Page:
     def __init__(self, program):
@@ -89,10 +86,6 @@ class Page:
         """Sends the version of the last page, whatever drivers have done since. Returns the shell's new entries."""
         page = self.load({"do": "line", "line": line, "n": self.version})
         return text_of(re.search(r'<ol id="entries".*?</section>', page, re.S)[0])
-
-    def step_text(self):
-        options = re.findall(r'name="choice" value="(\d)"[^>]*>(.*?)</label>', self.load(), re.S)
-        return "\n".join(f"{number}) {text_of(text).strip()}" for number, text in options)
 
 
 def text_of(markup):

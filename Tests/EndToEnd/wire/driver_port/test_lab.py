@@ -2,7 +2,6 @@
 
 import contextlib
 import os
-import re
 import signal
 import socket
 import subprocess
@@ -35,11 +34,6 @@ def skips_failures(sample):
     return sample(True, False)
 
 
-def predict(front, option):
-    number = re.search(rf"(\d)\) {option}", front.step_text())[1]
-    front.type(f":answer {number}")
-
-
 def run_worker(front, source, skips_failure=False):
     """Returns its output. With `skips_failure`, a wait is typed while its write is waiting."""
     command = [sys.executable, "-c", source, front.uri]
@@ -61,30 +55,26 @@ def pass_step(front):
     assert "has not passed" not in front.type(":next"), front.type(":check")
 
 
-def solve(front, skips_failures):
-    assert "Make a prediction" in run_worker(front, workers.NAIVE)
-    predict(front, "None of the payments, although")
+def solve(front, skips_failures, idempotent_worker):
     assert "messages handled" in run_worker(front, workers.NAIVE)
     audit = front.type('wait("1m"); audit()')
     assert "commands from worker: 1 find, " in audit
     assert "MISSING" in audit
     pass_step(front)
 
-    predict(front, "It waits for the election")
     undo_a_run(front)
     assert "messages handled" in run_worker(front, workers.MAJORITY, skips_failures)
     front.kill()
     front.start()
     pass_step(front)
 
-    predict(front, "Once for each attempt")
     output = run_worker(front, workers.RETRYING)
     assert "attempt 2 WTimeoutError" in output
     assert "messages handled" in output
     assert "TOO MUCH" in front.type("audit()")
     pass_step(front)
 
-    assert "messages handled" in run_worker(front, workers.IDEMPOTENT, skips_failures)
+    assert "messages handled" in run_worker(front, idempotent_worker, skips_failures)
     pass_step(front)
     assert "messages handled" in run_worker(front, workers.TRANSFERS, skips_failures)
     front.type(":check")
@@ -120,7 +110,7 @@ def assert_submission_is_complete(program):
 @pytest.mark.timeout(900)
 def test_in_a_terminal(program, start_front, skips_failures):
     terminal = start_front(Terminal)
-    solve(terminal, skips_failures)
+    solve(terminal, skips_failures, workers.IDEMPOTENT)
     terminal.kill()
     assert_submission_is_complete(program)
 
@@ -128,7 +118,7 @@ def test_in_a_terminal(program, start_front, skips_failures):
 @pytest.mark.timeout(900)
 def test_with_serve(program, start_front, skips_failures):
     page = start_front(Page)
-    solve(page, skips_failures)
+    solve(page, skips_failures, workers.TRANSACTIONAL)
 
     # The port outlives a worker process, and follows the page that was loaded last.
     with pymongo.MongoClient(page.uri) as client:

@@ -24,6 +24,19 @@ IDEMPOTENT = with_handler(IMPATIENT + BOOK + """
 def handle(m):
     book(m["account"], m["amount"], m["payment"])
 """)
+TRANSACTIONAL = with_handler("""
+db.create_collection("receipts")
+
+
+def handle(m):
+    def credit(session):
+        if not db.receipts.find_one({"_id": m["payment"]}, session=session):
+            db.receipts.insert_one({"_id": m["payment"]}, session=session)
+            db.accounts.update_one({"_id": m["account"]}, {"$inc": {"balance": m["amount"]}}, session=session)
+
+    with db.client.start_session() as session:
+        session.with_transaction(credit)
+""")
 TRANSFERS = with_handler(IMPATIENT + BOOK + """
 def handle(m):
     book(m["from"], -m["amount"], m["transfer"])

@@ -55,10 +55,19 @@ def test_bad_addresses(program, closed_port):
     assert_refused(shell, f"mongodb://kim:{PASSWORD}@{host}/", f"Cannot connect to mongodb://kim@{host}/")
     assert_refused(shell, f"mongo://kim:{PASSWORD}@{host}/", "starts with mongodb://")
     assert_refused(shell, f"mongodb://{host}/{PASSWORD}@{host}/", "Percent-encode")
+    assert_refused(shell, f"mongodb://kim:{PASSWORD}?a=b@{host}/", "Percent-encode")
     assert_refused(shell, f"mongodb://kim:%{PASSWORD}@{host}/", "not a valid connection string")
     assert_refused(shell, f"mongodb://kim@{host}/", "no password was given")
     assert_refused(shell, f"mongodb://{host}/?tsl=true", 'option "tsl"')
     assert_refused(shell, f"mongodb://{host}/", "Omit them with --uri", "--shards", "3")
+
+
+def test_options_of_other_drivers_are_ignored(program, start):
+    port = start().port
+    uri = f"mongodb://127.0.0.1:{port}/?uuidRepresentation=standard&appName=@account@&maxConnecting=2"
+    done = Shell(program, port).run("print(6 * 7)", uri=uri)
+    assert done.returncode == 0 and "42" in done.stdout, done.stderr
+    assert 'ignoring the unsupported uri option "uuidrepresentation"' in done.stderr.lower()
 
 
 def test_passwords_are_not_shown_or_stored(program, start):

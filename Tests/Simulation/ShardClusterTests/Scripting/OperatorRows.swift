@@ -88,6 +88,7 @@ enum OperatorRows {
         "$set": [["$set": ["a": "$n"]]], "$skip": [["$sort": ["s": -1, "_id": 1]], ["$skip": 20]],
         "$sort": [["$sort": ["a": 1, "_id": 1]], ["$group": ["_id": .null, "order": ["$push": "$_id"]]]],
         "$sortByCount": [["$sortByCount": "$k"]],
+        "$documents": [["$unionWith": ["pipeline": [["$documents": [["_id": -1]]]]]]],
         "$unionWith": [["$unionWith": ["coll": "SELF", "pipeline": [["$match": ["k": 2]]]]]],
         "$unset": [["$unset": ["a", "l"]]], "$unwind": [["$unwind": "$l"]],
     ]

@@ -1,6 +1,6 @@
 import BSON
 
-/// A key of the Admin API: it manages, it reads no data.
+/// An Admin API key. It manages a project but cannot read its data.
 package struct APIKey: Sendable, Hashable {
     package let id: String
     package let publicKey: String
@@ -17,7 +17,7 @@ package struct APIKey: Sendable, Hashable {
         roles.contains("GROUP_OWNER") || roles.contains("GROUP_CLUSTER_MANAGER")
     }
 
-    /// The private half whole, or as it is shown ever after its creation.
+    /// Masks the private key unless `whole` is true. Atlas shows it in full only at creation.
     func document(showing whole: Bool) -> BSONDocument {
         [
             "id": .string(id), "publicKey": .string(publicKey),

@@ -8,7 +8,7 @@ package struct Atlas: Sendable {
     private(set) var organizations: [Organization] = []
     private(set) var projects: [Project] = []
     var cluster: AtlasCluster?
-    /// The cluster's command that makes a new shard part of it, while it is under way.
+    /// The pending `addShard` operation, if any.
     var joining: OperationID?
     private var generator: Generator
 

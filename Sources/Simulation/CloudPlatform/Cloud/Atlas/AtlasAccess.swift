@@ -1,9 +1,10 @@
 import ShardCluster
 
 extension Atlas {
-    /// What a call signed with this key may see: the project, and the key itself.
+    /// The project and API key that a request with these credentials resolves to.
     ///
-    /// HTTP digest fails the same way for an unknown key, a wrong private half and a key of another project.
+    /// HTTP digest authentication fails with the same status for an unknown key, a wrong private key and another
+    /// project's key.
     func authenticate(
         publicKey: String, privateKey: String, projectName: String
     ) -> Result<(project: Project, key: APIKey), AtlasError> {

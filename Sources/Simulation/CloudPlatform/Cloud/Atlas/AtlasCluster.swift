@@ -32,7 +32,7 @@ package struct AtlasCluster: Sendable, Hashable {
     package var wantedShards: Int
     package var wantedTier: Tier
 
-    /// - Throws: INVALID_ATTRIBUTE for what Atlas does not offer: shards of a replica set, or of a tier below M30.
+    /// - Throws: INVALID_ATTRIBUTE for a replica set with several shards, or a sharded cluster below M30.
     func checkKind(_ model: TierModel) throws(CommandError) {
         guard wantedShards == 1 || kind == .sharded else {
             throw .atlasInvalid("numShards", "A REPLICASET has one shard. Create the cluster as SHARDED.")
@@ -43,7 +43,7 @@ package struct AtlasCluster: Sendable, Hashable {
         }
     }
 
-    /// The hosts of a connection string, once the cluster exists.
+    /// The connection string, valid once the cluster exists.
     var uri: String {
         let hosts = (0..<3).map { "\(name)-shard-00-0\($0).shardlab.test:27016" }.joined(separator: ",")
         return "mongodb://\(hosts)/?ssl=true&authSource=admin"

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// Clusters: asked for at once, there some virtual minutes later.
+/// Cluster methods. Each returns immediately, and the change completes some virtual minutes later.
 extension Platform {
     /// Atlas' limit on the shards of one cluster.
     static let shardLimit: Int64 = 50

@@ -34,7 +34,7 @@ extension ClusterRequest {
             "Its kind; M10 and M20 are for replica sets only. SHARDED from M30 on by default."),
     ]
 
-    /// What `atlas.updateCluster` changes.
+    /// The options that `atlas.updateCluster` can change.
     static let changeable = [numShards, instanceSize, diskSizeGB, diskIOPS, autoScaling]
 
     private static let instanceSize = MethodOption("instanceSize", .text, "The tier of its machines: \(Tier.names).")

@@ -15,13 +15,13 @@ struct ClusterRequest {
     var kind = AtlasCluster.Kind.sharded
 }
 
-/// From CREATING to IDLE, through UPDATING, to the end.
+/// A cluster's lifecycle: CREATING, IDLE, UPDATING and DELETING.
 extension Platform {
     /// As seen with dedicated clusters on AWS: 7 to 10 minutes.
     private static let creationSeconds: ClosedRange<Int64> = 420...600
-    /// For each shard that joins: 5 to 10 minutes.
+    /// The time to add one shard: 5 to 10 minutes.
     private static let updateSeconds: ClosedRange<Int64> = 300...600
-    /// Until a plan for the new tier is made and its first machine is asked for.
+    /// The delay before a tier change requests its first machine.
     private static let tierPlanning: Micros = .seconds(20)
     private static let tierPoll: Micros = .seconds(5)
 
@@ -102,7 +102,7 @@ extension Platform {
         return atlas.cluster ?? changed
     }
 
-    /// The next thing to do until the cluster is as it is wanted; then IDLE.
+    /// Schedules the next step towards the requested tier and shard count, or sets the state to IDLE.
     private mutating func scheduleUpdate() {
         guard let changed = atlas.cluster else { return }
         if changed.wantedTier != changed.tier {
@@ -126,7 +126,7 @@ extension Platform {
         scheduleUpdate()
     }
 
-    /// Tells the cluster to add a shard, or asks whether it has done so.
+    /// Starts `addShard` or polls it, and returns whether it has finished.
     private mutating func shardHasJoined(_ cluster: inout Cluster) -> Bool {
         if let operation = atlas.joining {
             guard cluster.poll(operation) != nil else { return false }
@@ -141,7 +141,7 @@ extension Platform {
         return false
     }
 
-    /// Begins the rolling update to the wanted tier, or checks whether it is over.
+    /// Starts the rolling update to the requested tier, or checks whether it has finished.
     mutating func watchTier(cluster: inout Cluster) {
         guard let changed = atlas.cluster, changed.state == .updating else { return }
         let isUnderWay = cluster.tierUpdate?.isUnderWay == true
@@ -167,7 +167,7 @@ extension Platform {
 
 /// Names that a cluster's shards get by default.
 package enum ShardNames {
-    /// "shard-01" for 1.
+    /// For example, "shard-01" for 1.
     package static func name(_ number: Int) -> String {
         number < 10 ? "shard-0\(number)" : "shard-\(number)"
     }

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// A project (the API's "group"): who may manage it, who may connect, from where, and its cluster.
+/// A project (a "group" in the API) with its API keys, database users and access list.
 package struct Project: Sendable, Hashable {
     package let id: String
     package let name: String
@@ -14,7 +14,7 @@ package struct Project: Sendable, Hashable {
         ["id": .string(id), "name": .string(name), "orgId": .string(organization)]
     }
 
-    /// Whether a connection from this address is let in.
+    /// Whether the access list allows this address.
     func admits(_ address: CIDRBlock) -> Bool {
         accessList.contains { $0.block.contains(address) }
     }

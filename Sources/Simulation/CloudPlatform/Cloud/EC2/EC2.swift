@@ -2,13 +2,13 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The learner's account at the cloud: security groups and instances.
+/// The learner's EC2 account: security groups and instances.
 package struct EC2: Sendable {
     var groups: [SecurityGroup] = []
     private(set) var instances: [Instance] = []
     private var generator: Generator
 
-    /// AWS' default quota for a new account is counted in vCPUs; twenty machines are its old form.
+    /// AWS now counts a new account's default quota in vCPUs; it used to be 20 instances.
     static let instanceLimit = 20
     static let groupLimit = 100
     static let tagLimit = 50
@@ -31,7 +31,7 @@ package struct EC2: Sendable {
         (try? index(of: idOrName)).map { instances[$0] }
     }
 
-    /// The instance, if a learner's machine reaches it by SSH.
+    /// Returns the instance if the learner's machine can reach it by SSH.
     func reachable(_ idOrName: String) throws(CommandError) -> Instance {
         let instance = instances[try index(of: idOrName)]
         let group = groups.first { $0.name == instance.securityGroup && $0.region == instance.region }

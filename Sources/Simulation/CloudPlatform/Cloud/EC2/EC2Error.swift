@@ -7,7 +7,7 @@ extension CommandError {
         CommandError(code: 400, codeName: code, message: message)
     }
 
-    /// What `ssh` and `scp` say where nothing answers.
+    /// The error of `ssh` and `scp` when the host does not answer.
     static func sshTimeout(_ address: String) -> CommandError {
         CommandError(
             code: 255, codeName: "ConnectionTimedOut",

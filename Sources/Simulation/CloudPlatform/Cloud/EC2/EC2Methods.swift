@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// From pending to running: half a minute, as a rule.
+    /// The time from pending to running, typically half a minute.
     private static let startSeconds: ClosedRange<Int64> = 25...35
     private static let stopSeconds: ClosedRange<Int64> = 20...40
 

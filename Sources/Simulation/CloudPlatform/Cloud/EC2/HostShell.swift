@@ -75,7 +75,7 @@ extension Platform {
         files.text(name, at: place).map(show) ?? "\(command): \(name): No such file or directory"
     }
 
-    /// `tail FILE` and `tail -n N FILE`, and `head` likewise: ten lines, or N.
+    /// Runs `head` or `tail` with `FILE` or `-n N FILE`. The default is ten lines.
     private func lines(
         of words: [String], _ command: String, at place: FileStore.Place,
         _ part: ([Substring], Int) -> ArraySlice<Substring>

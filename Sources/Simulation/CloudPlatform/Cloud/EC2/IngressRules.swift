@@ -1,7 +1,7 @@
 import QueryLanguage
 import ShardCluster
 
-/// Changing who is let in: what a learner does about a rule that was too wide.
+/// Adds and revokes inbound rules, and deletes security groups.
 extension EC2 {
     private static let ruleLimit = 60
 

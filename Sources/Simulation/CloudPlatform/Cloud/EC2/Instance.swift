@@ -1,7 +1,7 @@
 import BSON
 package import SimKernel
 
-/// A rented machine.
+/// An EC2 instance.
 package struct Instance: Sendable, Hashable {
     package enum State: String, Sendable {
         case pending, running
@@ -19,7 +19,7 @@ package struct Instance: Sendable, Hashable {
     package var tags: [(key: String, value: String)]
     package var state: State = .pending
 
-    /// The tag Name, as the console shows it.
+    /// The Name tag, which the console shows as the instance's name.
     package var name: String? { tag("Name") }
 
     package func tag(_ key: String) -> String? {

@@ -1,9 +1,9 @@
-/// A size of EC2 instance, as far as a load on it notices.
+/// An EC2 instance type, with the properties that affect a load generator.
 package struct InstanceType: Sendable, Hashable {
     package let name: String
     package let vCPUs: Int
     package let memoryGB: Int
-    /// Time to make and send a document, against proof 07's m4.xlarge.
+    /// The time to build and send a document, relative to proof 07's m4.xlarge.
     package let clientFactor: Double
 
     package static let all: [InstanceType] = [

@@ -3,13 +3,13 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A firewall around instances: what is not let in does not arrive; answers to what went out always do.
+/// A stateful firewall for instances: inbound traffic needs a rule, and replies to outbound traffic always pass.
 package struct SecurityGroup: Sendable, Hashable {
     package struct Rule: Sendable, Hashable {
         package let networkProtocol: String
         package let port: Int64
         package let source: CIDRBlock
-        /// As it was given: an address may stand without its prefix.
+        /// The source as given, which may be an address without a prefix length.
         package let sourceText: String
 
         var document: BSONDocument {
@@ -22,7 +22,7 @@ package struct SecurityGroup: Sendable, Hashable {
     package let region: Region
     package internal(set) var inbound: [Rule]
 
-    /// Whether a learner's machine gets through to this port.
+    /// Whether the learner's machine can reach this port.
     func admitsWorkstation(port: Int64) -> Bool {
         inbound.contains { rule in
             rule.networkProtocol == "tcp" && rule.port == port

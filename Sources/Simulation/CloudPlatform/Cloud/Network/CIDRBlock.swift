@@ -2,11 +2,11 @@
 package struct CIDRBlock: Sendable, Hashable, CustomStringConvertible {
     /// The block's lowest address.
     package let base: UInt32
-    /// Bits that all its addresses share, 0...32.
+    /// The prefix length in bits, 0...32.
     package let prefix: Int
 
-    /// Nil if the text is not a block in the strict notation: four decimal numbers up to 255 without leading zeros, and
-    /// where a prefix follows, no bit set behind it (as Atlas and EC2 demand).
+    /// Parses strict notation: four decimal numbers up to 255 without leading zeros, and an optional prefix length. No
+    /// host bits may be set, as Atlas and EC2 require.
     package init?(_ text: String) {
         let halves = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
         guard let base = halves.first.flatMap(Self.address) else { return nil }
@@ -64,6 +64,6 @@ package struct CIDRBlock: Sendable, Hashable, CustomStringConvertible {
 }
 
 extension CIDRBlock {
-    /// Where a learner's own machine may be: the three blocks that are reserved for documentation (RFC 5737).
+    /// The addresses of the learner's machine: the three blocks reserved for documentation (RFC 5737).
     package static let workstations = ["192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24"].compactMap { CIDRBlock($0) }
 }

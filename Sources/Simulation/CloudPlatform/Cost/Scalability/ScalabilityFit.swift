@@ -6,21 +6,21 @@ struct ScalabilityPoint: Sendable, Hashable {
     let throughput: Double
 }
 
-/// The law that fits measured points best.
+/// The Universal Scalability Law that best fits the measured points.
 ///
-/// n / X(n) = (1 + σ(n - 1) + κn(n - 1)) / λ is linear in 1/λ, σ/λ and κ/λ, so least squares give them at once; size 1
-/// need not have been measured. Points count by (X/n)²: an error of so many percent weighs the same everywhere. σ and κ
-/// are never negative: where a free fit wants that, the best one with it at 0 is taken.
+/// n / X(n) = (1 + σ(n - 1) + κn(n - 1)) / λ is linear in 1/λ, σ/λ and κ/λ, so least squares solves it directly, even
+/// without a measurement at size 1. Points are weighted by (X/n)², so equal relative errors count equally. σ and κ are
+/// never negative: if an unconstrained fit makes one negative, the best fit with it fixed at 0 is used.
 struct ScalabilityFit: Sendable {
     let law: UniversalScalability
-    /// The part of the throughputs' variance that the law explains, at most 1.
+    /// R²: the fraction of the throughputs' variance that the law explains, at most 1.
     let determination: Double
 
     /// Nil for points that no such law fits, or fewer than three different sizes.
     init?(_ points: [ScalabilityPoint]) {
         guard Set(points.map(\.size)).count >= 3 else { return nil }
-        // Columns that may take part: (n - 1), n(n - 1). The first choice that needs no negative coefficient and leaves
-        // the least error wins.
+        // Try each subset of the columns (n - 1) and n(n - 1). The first fit with the least error and no negative
+        // coefficient wins.
         var best: (law: UniversalScalability, error: Double)?
         for choice in [[true, true], [true, false], [false, true], [false, false]] {
             guard let law = Self.solve(points, contention: choice[0], coherency: choice[1]) else { continue }
@@ -51,7 +51,7 @@ struct ScalabilityFit: Sendable {
         var columns: [(Double) -> Double] = [{ _ in 1 }]
         if contention { columns.append { $0 - 1 } }
         if coherency { columns.append { $0 * ($0 - 1) } }
-        // Rows divided by n/X: what is fitted is 1.
+        // Each row is divided by n/X, so the target value is 1.
         let rows = points.map { point in columns.map { $0(point.size) * point.throughput / point.size } }
         guard let solution = leastSquares(rows), solution[0] > 0 else { return nil }
         let lambda = 1 / solution[0]
@@ -61,8 +61,8 @@ struct ScalabilityFit: Sendable {
         return UniversalScalability(lambda: lambda, sigma: sigma, kappa: kappa)
     }
 
-    /// The coefficients with which the columns come nearest to 1 in all rows: normal equations of scaled columns, by
-    /// elimination with pivots. Nil if the columns depend on each other.
+    /// The least-squares coefficients for a target of 1 in every row. Solves the normal equations of the scaled columns
+    /// by elimination with pivoting. Nil if the columns are linearly dependent.
     private static func leastSquares(_ rows: [[Double]]) -> [Double]? {
         let count = rows.first?.count ?? 0
         let scales = (0..<count).map { Arithmetic.sqrt(product(rows, $0, $0)) }

@@ -2,9 +2,9 @@ import BSON
 import QueryLanguage
 import ShardCluster
 
-/// Larger machines, more machines, or both: the cheapest of each that reaches a throughput.
+/// Finds the cheapest way to reach a throughput with a larger machine, more machines, or both.
 struct ScalingStrategies: Sendable {
-    /// What one machine of a size does, and costs an hour.
+    /// A machine size with its throughput and hourly price.
     struct Size: Sendable {
         let name: String
         let throughput: Double
@@ -17,7 +17,7 @@ struct ScalingStrategies: Sendable {
     let sizes: [Size]
     let sigma: Double
     let kappa: Double
-    /// The size that horizontal scaling counts in.
+    /// The index in `sizes` of the size that horizontal scaling uses.
     let unit: Int
 
     struct Strategy: Sendable {

@@ -2,8 +2,8 @@ import SimKernel
 
 /// The Universal Scalability Law (Gunther 1993): X(n) = λn / (1 + σ(n - 1) + κn(n - 1)).
 ///
-/// σ is the part of the work that is done one after the other (contention), κ what each pair of n spends on agreeing
-/// (coherency). With κ = 0 it is Amdahl's law.
+/// σ is the serial fraction of the work (contention), and κ the cost of coordinating each pair (coherency). With κ = 0
+/// it is Amdahl's law.
 struct UniversalScalability: Sendable, Hashable {
     /// Throughput at size 1.
     var lambda: Double
@@ -14,13 +14,13 @@ struct UniversalScalability: Sendable, Hashable {
         lambda * size / (1 + sigma * (size - 1) + kappa * size * (size - 1))
     }
 
-    /// The size beyond which more is less: sqrt((1 - σ) / κ). Nil without a peak; 1 where more than one never helps.
+    /// The size with the highest throughput: sqrt((1 - σ) / κ). Nil if there is no peak; 1 if scaling never helps.
     var peak: Double? {
         guard kappa > 0 else { return sigma < 1 ? nil : 1 }
         return max(1, Arithmetic.sqrt(max(0, 1 - sigma) / kappa))
     }
 
-    /// What no size reaches; nil if it grows without end.
+    /// The upper bound on throughput; nil if it is unbounded.
     var limit: Double? {
         if let peak { return throughput(at: peak) }
         return sigma > 0 ? lambda / sigma : nil

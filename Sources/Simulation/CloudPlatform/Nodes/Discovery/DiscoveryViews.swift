@@ -4,7 +4,7 @@ import ShardCluster
 
 /// `nodes.discovered`: who knows whom.
 extension Platform {
-    /// All nodes, or one.
+    /// The membership view of the named node, or of all nodes.
     func discovered(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         guard arguments.value(0) != nil else {
             return .array(nodes.nodes.map { .document(discovery(of: $0)) })
@@ -29,13 +29,13 @@ extension Platform {
 }
 
 extension NodeRegistry {
-    /// Whom a node takes for a member, itself not.
+    /// The other nodes that this node considers members.
     func known(to id: Int) -> [Int] {
         guard gossip.isUsed else { return memberIDs.filter { $0 != id } }
         return (gossip.view(of: id)?.members ?? []).filter { $0 != id }
     }
 
-    /// Which other nodes take it for a member.
+    /// The other nodes that consider this node a member.
     func nodesAware(_ id: Int) -> [Int] {
         guard gossip.isUsed else { return memberIDs.filter { $0 != id } }
         return gossip.views.filter { $0.owner != id && $0.knows(id) }.map(\.owner)

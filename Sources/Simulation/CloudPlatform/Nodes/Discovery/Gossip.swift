@@ -1,23 +1,23 @@
 import SimKernel
 
-/// How nodes find each other: Cassandra's gossip, in rounds.
+/// Node discovery by Cassandra's gossip protocol, in rounds.
 ///
-/// Each second each member exchanges what it knows with one live member drawn at random, both ways; with a chance that
-/// grows with their number also with one that is silent, and with a seed (`Gossiper.GossipTask` of Apache Cassandra). A
-/// newcomer asks its seeds first and is not a member until one has answered (its shadow round). Exchanges both ways
-/// reach n nodes in about log n rounds (Demers and others, "Epidemic algorithms for replicated database maintenance",
-/// PODC 1987; Karp, Schindelhauer, Shenker, Voecking, "Randomized rumor spreading", FOCS 2000).
+/// Every second, each member exchanges views with one random live member. With a probability that grows with their
+/// number, it also contacts a silent member and a seed (`Gossiper.GossipTask` in Apache Cassandra). A new node asks its
+/// seeds first and is not a member until one has answered (the shadow round). Push-pull exchanges reach n nodes in
+/// about log n rounds (Demers and others, "Epidemic algorithms for replicated database maintenance", PODC 1987; Karp,
+/// Schindelhauer, Shenker, Voecking, "Randomized rumor spreading", FOCS 2000).
 package struct Gossip: Sendable {
     static let interval: Micros = .seconds(1 as Int64)
     static let seedLimit = 16
 
-    /// In the order of ids; none until some node is given seeds: before that all nodes share the operator's list.
+    /// Ordered by node id. Empty until a node joins through seeds; until then all nodes share the operator's list.
     private(set) var views: [MemberView] = []
     private var generator: Generator
     private(set) var rounds = 0
-    /// Rounds are scheduled. They pause while all views agree.
+    /// Whether a round is scheduled. Rounds pause while all views agree.
     var isUnderWay = false
-    /// The round after which members began to differ; nil while those that run agree.
+    /// The round after which views began to differ; nil while all running members agree.
     var differSince: Int?
     /// Nodes that are gone but that some node still considers members.
     private(set) var departed: [(id: Int, name: String)] = []
@@ -30,7 +30,7 @@ package struct Gossip: Sendable {
 
     package func view(of id: Int) -> MemberView? { views.first { $0.owner == id } }
 
-    /// From now on each of these has a view of its own, of them all.
+    /// Turns gossip on: gives each member its own view, which contains all members.
     mutating func begin(with members: [Int]) {
         guard !isUsed else { return }
         for owner in members { enter(MemberView(of: owner), knowing: members) }
@@ -47,9 +47,9 @@ package struct Gossip: Sendable {
         for index in views.indices where !views[index].members.isEmpty { views[index].add(id) }
     }
 
-    /// The operator tells one node that another one is gone for good; the others learn it from each other.
+    /// The operator tells one node that another has been removed; the others learn it by gossip.
     ///
-    /// It gets the operator's whole list: otherwise what only the departed node knew would be lost.
+    /// The informant also gets the operator's full list, so that what only the departed node knew is not lost.
     mutating func inform(_ informant: Int, gone id: Int, named name: String, members: [Int]) {
         guard let index = views.firstIndex(where: { $0.owner == informant }) else { return }
         departed.append((id, name))
@@ -64,7 +64,7 @@ package struct Gossip: Sendable {
         departed.removeAll { gone in !views.contains { $0.knows(gone.id) } }
     }
 
-    /// Whether those among the owners that `isUp` all believe the same.
+    /// Whether the views of all nodes that satisfy `isUp` are equal.
     func agree(where isUp: (Int) -> Bool) -> Bool {
         guard let first = views.first(where: { isUp($0.owner) }) else { return true }
         return views.allSatisfy { !isUp($0.owner) || $0.agrees(with: first) }
@@ -73,11 +73,11 @@ package struct Gossip: Sendable {
     /// One round: each gossiping node makes its exchanges, using the views from the start of the round.
     ///
     /// - Parameters:
-    ///   - entries: newcomers, each with the seed that answers.
-    ///   - isUp: runs and is a member.
-    ///   - isLive: is held for alive by those that know it.
-    ///   - seedsOf: the ids behind a view's seeds, where a node exists.
-    /// - Returns: Who learnt of whom, by owner.
+    ///   - entries: Joining nodes, each with the seed that answers it.
+    ///   - isUp: Whether a node is a running member.
+    ///   - isLive: Whether the nodes that know it consider it alive.
+    ///   - seedsOf: The node ids of a view's seeds, for those that exist.
+    /// - Returns: The changes to the views, ordered by owner.
     mutating func round(
         entries: [(newcomer: Int, seed: Int)], isUp: (Int) -> Bool, isLive: (Int) -> Bool,
         seedsOf: (MemberView) -> [Int]
@@ -124,7 +124,7 @@ package struct Gossip: Sendable {
         views[other].merge(before[one])
     }
 
-    /// Whom a member turns to in a round.
+    /// The peers that a member contacts in a round.
     private mutating func peers(of view: MemberView, isLive: (Int) -> Bool, seeds: [Int]) -> [Int] {
         let others = view.members.filter { $0 != view.owner }
         let live = others.filter(isLive)
@@ -141,7 +141,7 @@ package struct Gossip: Sendable {
 
     private mutating func pick(_ ids: [Int]) -> Int { ids[Int(generator.below(UInt64(ids.count)))] }
 
-    /// After a round's view updates have been published.
+    /// Call this after a round's view updates have been published.
     mutating func endRound() { forgetDeparted() }
 
     func hash(into trace: inout TraceHash) {

@@ -1,9 +1,9 @@
 import QueryLanguage
 import ShardCluster
 
-/// What a node that is to join is told of the others.
+/// The seeds through which a new node joins.
 extension NodeRegistry {
-    /// Runs, and has been let in: it answers who asks it.
+    /// Whether the node is a running member, and so answers gossip.
     package func gossips(_ id: Int) -> Bool { node(id).map { $0.isRunning && !$0.isJoining } ?? false }
 
     /// The nodes at a view's seed addresses; addresses without a node are skipped.
@@ -15,10 +15,10 @@ extension NodeRegistry {
         nodes.first { $0.name == seed } ?? nodes.first { "\($0.address):\($0.port)" == seed }
     }
 
-    /// The seeds without the node itself, whom Cassandra passes over too.
+    /// Validates the seeds and removes the node itself, as Cassandra does.
     ///
-    /// - Throws: BadValue (2), IllegalOperation (20) if no other node is left, NodeNotFound (74) for a name that
-    ///   no node has; an address may be unused so far.
+    /// - Throws: BadValue (2), IllegalOperation (20) if no other node is left, or NodeNotFound (74) for an unknown
+    ///   name. An address does not have to be in use yet.
     func checkedSeeds(_ seeds: [String], for newcomer: Node) throws(CommandError) -> [String] {
         guard !seeds.isEmpty else {
             throw .badValue("nodes.add: seeds must name at least one member, such as [\"n1\"].")
@@ -39,7 +39,7 @@ extension NodeRegistry {
         return others
     }
 
-    /// `10.0.1.2:7000`
+    /// Whether the text has the form `10.0.1.2:7000`.
     private static func isAddress(_ text: String) -> Bool {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty, text.utf8.count <= nameLimitBytes, let port = Int(parts[1]) else {

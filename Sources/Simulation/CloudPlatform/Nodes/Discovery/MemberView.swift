@@ -1,12 +1,12 @@
 import SimKernel
 
-/// Whom a node takes for a member, kept on its disk.
+/// A node's view of the membership, stored on its disk.
 ///
-/// Both sets only grow, and a node that has left never returns, so views can be merged in any order and end up equal, and an
-/// old view brings no node back (a two-phase set of Shapiro and others, "Conflict-free Replicated Data Types", 2011).
+/// Both sets only grow, and a node that has left never returns. So views converge in any merge order, and an old view
+/// cannot bring a node back (the two-phase set of Shapiro and others, "Conflict-free Replicated Data Types", 2011).
 package struct MemberView: Sendable {
     let owner: Int
-    /// As they were given, names or `address:port`; none for a node of the operator's own list.
+    /// Names or `address:port`, as given. Empty for a node that joined through the operator's list.
     let seeds: [String]
     private(set) var heardOf = NodeSet()
     private(set) var gone = NodeSet()
@@ -18,7 +18,7 @@ package struct MemberView: Sendable {
 
     func knows(_ id: Int) -> Bool { heardOf.contains(id) && !gone.contains(id) }
 
-    /// Whom it takes for a member, itself too.
+    /// The nodes that the owner considers members, including itself.
     var members: [Int] { heardOf.ids.filter { !gone.contains($0) } }
 
     mutating func add(_ id: Int) { heardOf.insert(id) }

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Nodes by their ids, which are never given twice; a set only grows.
+/// A grow-only bit set of node ids. Ids are never reused.
 struct NodeSet: Sendable, Hashable {
     private var words: [UInt64] = []
 
@@ -22,7 +22,7 @@ struct NodeSet: Sendable, Hashable {
         for index in other.words.indices { words[index] |= other.words[index] }
     }
 
-    /// In rising order.
+    /// In ascending order.
     var ids: [Int] {
         var ids: [Int] = []
         for (index, word) in words.enumerated() {

@@ -51,7 +51,7 @@ extension Platform {
         resumeGossip()
     }
 
-    /// A newcomer is a member from its seed's answer on: it beats as the others do.
+    /// Makes a joining node a member once its seed has answered, and starts its heartbeats.
     private mutating func admit(_ id: Int, by seed: Int) {
         guard let index = nodes.index(of: id) else { return }
         let wasHealthy = nodes.isHealthy
@@ -82,7 +82,7 @@ extension Platform {
             ])
     }
 
-    /// What is wrong with who knows whom; empty for sound ones.
+    /// The violated invariants of node discovery; empty if all hold.
     package var discoveryViolations: [String] {
         let book = nodes
         guard book.gossip.isUsed else { return [] }

@@ -1,13 +1,13 @@
 import ShardCluster
 import SimKernel
 
-/// From a request to a connection, and back.
+/// Server selection, and checking connections out and in.
 extension Platform {
     /// A connection costs four round trips (TCP, TLS, hello, SCRAM's second half) and the hashing of the password.
     static let handshakes: Micros = 4
     static let passwordHashing: Micros = .milliseconds(5)
 
-    /// Looks for a server; a request that finds none waits until the driver knows of one.
+    /// Selects a server. If none is suitable, the request waits until the driver discovers one.
     mutating func select(_ request: Int) {
         let (client, instance) = (pools.requests[request].client, pools.requests[request].instance)
         guard !pools.clients[client].isClosed else { return fail(request, .clientClosed) }
@@ -29,7 +29,7 @@ extension Platform {
         pump(client, place)
     }
 
-    /// Gives out what is idle, and begins connections that are missing.
+    /// Hands idle connections to waiting requests, and opens more connections as needed.
     mutating func pump(_ client: Int, _ place: Int) {
         while let (request, connection) = pools.clients[client].pools[place].checkOut(at: now) {
             record(.checkedOut, client, place, connection)
@@ -51,7 +51,7 @@ extension Platform {
         }
     }
 
-    /// A connection is there, or its server has gone meanwhile.
+    /// Completes a connection's handshake, or fails it if the server has become unreachable.
     mutating func finishConnection(_ client: Int, _ id: UInt32, cluster: Cluster) {
         guard let place = pools.clients[client].pools.firstIndex(where: { $0.connection(id) != nil }) else { return }
         let server = pools.clients[client].pools[place].server
@@ -64,7 +64,7 @@ extension Platform {
         returnToPool(client, place, id)
     }
 
-    /// A connection comes back, or is new: the oldest waiting request gets it.
+    /// Adds a new or returned connection to the pool, where the oldest waiting request gets it.
     private mutating func returnToPool(_ client: Int, _ place: Int, _ id: UInt32) {
         if pools.clients[client].pools[place].putIdle(id, at: now) {
             watchIdle(client)
@@ -74,7 +74,7 @@ extension Platform {
         pump(client, place)
     }
 
-    /// A request gives back its connection; one that broke is closed instead.
+    /// Returns a request's connection to the pool, or closes it if it is broken.
     mutating func checkIn(_ request: Int, isBroken: Bool) {
         let (client, place, id) = (
             pools.requests[request].client, pools.requests[request].pool, pools.requests[request].connection
@@ -92,7 +92,7 @@ extension Platform {
             .pool(.timeout(request: Int32(request), wait: pools.requests[request].wait)), at: max(now, time))
     }
 
-    /// A wait has lasted as long as the driver allows.
+    /// Handles a server selection, wait queue or socket timeout.
     mutating func timeOut(_ request: Int, wait: UInt32) {
         guard pools.requests[request].wait == wait else { return }
         let (client, place) = (pools.requests[request].client, pools.requests[request].pool)
@@ -115,7 +115,7 @@ extension Platform {
         }
     }
 
-    /// The answer to a request is no longer waited for; its connection is of no use any more.
+    /// Stops waiting for a request's reply, closes its connection and fails the attempt.
     mutating func abandon(_ request: Int, _ problem: PoolProblem) {
         leaveStation(request)
         pools.requests[request].serial &+= 1

@@ -11,7 +11,7 @@ struct Connection: Sendable, Hashable {
     }
 
     let id: UInt32
-    /// The pool's generation in which it was made: an older one is stale.
+    /// The pool's generation when it was created. A connection of an older generation is stale.
     let generation: Int
     let created: Micros
     var state = State.pending

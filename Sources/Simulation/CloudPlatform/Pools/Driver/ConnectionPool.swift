@@ -1,17 +1,17 @@
 import SimKernel
 
-/// The connections of one process of an application to one server, as drivers keep them: at most so many, given out in
-/// the order of asking, taken back and used again.
+/// The connections from one application process to one server: bounded in number, checked out in FIFO order, and
+/// reused.
 ///
 /// Source: the drivers' specification of connection monitoring and pooling.
 package struct ConnectionPool: Sendable, Hashable {
     let server: Int
-    /// Counts up as the pool is cleared: connections of an older one are closed when they come back.
+    /// Incremented when the pool is cleared. Connections of an older generation are closed on check-in.
     private(set) var generation = 0
-    /// Nothing is given out and nothing made while the server is unknown.
+    /// While the server is unknown, no connections are checked out or created.
     private(set) var isPaused = true
     private(set) var connections: [Connection] = []
-    /// Requests, the first to ask first.
+    /// The wait queue of requests, oldest first.
     package private(set) var waiting: [Int] = []
     private(set) var counts = Counts()
 
@@ -38,7 +38,7 @@ package struct ConnectionPool: Sendable, Hashable {
         counts.peakQueueLength = max(counts.peakQueueLength, waiting.count)
     }
 
-    /// A request that no longer waits. False if it does not stand in the queue.
+    /// Removes a request from the wait queue. Returns false if it is not there.
     mutating func leaveQueue(_ request: Int) -> Bool {
         guard let place = waiting.firstIndex(of: request) else { return false }
         waiting.remove(at: place)
@@ -62,7 +62,7 @@ package struct ConnectionPool: Sendable, Hashable {
         return (request, connections[best.place].id)
     }
 
-    /// How many connections to begin now: for those who wait, and up to the least size.
+    /// How many connections to open now, for waiting requests and to reach `minPoolSize`.
     func wanted(_ settings: PoolSettings) -> Int {
         guard !isPaused else { return 0 }
         let pending = pending
@@ -78,7 +78,7 @@ package struct ConnectionPool: Sendable, Hashable {
 
     func connection(_ id: UInt32) -> Connection? { connections.first { $0.id == id } }
 
-    /// An established connection, or one that comes back; it stays unless it is stale.
+    /// Makes a new or returned connection idle. A stale one is closed instead, and the result is false.
     mutating func putIdle(_ id: UInt32, at now: Micros) -> Bool {
         guard let place = connections.firstIndex(where: { $0.id == id }) else { return false }
         guard connections[place].generation == generation else {
@@ -98,7 +98,7 @@ package struct ConnectionPool: Sendable, Hashable {
         counts.closed += 1
     }
 
-    /// Closes connections that have been idle for so long, and says when the next one will have been.
+    /// Closes connections that have been idle for `span`, and returns when the next one expires.
     mutating func closeIdle(after span: Micros, at now: Micros) -> (closed: [UInt32], next: Micros?) {
         var closed: [UInt32] = []
         var next: Micros?
@@ -114,7 +114,7 @@ package struct ConnectionPool: Sendable, Hashable {
 
     mutating func pause() { isPaused = true }
 
-    /// After an error of its server: nothing is given out until the server is known again. Waiting requests fail.
+    /// Clears the pool after a server error, and pauses it until the server is known again. Waiting requests fail.
     mutating func clear() -> (waiters: [Int], closed: [UInt32]) {
         generation += 1
         counts.cleared += 1

@@ -2,9 +2,9 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// How a driver watches its servers and keeps its pools.
+/// How a driver monitors its servers and maintains its pools.
 extension Platform {
-    /// Asks all servers; what has come or gone shows in the pools.
+    /// A heartbeat: checks all servers and updates the pools.
     mutating func beat(_ client: Int, number: UInt32, cluster: Cluster) {
         guard pools.clients[client].beat == number, !pools.clients[client].isClosed else { return }
         checkServerViews(of: client, cluster)
@@ -51,7 +51,7 @@ extension Platform {
         }
     }
 
-    /// The driver no longer takes a server for what it was, and clears its pools.
+    /// Marks a server as unknown and clears its pools.
     mutating func forget(_ server: Int, of client: Int, because reason: String) {
         pools.clients[client].servers[server].kind = .unknown
         let host = pools.clients[client].servers[server].host
@@ -74,7 +74,7 @@ extension Platform {
         requestImmediateCheck(client)
     }
 
-    /// What is on its way to a server that the monitor has lost will not be answered.
+    /// Fails the requests that are waiting on a server that the monitor can no longer reach.
     private mutating func interrupt(_ server: Int, of client: Int) {
         let host = pools.clients[client].servers[server].host
         for place in pools.clients[client].pools(ofServer: server) {
@@ -87,7 +87,7 @@ extension Platform {
         }
     }
 
-    /// An answer says that a server is not what the driver took it for: its pool stays, but it is checked again.
+    /// After a reply shows that a server's state has changed, pauses its pools (without clearing) and rechecks it.
     mutating func doubt(_ server: Int, of client: Int) {
         pools.clients[client].servers[server].kind = .unknown
         for place in pools.clients[client].pools(ofServer: server) { pools.clients[client].pools[place].pause() }

@@ -3,7 +3,7 @@ import SimKernel
 
 /// The most recent pool events, as drivers publish them to listeners.
 struct PoolLog: Sendable {
-    /// Kept, at least; as many older ones go at once when there are twice as many.
+    /// The log is trimmed to this many entries when it reaches twice this size.
     static let kept = 1_000
 
     /// Names as in the drivers' specification of connection monitoring and pooling.
@@ -24,7 +24,7 @@ struct PoolLog: Sendable {
     struct Entry: Sendable, Hashable {
         let name: Name
         let at: Micros
-        /// The pool's place in its client.
+        /// The pool's index in its client.
         let pool: Int
         var connection: UInt32?
         var reason: String?

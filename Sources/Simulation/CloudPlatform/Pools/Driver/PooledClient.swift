@@ -2,16 +2,16 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// A driver's client in all processes of an application: its view of the servers, and a pool for each of them in each.
+/// A driver's client across an application's processes: its view of the servers, and a pool per process and server.
 package struct PooledClient: Sendable {
     package let specification: ClientSpecification
     var servers: [ServerView]
-    /// Process by process, in each server by server.
+    /// Ordered by process, then by server.
     package var pools: [ConnectionPool]
-    /// Requests that no server suits, the first to ask first.
+    /// Requests that are waiting for a suitable server, oldest first.
     package var selecting: [Int] = []
     var isClosed = false
-    /// Of the beat that is to come; an earlier one that is still in the queue is no longer asked for.
+    /// The number of the next heartbeat. Scheduled heartbeats with an older number are ignored.
     var beat: UInt32 = 0
     var nextBeat: Micros = 0
     var isIdleCheckDue = false
@@ -53,7 +53,7 @@ package struct PooledClient: Sendable {
             servers[$0].term < servers[$1].term
         }
         if isWrite { return primary.map { [$0] } ?? [] }
-        // The common rule assumes ten seconds between checks.
+        // The shared staleness rule assumes a ten-second heartbeat, so adjust for this client's interval.
         let older = (specification.settings.heartbeatFrequency - .seconds(10)) / 1_000_000
         let descriptions = servers.indices.compactMap { index -> ServerDescription? in
             let view = servers[index]

@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What a driver knows of one server since it last asked it.
+/// What a driver knows about a server from its last check.
 struct ServerView: Sendable, Hashable {
     enum Kind: String, Sendable, Hashable {
         case mongos, primary, secondary
@@ -17,10 +17,10 @@ struct ServerView: Sendable, Hashable {
     let host: String
     var kind = Kind.unknown
     var tags = BSONDocument()
-    /// In seconds.
+    /// The time of the server's last applied write, in seconds.
     var lastWrite: Int64 = 0
     var roundTrip: Micros = 0
-    /// Its election term, where it is primary.
+    /// Its election term, which decides between two primaries.
     var term: Int64 = 0
 
     /// The state as replSetGetStatus and the drivers' monitors name it.
@@ -48,13 +48,13 @@ extension Platform {
         }
     }
 
-    /// Whether a client and a server hear each other.
+    /// Whether a client and a server can reach each other.
     func hears(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Bool {
         hasCluster && cluster.reaches(.client, server.node)
             && regions.network.connects(client.region, cluster.region(of: server.node))
     }
 
-    /// One way between a client and a server.
+    /// The one-way latency between a client and a server.
     func way(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Micros {
         RegionLatency.oneWay(from: client.region, to: cluster.region(of: server.node))
     }

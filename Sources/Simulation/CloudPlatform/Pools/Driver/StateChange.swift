@@ -1,11 +1,11 @@
-/// What a server's error says of its state, by the drivers' specification of server discovery and monitoring.
+/// The state change that a server's error implies, by the drivers' specification of server discovery and monitoring.
 enum StateChange: Sendable, Hashable {
     /// The server is no longer the primary, or is recovering. Its connections stay.
     case changed
     /// The server is shutting down, so its pool is cleared.
     case shuttingDown
 
-    /// Nil for an error that says nothing of it.
+    /// Nil if the error implies no state change.
     init?(code: Int32) {
         switch code {
         // NotWritablePrimary, PrimarySteppedDown, NotPrimaryNoSecondaryOk, NotPrimaryOrSecondary,

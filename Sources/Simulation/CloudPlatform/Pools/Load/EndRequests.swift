@@ -3,9 +3,9 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a request sends, and what comes of it.
+/// Builds a request's command, and handles its reply or failure.
 extension Platform {
-    /// Writes raise a document's number and reads look at it.
+    /// A write updates the number `n` in a document, and a read fetches that document.
     func command(_ request: Int) -> BSONDocument {
         let entry = pools.requests[request]
         let run = pools.runs[entry.run].specification
@@ -40,7 +40,7 @@ extension Platform {
         return command
     }
 
-    /// A write that is acknowledged can be sent again.
+    /// Gives an acknowledged write a session and transaction number, so that it can be retried.
     mutating func takeSession(_ request: Int) {
         let entry = pools.requests[request]
         let client = pools.clients[entry.client].specification
@@ -48,7 +48,7 @@ extension Platform {
         pools.requests[request].transaction = pools.clients[entry.client].sessions.begin(&generator)
     }
 
-    /// The answer is there.
+    /// Handles the reply when it arrives at the client.
     mutating func receive(_ request: Int, _ cluster: Cluster) {
         let entry = pools.requests[request]
         let client = pools.clients[entry.client]
@@ -78,7 +78,7 @@ extension Platform {
         pools.requests[request].servedBy ?? PoolRun.Server(host: view.host, state: view.stateName)
     }
 
-    /// A try has failed: once more where the driver does that, else the application has an error.
+    /// Handles a failed attempt: retries once if the driver would, or else returns the error to the application.
     mutating func fail(_ request: Int, _ problem: PoolProblem) {
         let entry = pools.requests[request]
         let client = pools.clients[entry.client].specification
@@ -95,7 +95,7 @@ extension Platform {
         end(request, served: nil, problem: problem)
     }
 
-    /// The user has an answer or an error, and continues.
+    /// Records a request's result and schedules its user's next request.
     private mutating func end(_ request: Int, served: PoolRun.Server?, problem: PoolProblem?) {
         let entry = pools.requests[request]
         let run = entry.run
@@ -129,18 +129,18 @@ extension Platform {
             pools.runs[run].users[entry.user].isReadNext = reads
             if reads { pause = 0 }
         }
-        // An error that comes at once would be asked for again at the same moment, without end.
+        // Without a pause, an immediate error would cause an endless loop at the same instant.
         if problem != nil { pause = max(pause, Self.errorPause) }
         queue.schedule(.pool(.due(run: Int32(run), user: Int32(entry.user))), at: now + max(1, pause))
     }
 
-    /// How long the oldest write that a read should have shown, and did not, had been acknowledged when it began.
+    /// How long before the read started the oldest write that it missed was acknowledged.
     private func staleness(of read: PooledRequest) -> Micros? {
         let log = regions.logs[pools.runs[read.run].log]
         return log.staleness(
             of: read.key, readAt: read.started, knows: log.known(showing: ProbeReply.number(in: read.reply)))
     }
 
-    /// What an application takes to deal with an error before its user's next request.
+    /// The time that an application spends handling an error before its user's next request.
     private static let errorPause: Micros = .milliseconds(10)
 }

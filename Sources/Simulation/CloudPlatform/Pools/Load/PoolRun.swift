@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 package import SimKernel
 
-/// A load on pools, and what came of each of its requests.
+/// A load on pools, with the result of each request.
 package struct PoolRun: Sendable {
     /// A request that has ended.
     package struct Ended: Sendable, Hashable {
@@ -10,18 +10,18 @@ package struct PoolRun: Sendable {
         let started: Micros
         let ended: Micros
         let waited: Micros
-        /// Place of the member that served it among `served`, and of its problem among `problems`.
+        /// The indices of its server in `PoolRun.served` and of its error in `PoolRun.problems`.
         let served: Int32?
         let problem: Int32?
-        /// A read that did not show what its user had written.
+        /// Whether it is a read that missed its user's own write.
         let isStale: Bool
         /// How stale a read's answer was; nil for a fresh one.
         let staleness: Micros?
-        /// A write's place in its collection's log.
+        /// A write's index in its collection's log.
         let number: Int?
     }
 
-    /// A member in a state.
+    /// A member, and its state when it served a request.
     struct Server: Sendable, Hashable {
         let host: String
         let state: String
@@ -35,21 +35,21 @@ package struct PoolRun: Sendable {
 
     package let specification: RunSpecification
     let began: Micros
-    /// Place of the collection's log of writes.
+    /// The index of the collection's write log.
     let log: Int
     var users: [User]
     package private(set) var issued: Int64 = 0
     private(set) var numbers: Int64 = 0
     package private(set) var ended = PersistentArray<Ended>()
-    /// Of those that have ended.
+    /// The number of requests that ended with an error.
     private(set) var failed: Int64 = 0
     private(set) var served: [Server] = []
     private(set) var tally = RunTally()
     private(set) var problems: [PoolProblem] = []
-    /// Integral of `open` until `accounted`; against it stand the times of the requests (Little's law).
+    /// The integral of `open` up to `accounted`. By Little's law it equals the sum of the requests' times.
     private var presence: Micros = 0
     private var accounted: Micros = 0
-    /// Of those that have ended, together.
+    /// The total duration of the requests that have ended.
     private var timesEnded: Micros = 0
     /// Requests that are neither answered nor failed.
     var open: Int64 { issued - Int64(ended.count) }
@@ -77,7 +77,7 @@ package struct PoolRun: Sendable {
         accounted = now
     }
 
-    /// By how much the times of all requests, those that are open until now, differ from the integral of their number.
+    /// The difference between the integral of `open` and the total time of all requests, including open ones.
     func littleError(openTimes: Micros, at now: Micros) -> Micros {
         presence + (now - accounted) * open - timesEnded - openTimes
     }
@@ -93,7 +93,7 @@ package struct PoolRun: Sendable {
         return Int32(served.count - 1)
     }
 
-    /// Problems are kept by name and code, with the first one's words.
+    /// Returns the problem's index. Problems are grouped by name and code, and keep the first message.
     mutating func note(_ problem: PoolProblem) -> Int32 {
         if let place = problems.firstIndex(where: { $0.name == problem.name && $0.code == problem.code }) {
             return Int32(place)

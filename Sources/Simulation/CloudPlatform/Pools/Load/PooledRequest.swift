@@ -3,18 +3,18 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A request from the moment that a user asks until it is answered or has failed.
+/// A request, from when a user issues it until it is answered or fails.
 struct PooledRequest: Sendable {
     enum Phase: Sendable, Hashable {
-        /// No server suits yet.
+        /// Waits for a suitable server.
         case selecting
         /// Waits for a connection.
         case queued(since: Micros)
         /// On its way to the server.
         case sent
-        /// The server is silent, and the driver does not know.
+        /// The server is unreachable, but the driver has not noticed yet.
         case unheard
-        /// At work at a member: on a core, or on the disk.
+        /// Being processed by a member: `computing` on a core, `reading` on the disk.
         case computing
         case reading
         /// The work is done, and the cluster has not answered yet.
@@ -29,19 +29,19 @@ struct PooledRequest: Sendable {
     let user: Int
     let isWrite: Bool
     let key: Int
-    /// A write's number; for a read of an own write, the number that it must show.
+    /// A write's number. For a read of the user's own write, the number that it must return.
     let number: Int64
     let started: Micros
     let client: Int
     let instance: Int
     var phase = Phase.selecting
-    /// Counts up with each step that is scheduled, so that an old appointment is known.
+    /// Incremented for each scheduled step, so that outdated step events are ignored.
     var serial: UInt32 = 0
-    /// Counts up with each wait that may time out.
+    /// Incremented for each wait, so that outdated timeout events are ignored.
     var wait: UInt32 = 0
     var pool = 0
     var connection: UInt32 = 0
-    /// Spent waiting for a server and a connection.
+    /// The time spent waiting for a server and a connection.
     var waited: Micros = 0
     var asked: Micros = 0
     var isRetry = false
@@ -49,15 +49,15 @@ struct PooledRequest: Sendable {
     var transaction: ProbeSessions.Transaction?
     var operation: OperationID?
     var reply = BSONDocument()
-    /// When the reply leaves the member, if nothing else holds it.
+    /// The earliest time at which the reply can leave the member.
     var ready: Micros = 0
-    /// The station that it is in, if it is in one.
+    /// The index of the `MemberStation` that is processing it, if any.
     var station: Int?
     /// The member that served it, in the state that it was in.
     var servedBy: PoolRun.Server?
 }
 
-/// Why a driver gives an application an error instead of an answer: names and words as in MongoDB's driver for Node.js.
+/// An error that a driver returns to the application. Names and messages follow MongoDB's Node.js driver.
 struct PoolProblem: Sendable, Hashable {
     let name: String
     let message: String

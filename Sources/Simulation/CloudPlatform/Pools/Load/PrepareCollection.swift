@@ -4,9 +4,9 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    /// Makes the collection of a run where it is missing; a set's members take only what lives there.
+    /// Creates a run's collection if it is missing. A direct connection to a replica set needs it on that shard.
     ///
-    /// - Throws: BadValue (2) where the collection lives elsewhere.
+    /// - Throws: BadValue (2) if the collection is elsewhere or cannot be created.
     mutating func prepareCollection(
         _ specification: RunSpecification, cluster: inout Cluster
     ) throws(CommandError) {
@@ -44,7 +44,7 @@ extension Platform {
 extension Cluster {
     fileprivate func isUnsharded(_ name: Namespace) -> Bool { (try? chunkFacts(name)) == nil }
 
-    /// The shard that new unsharded collections of a database are made on; nil where there is no such database.
+    /// The database's primary shard, where new unsharded collections are created; nil if the database does not exist.
     fileprivate func home(of name: Namespace) -> ShardID? {
         catalog.databases.first { $0.name == name.database }?.primary
     }

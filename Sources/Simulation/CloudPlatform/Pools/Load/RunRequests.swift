@@ -19,7 +19,7 @@ extension Platform {
         return run
     }
 
-    /// A user asks, or an arrival comes and makes the next one's appointment.
+    /// Issues a user's request, or an open-loop arrival, which also schedules the next arrival.
     mutating func issue(run: Int, user: Int) {
         guard pools.runs[run].mayIssue(at: now) else { return }
         let specification = pools.runs[run].specification
@@ -44,7 +44,7 @@ extension Platform {
         select(request)
     }
 
-    /// A user who reads what it wrote counts by itself; other writes stand in the collection's log.
+    /// Read-your-writes runs number their own writes. Other writes are numbered by the collection's log.
     private mutating func number(run: Int, user: Int, isWrite: Bool, key: Int) -> Int64 {
         if pools.runs[run].specification.readsOwnWrites {
             return isWrite ? pools.runs[run].nextNumber() : pools.runs[run].users[user].written
@@ -52,7 +52,7 @@ extension Platform {
         return isWrite ? Int64(regions.logs[pools.runs[run].log].begin(key: key, leader: 0, at: now)) : 0
     }
 
-    /// The request has a connection: it continues its way.
+    /// Sends a request on the connection that it has checked out.
     mutating func send(_ request: Int) {
         let client = pools.clients[pools.requests[request].client]
         pools.requests[request].phase = .sent
@@ -81,7 +81,7 @@ extension Platform {
         }
     }
 
-    /// The request has come to its server.
+    /// Handles a request's arrival at its server.
     private mutating func arrive(_ request: Int, cluster: inout Cluster) {
         let client = pools.clients[pools.requests[request].client]
         let server = client.servers[client.pools[pools.requests[request].pool].server]
@@ -102,7 +102,7 @@ extension Platform {
         switch cluster.begin(command, database: database, on: server.address) {
         case .reply(let reply, let latency):
             pools.requests[request].reply = reply
-            // The latency counts one round trip, which the request travels by itself.
+            // The latency includes one round trip, which is simulated separately here.
             pools.requests[request].ready = now + max(0, latency - 2 * home)
             pools.requests[request].operation = nil
         case .waiting(let operation): pools.requests[request].operation = operation
@@ -121,19 +121,19 @@ extension Platform {
         return cluster[set].members[member].isDown
     }
 
-    /// The other side refuses: the driver hears it at once.
+    /// The server refuses the connection, which the driver notices immediately.
     private mutating func broken(_ request: Int, _ server: ServerView) {
         let connection = pools.requests[request].connection
         let (client, place) = (pools.requests[request].client, pools.requests[request].pool)
         let index = pools.clients[client].pools[place].server
-        // The pool is cleared before the operation is tried again, or that would choose the same server.
+        // Clear the pool before the retry, which would otherwise select the same server.
         if pools.clients[client].servers[index].kind != .unknown {
             forget(index, of: client, because: "connection \(connection) to \(server.host) closed")
         }
         abandon(request, .closed(connection, server.host))
     }
 
-    /// The work of the operation at the member that serves it.
+    /// Starts the operation's processing on the member that serves it.
     private mutating func work(_ request: Int, at node: NodeID, _ cluster: Cluster) {
         let station = station(of: node, cluster)
         pools.requests[request].station = station
@@ -161,7 +161,7 @@ extension Platform {
             let factor = cluster.network.diskFactor(pools.stations[station].node)
             end = pools.stations[station].read(generator.exponential(mean: mean) * factor, at: now)
         }
-        // A long scan reads ahead in turns with the others and holds nobody up but its own connection.
+        // A long scan shares the disk with other operations, so it blocks only its own connection.
         if pools.requests[request].isSlow { end += .seconds(specification.slowWork) }
         guard end > now else { return settle(request, cluster: &cluster) }
         pools.requests[request].phase = .reading
@@ -173,7 +173,7 @@ extension Platform {
         schedule(stepOf: request, at: now)
     }
 
-    /// Between two questions whether the cluster has answered.
+    /// The interval between polls for the cluster's reply.
     private static let pollPause: Micros = .milliseconds(1)
 
     /// The member has done its work; the reply goes back as soon as the cluster gives it.

@@ -3,12 +3,12 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A load on pools: who asks what, through which clients, for how long.
+/// The settings of a load on pools: its clients, request mix and duration.
 package struct RunSpecification: Sendable, Hashable {
     enum Pace: Sendable, Hashable {
-        /// So many users: each waits for its answer, thinks, and asks again.
+        /// Closed loop: each user waits for its answer, thinks, and sends the next request.
         case closed(users: Int, think: Micros)
-        /// So many a second, whether answers come or not.
+        /// Open loop: `rate` requests per second, regardless of answers.
         case open(rate: Double)
     }
 
@@ -19,13 +19,13 @@ package struct RunSpecification: Sendable, Hashable {
     }
 
     package let name: String
-    /// Places of the clients; the same for both if one is named.
+    /// The indices of the clients for reads and for writes. They are equal if only one pool is named.
     let reads: Int
     let writes: Int
     let pace: Pace
     /// The share of writes.
     let writeShare: Double
-    /// Each user writes and reads at once what it wrote.
+    /// Whether each user follows a write immediately with a read of it.
     let readsOwnWrites: Bool
     /// Reads carry the cluster time of the user's last write, as in a causally consistent session.
     let causal: Bool
@@ -33,21 +33,21 @@ package struct RunSpecification: Sendable, Hashable {
     let keys: Int
     let readWork: Work
     let writeWork: Work
-    /// The share of reads that take so long on the disk besides.
+    /// The share of reads that spend an extra `slowWork` seconds on the disk.
     let slowShare: Double
     let slowWork: Double
     let duration: Micros
-    /// Writes are listed in their documents, so that a lost one is missed.
+    /// Whether each write also appends its number to its document, so that lost writes can be detected.
     var tracksWrites = false
 
-    /// The same, with its writes listed.
+    /// A copy with `tracksWrites` on.
     var trackingWrites: RunSpecification {
         var kept = self
         kept.tracksWrites = true
         return kept
     }
 
-    /// Requests of one run; one that comes to it ends.
+    /// A run stops after this many requests.
     static let requestLimit = 200_000
     static let userLimit: Int64 = 5_000
 }

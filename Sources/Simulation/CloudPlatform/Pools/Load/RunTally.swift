@@ -4,7 +4,7 @@ import SimKernel
 struct RunTally: Sendable {
     /// Answered reads, by the server's position in `PoolRun.served`.
     private(set) var reads: [Int64] = []
-    /// Those of them that missed their user's own write.
+    /// The subset of `reads` that missed their user's own write.
     private(set) var lostReads: [Int64] = []
     /// Failed requests, by the position in `PoolRun.problems`.
     private(set) var failures: [Int64] = []

@@ -1,19 +1,19 @@
 import ShardCluster
 import SimKernel
 
-/// A member's machine as those who ask it feel it: cores and a disk, each with a queue in the order of arrival.
+/// A queueing model of a member's machine: cores and a disk, each with a FIFO queue.
 ///
-/// Docs/reference/Models.md names the figures.
+/// Docs/reference/Models.md lists the figures.
 struct MemberStation: Sendable, Hashable {
     let node: NodeID
     private(set) var cores: Int
     private var processor: ServerQueue
     private var disk = ServerQueue(servers: 1)
-    /// Operations that are in it.
+    /// The number of operations in progress.
     private(set) var active = 0
     private(set) var most = 0
 
-    /// What each operation beyond the cores adds to every one's time on a core: switches, cold caches, locks.
+    /// The slowdown for each active operation beyond the core count: context switches, cold caches and locks.
     static let contention = 0.005
 
     init(node: NodeID, cores: Int) {
@@ -22,7 +22,7 @@ struct MemberStation: Sendable, Hashable {
         processor = ServerQueue(servers: self.cores)
     }
 
-    /// When an operation that comes now will have had its time on a core.
+    /// Queues an operation for a core, and returns when it will finish there.
     mutating func compute(_ work: Double, at now: Micros) -> Micros {
         active += 1
         most = max(most, active)
@@ -36,7 +36,7 @@ struct MemberStation: Sendable, Hashable {
 
     mutating func leave() { active -= 1 }
 
-    /// Another machine under the same name: what the old one had queued is done there.
+    /// Models a replacement machine. Work that is already queued finishes on the old one.
     mutating func resize(cores: Int) {
         guard cores != self.cores else { return }
         self.cores = max(1, cores)
@@ -51,6 +51,6 @@ struct MemberStation: Sendable, Hashable {
 }
 
 extension ServiceModel {
-    /// What an operation on one document takes on a core, where a run says nothing else.
+    /// The default processor time of a single-document operation.
     static func operationSeconds(isWrite: Bool) -> Double { (isWrite ? 1 : readCost) / insertsPerSecondPerVCPU }
 }

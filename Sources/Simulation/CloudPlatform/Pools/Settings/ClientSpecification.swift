@@ -3,12 +3,12 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A driver's client object, as an application makes one: whom it connects to and how it reads and writes.
+/// The configuration of a driver's client: what it connects to, and how it reads and writes.
 package struct ClientSpecification: Sendable, Hashable {
     enum Target: Sendable, Hashable {
         /// Routers, which choose the member.
         case routers([Int])
-        /// The members of a shard's replica set, of which the driver chooses.
+        /// The members of a shard's replica set; the driver chooses among them.
         case set(ShardID)
     }
 
@@ -21,17 +21,17 @@ package struct ClientSpecification: Sendable, Hashable {
     package let settings: PoolSettings
     let preference: ReadPreference
     let preferenceDocument: BSONDocument
-    /// Empty where the server's default holds.
+    /// Empty if the server's default applies.
     let readConcern: BSONDocument
     let writeConcern: BSONDocument
     let retryReads: Bool
     let retryWrites: Bool
 
     static let instanceLimit: Int64 = 50
-    /// Connections that all pools of a client may hold together.
+    /// The maximum number of connections across all pools of a client.
     static let connectionLimit = 20_000
 
-    /// Whether the answer to a write says that it is written: not so with `w: 0`.
+    /// Whether writes are acknowledged, which is false for `w: 0`.
     var acknowledges: Bool { writeConcern["w"]?.int64 != 0 }
 }
 
@@ -69,7 +69,7 @@ extension Platform {
             retryReads: try options.bool("retryReads") ?? true, retryWrites: try options.bool("retryWrites") ?? true)
     }
 
-    /// The document's options and the connection string's.
+    /// Merges the options of the document with those of the connection string.
     private static func merged(_ given: Options, _ uri: DriverURI?) throws(CommandError) -> Options {
         var fields = given.document
         for (name, value) in uri?.options ?? BSONDocument() {

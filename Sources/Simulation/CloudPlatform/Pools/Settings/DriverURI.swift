@@ -3,11 +3,11 @@ import QueryLanguage
 import ShardCluster
 import ShellSyntax
 
-/// `mongodb://user@host,host/database?name=value&...` as drivers read it: hosts, and options under their proper names.
+/// Parses `mongodb://user@host,host/database?name=value&...` into hosts and options with canonical names.
 struct DriverURI: Sendable, Hashable {
     let hosts: [String]
     let user: String?
-    /// Numbers and flags converted; `readPreferenceTags`, which may stand several times, as an array of documents.
+    /// Numbers and flags are converted. `readPreferenceTags` may be repeated, and becomes an array of documents.
     let options: BSONDocument
 
     private static let scheme = "mongodb://"
@@ -54,7 +54,7 @@ struct DriverURI: Sendable, Hashable {
         self.options = options
     }
 
-    /// "region:EU_WEST_1,provider:AWS"; nothing for the empty set, which any member fits.
+    /// Parses a tag set such as "region:EU_WEST_1,provider:AWS". An empty set matches any member.
     private static func tagSet(_ text: String) throws(CommandError) -> BSONDocument {
         var tags = BSONDocument()
         for pair in text.split(separator: ",") {

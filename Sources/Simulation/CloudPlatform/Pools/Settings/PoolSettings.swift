@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A driver's settings for its pools and its watch over servers, with the drivers' defaults.
+/// A driver's settings for pools and server monitoring, with the drivers' defaults.
 ///
 /// Source: the drivers' specifications of connection monitoring and pooling, of server discovery and monitoring, and of
 /// server selection.
@@ -13,18 +13,18 @@ package struct PoolSettings: Sendable, Hashable {
     var maxConnecting = 2
     /// 0: a connection may be idle forever.
     var maxIdleTime: Micros = 0
-    /// 0: a request waits for a connection as long as it takes.
+    /// How long a request waits for a connection; 0 means no timeout.
     var waitQueueTimeout: Micros = 0
     var serverSelectionTimeout: Micros = .seconds(30)
-    /// 0: a driver waits for an answer as long as it takes.
+    /// How long the driver waits for an answer; 0 means no timeout.
     var socketTimeout: Micros = 0
     var heartbeatFrequency: Micros = .seconds(10)
-    /// How much longer than to the nearest suitable member a round trip may be.
+    /// How much a member's round-trip time may exceed that of the nearest suitable member.
     var localThreshold = ReadPreference.localThreshold
 
-    /// Connections of one pool; drivers have no bound but memory.
+    /// The largest pool size here. Real drivers are limited only by memory.
     static let sizeLimit: Int64 = 1_000
-    /// Between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
+    /// The interval between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
     static let minHeartbeatInterval: Micros = .milliseconds(500)
 
     /// - Parameter available: the size to use for `maxPoolSize: 0`, which means unlimited in drivers.

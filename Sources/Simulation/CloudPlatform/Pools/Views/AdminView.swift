@@ -2,9 +2,9 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What the application's `/api/admin/pools` answers: HTTP status and body.
+/// The HTTP status and body of the application's `/api/admin/pools`.
 extension Platform {
-    /// Without a user 401, for one who may not see servers' connections 403, else all pools.
+    /// Returns 401 without a known user, 403 if the user may not run `connPoolStats`, and otherwise all pools.
     func adminView(_ user: String?, cluster: Cluster) -> BSONDocument {
         guard let user, !user.isEmpty else {
             return Self.refusal(401, "Unauthorized", "Log in: pools.admin({ as: user }).")
@@ -27,7 +27,7 @@ extension Platform {
         ["status": .int32(status), "body": ["error": .string(name), "message": .string(message)]]
     }
 
-    /// One pool: how it is set, what it holds, and what it has counted.
+    /// One pool's settings, state and counters.
     func row(_ client: Int, _ place: Int) -> BSONDocument {
         let owner = pools.clients[client]
         let pool = owner.pools[place]

@@ -15,7 +15,7 @@ extension Platform {
         return ["cores": .number(cores), "spindles": .number(spindles), "connections": .number(cores * 2 + spindles)]
     }
 
-    /// The same load once for each size of a pool, each time from the present state; nothing of it stays.
+    /// Runs the same load once per pool size, each time on a copy of the current state.
     func compare(_ options: Options, cluster: Cluster) throws(CommandError) -> BSONValue {
         guard let given = options.value("sizes")?.array, !given.isEmpty, given.count <= Self.sizeCount else {
             throw .badValue("\(options.owner) needs sizes: a list of 1 to \(Self.sizeCount) pool sizes.")

@@ -2,10 +2,10 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What a run's ended requests come to.
+/// Statistics of a run's completed requests.
 struct RunFigures {
     private let run: PoolRun
-    /// Those that began in the window.
+    /// The completed requests that started in the window.
     private let ended: [PoolRun.Ended]
     private let seconds: Double
 
@@ -41,7 +41,7 @@ struct RunFigures {
         return document
     }
 
-    /// Milliseconds of the answers.
+    /// Latency percentiles of the answered requests, in milliseconds.
     func latencies(_ isChosen: (PoolRun.Ended) -> Bool) -> BSONDocument {
         spans(ended.filter { $0.problem == nil && isChosen($0) }.map { $0.ended - $0.started })
     }
@@ -81,7 +81,7 @@ struct RunFigures {
         }
     }
 
-    /// By member and the state in which it served.
+    /// Request counts by member and by the state in which it served them.
     private var served: [BSONValue] {
         run.served.indices.compactMap { place in
             let here = ended.filter { $0.served == Int32(place) }

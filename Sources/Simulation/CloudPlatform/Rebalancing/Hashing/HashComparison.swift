@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// The hashings side by side, on the same keys and the same change of the nodes.
+/// Compares hashing schemes on the same keys and the same membership change.
 struct HashComparison: Sendable {
     enum Kind: String, Sendable, CaseIterable {
         case ring, bounded, jump, rendezvous, modulo
@@ -17,7 +17,7 @@ struct HashComparison: Sendable {
     var nodes = 10
     var virtualNodes = 100
     var slack = 0.25
-    /// Which node leaves, from 1 in order of joining; nil if one joins.
+    /// The 1-based number of the node that leaves, in order of joining; nil if a node joins instead.
     var leaves: Int?
 
     private var before: [UInt64] { (1...nodes).map { KeyHash.of("node-\($0)") } }
@@ -74,7 +74,7 @@ struct HashComparison: Sendable {
         let moved: Int
         /// Nil for a scheme without a ring.
         let virtualNodes: Int?
-        /// The keys of each node before the change.
+        /// The number of keys on each node before the change.
         let loads: [Int]
         let deviation: Double
         let imbalance: Double

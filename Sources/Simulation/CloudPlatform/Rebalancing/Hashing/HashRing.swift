@@ -1,5 +1,5 @@
-/// Karger's consistent hashing (1997): nodes stand at many points of a circle, a key belongs to the next point from its
-/// hash on. Loads differ by sqrt((n - 1) / (n k + 1)) of their mean for n nodes with k points each.
+/// Karger's consistent hashing (1997): each node has many points on a ring, and a key belongs to the first point at or
+/// after its hash. With n nodes of k points each, the loads' relative standard deviation is sqrt((n - 1) / (n k + 1)).
 struct HashRing: Hashing {
     struct Point: Sendable {
         let position: UInt64
@@ -20,7 +20,7 @@ struct HashRing: Hashing {
                 points.append(Point(position: KeyHash.of(nodes[index], UInt64(number)), node: index))
             }
         }
-        // Equal positions go to the lesser name, whatever the order in which the nodes came.
+        // Break ties by the hash of the name, so that the order of joining does not matter.
         self.points = points.sorted {
             $0.position != $1.position ? $0.position < $1.position : nodes[$0.node] < nodes[$1.node]
         }
@@ -28,7 +28,7 @@ struct HashRing: Hashing {
 
     func node(of key: UInt64) -> Int { points[point(of: key)].node }
 
-    /// The nodes from the key's place on, each once, until `accept` takes one; the first one if none is taken.
+    /// Walks the ring from the key's position to the first node that `accept` takes; the key's own node if none is.
     func node(of key: UInt64, accept: (Int) -> Bool) -> Int {
         let start = point(of: key)
         for step in points.indices {
@@ -38,7 +38,7 @@ struct HashRing: Hashing {
         return points[start].node
     }
 
-    /// The part of the circle that each node has, of 1.
+    /// The fraction of the ring that each node owns.
     func shares(of count: Int) -> [Double] {
         var shares = [Double](repeating: 0, count: count)
         var before = points[points.count - 1].position
@@ -49,7 +49,7 @@ struct HashRing: Hashing {
         return points.count == 1 ? [1] : shares
     }
 
-    /// The first point that is not before the key; behind the last one comes the first.
+    /// The first point at or after the key, wrapping around at the end of the ring.
     private func point(of key: UInt64) -> Int {
         var low = 0
         var high = points.count

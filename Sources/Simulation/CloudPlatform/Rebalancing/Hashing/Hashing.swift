@@ -1,10 +1,10 @@
-/// A way to tell from a key's hash alone which node has it.
+/// A scheme that maps a key's hash to a node.
 protocol Hashing: Sendable {
-    /// A place in the list of nodes that it was made of.
+    /// Returns an index into the scheme's list of nodes.
     func node(of key: UInt64) -> Int
 }
 
-/// The key's hash divided by the number of nodes: even, and nearly every key moves when that number changes.
+/// The key's hash modulo the number of nodes. It is balanced, but nearly every key moves when that number changes.
 struct ModuloHash: Hashing {
     let count: Int
 
@@ -32,8 +32,8 @@ struct JumpHash: Hashing {
     }
 }
 
-/// Thaler and Ravishankar's highest random weight (1998): each node draws a number for the key and the highest has it.
-/// O(n) a key.
+/// Thaler and Ravishankar's highest random weight (1998): each node computes a weight for the key, and the highest
+/// wins. O(n) per key.
 struct RendezvousHash: Hashing {
     /// Hashes of the nodes' names.
     let nodes: [UInt64]

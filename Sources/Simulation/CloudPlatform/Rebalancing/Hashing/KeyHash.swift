@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Even 64-bit hashes of keys and names, the same on every machine.
+/// Uniform 64-bit hashes of keys and names, the same on every machine.
 enum KeyHash {
     static func of(_ text: String) -> UInt64 {
         var hash = TraceHash()
@@ -8,15 +8,15 @@ enum KeyHash {
         return hash.value
     }
 
-    /// The hash of the key with a number.
+    /// The hash of a numbered key.
     static func of(number: Int) -> UInt64 { mixed(UInt64(bitPattern: Int64(number)) &* 0x9E37_79B9_7F4A_7C15) }
 
-    /// Two hashes as one: the order counts.
+    /// Combines two hashes. The order matters.
     static func of(_ first: UInt64, _ second: UInt64) -> UInt64 {
         mixed(mixed(first) &+ second &* 0x9E37_79B9_7F4A_7C15)
     }
 
-    /// Steele, Lea and Flood's finaliser of splitmix64 (2014): each bit in moves each bit out half the time.
+    /// The finaliser of splitmix64 (Steele, Lea and Flood 2014): each input bit flips each output bit half the time.
     private static func mixed(_ word: UInt64) -> UInt64 {
         var word = word &+ 0x9E37_79B9_7F4A_7C15
         word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9

@@ -18,8 +18,8 @@ extension Platform {
             ])
     }
 
-    /// Once a second, if it is set to: acts as `rebalancer.run` does. It looks again only when something has changed,
-    /// and after a failure not before silent nodes have been noticed.
+    /// Called once a second. If `automatic` is on, acts like `rebalancer.run`. It replans only when something has
+    /// changed, and after a failure it waits for the heartbeat timeout, so that dead nodes are detected first.
     mutating func rebalanceAutomatically() {
         let settings = rebalancing.settings
         guard settings.automatic, !rebalancing.isUnderWay, !data.isEmpty, nodes.isHealthy else { return }

@@ -3,7 +3,7 @@ import SimKernel
 /// Which moves run concurrently: in the plan's order, each as soon as both of its nodes are free. A node takes part in one
 /// move at a time, so that it always gives a move its whole bandwidth.
 struct MoveSchedule: Sendable {
-    /// Places in the plan, in order.
+    /// The plan indices of the moves that have not started, in order.
     private(set) var waiting: [Int]
     private var busy: Set<Int> = []
 
@@ -29,7 +29,7 @@ struct MoveSchedule: Sendable {
         busy.remove(move.to)
     }
 
-    /// How long all moves take if nothing gets in their way.
+    /// How long all moves take if nothing delays them.
     static func duration(of moves: [RebalancePlan.Move], settings: RebalancerSettings) -> Micros {
         var schedule = MoveSchedule(count: moves.count)
         var queue = EventQueue<Int>()

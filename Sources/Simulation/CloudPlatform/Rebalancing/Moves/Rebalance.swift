@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// One rebalance, under way or over.
+/// A running or finished rebalance.
 struct Rebalance: Sendable {
     enum Status: String, Sendable {
         case idle = "IDLE"
@@ -12,21 +12,21 @@ struct Rebalance: Sendable {
 
     /// A move that has begun. Its partition belongs to the donor until it is done.
     struct ActiveMove: Sendable {
-        /// Its place in the plan.
+        /// The move's index in the plan.
         let move: Int
         var endsAt: Micros
-        /// What is left of it while one of its nodes is paused.
+        /// The remaining time while one of its nodes is paused.
         var left: Micros?
-        /// Of its appointment; one with another ticket is void.
+        /// Identifies its scheduled `moveDone` event. Events with another ticket are ignored.
         var ticket: Int
     }
 
     let number: Int
     let strategy: StrategyName
-    /// Who wanted it.
+    /// What triggered it, such as "command" or "the threshold".
     let because: String
     let startedAt: Micros
-    /// How many keys there were, and moves to make.
+    /// The number of stored keys at the start, and the number of planned moves.
     let allKeys: Int64
     let planned: Int
     let imbalanceBefore: Double
@@ -58,7 +58,7 @@ struct Rebalance: Sendable {
         self.settings = settings
     }
 
-    /// Whether a move that is not done yet gives to a node or takes from it.
+    /// Whether the node is the source or target of an unfinished move.
     func involves(_ node: Int) -> Bool {
         (schedule.waiting + underWay.map(\.move)).contains { moves[$0].from == node || moves[$0].to == node }
     }

@@ -10,10 +10,10 @@ struct RebalancePlan: Sendable {
         let bytes: Int64
     }
 
-    /// What it is created with.
+    /// The inputs of a plan.
     struct Request: Sendable {
         var settings: RebalancerSettings
-        /// As if this node had left.
+        /// A node to plan without, as if it had left.
         var without: Int?
 
         init(_ settings: RebalancerSettings) { self.settings = settings }
@@ -21,13 +21,13 @@ struct RebalancePlan: Sendable {
 
     let strategy: StrategyName
     let moves: [Move]
-    /// Partitions that ought to move and whose node does not answer.
+    /// The number of partitions that should move but whose node is inactive.
     let unreachable: Int
     let before: Spread
     let after: Spread
-    /// Some node is to give away all that it has.
+    /// Whether a node is leaving and has to hand over all its partitions.
     let isForced: Bool
-    /// By the schedule of moves, if nothing gets in its way.
+    /// The duration of the move schedule if nothing delays it.
     let duration: Micros
 
     var keys: Int64 { moves.reduce(0) { $0 + $1.keys } }
@@ -35,7 +35,7 @@ struct RebalancePlan: Sendable {
 }
 
 extension Platform {
-    /// Makes a plan for the active nodes that are to stay; nothing is changed.
+    /// Plans for the active nodes that are not leaving, without changing anything.
     func plan(_ request: RebalancePlan.Request) -> RebalancePlan {
         let settings = request.settings
         let members = nodes.nodes.filter { $0.isMember && $0.id != request.without }
@@ -63,7 +63,7 @@ extension Platform {
             duration: MoveSchedule.duration(of: moves, settings: settings))
     }
 
-    /// The node's id that the strategy wants for each partition.
+    /// The id of the node that the strategy assigns to each partition.
     func targets(_ members: [Node], settings: RebalancerSettings) -> [Int] {
         guard !members.isEmpty else { return data.owners }
         let answering = Set(nodes.nodes.filter(\.isActive).map(\.id))
@@ -74,7 +74,7 @@ extension Platform {
                 weights: data.partitions.map(settings.measure.weight), threshold: settings.threshold))
     }
 
-    /// How uneven it lies on the active nodes that stay.
+    /// How unevenly the partitions are distributed over `members`.
     func spread(_ owners: [Int], over members: [Int], _ measure: RebalancerSettings.Measure) -> Spread {
         var sizes = [Double](repeating: 0, count: members.count)
         var places = [Int](repeating: -1, count: (owners.max() ?? -1) + 1)

@@ -1,8 +1,7 @@
 import SimKernel
 
-/// How the rebalancer works.
 struct RebalancerSettings: Sendable, Hashable {
-    /// What a node's size is.
+    /// How a node's size is measured.
     enum Measure: String, Sendable {
         case bytes, requests
 
@@ -15,21 +14,21 @@ struct RebalancerSettings: Sendable, Hashable {
     }
 
     var strategy = StrategyName.consistentHashing
-    /// It acts when max |size - mean| / mean is larger.
+    /// Rebalancing is needed when max |size - mean| / mean exceeds this.
     var threshold = 0.2
     var measure = Measure.bytes
     /// Points of each node on the ring.
     var virtualNodes = 128
-    /// Megabytes (10^6 bytes) a second that a node sends or receives for a move.
+    /// The rate at which a node sends or receives a move, in MB/s (10^6 bytes).
     var bandwidth = 100.0
     /// Whether it checks every second and rebalances automatically.
     var automatic = false
 
-    /// From the start of a move to its first byte, and from its last byte to the new owner's first answer, together.
+    /// The fixed time of a move: setup before its first byte, plus handover after its last.
     static let moveOverhead: Micros = .milliseconds(50)
     static let virtualNodeLimit: Int64 = 1_000
 
-    /// A move takes its overhead and its bytes.
+    /// The duration of a move: the overhead plus the transfer time.
     func span(bytes: Int64) -> Micros {
         Self.moveOverhead + .seconds(Double(bytes) / (bandwidth * 1_000_000))
     }

@@ -1,23 +1,23 @@
 import ShardCluster
 import SimKernel
 
-/// The rebalancer: its settings, the rebalance under way and those before.
+/// The rebalancer's settings, and its current and past rebalances.
 package struct RebalancerState: Sendable {
-    /// Of which it remembers what became of them.
+    /// The number of rebalances that are kept.
     static let historyLimit = 100
 
     var settings = RebalancerSettings()
     private(set) var runs: [Rebalance] = []
     private(set) var count = 0
-    /// Partitions that were ever moved.
+    /// The total number of partition moves.
     package var totalMoved = 0
-    /// Appointments that were made.
+    /// The last ticket issued for a `moveDone` event.
     private var tickets = 0
-    /// The numbers of events and keys at the last automatic check.
+    /// The event, key and byte counts at the last automatic check.
     var lastObserved: [Int64] = []
     var notes = RingNotes()
 
-    /// The last one.
+    /// The most recent rebalance.
     var current: Rebalance? {
         get { runs.last }
         set {

@@ -28,7 +28,7 @@ extension Platform {
         startMoves()
     }
 
-    /// Begins what can begin; a rebalance without any move left is over.
+    /// Starts every move that can start, and completes the rebalance when no moves are left.
     mutating func startMoves() {
         while var run = rebalancing.current, run.status == .inProgress {
             let book = nodes
@@ -59,7 +59,7 @@ extension Platform {
         return nil
     }
 
-    /// The partition belongs to its new node, with all that is in it by now.
+    /// Hands the partition to its new node, including keys that were inserted during the move.
     mutating func finishMove(ticket: Int) {
         guard var run = rebalancing.current, run.status == .inProgress,
             let place = run.underWay.firstIndex(where: { $0.ticket == ticket })
@@ -77,7 +77,7 @@ extension Platform {
         startMoves()
     }
 
-    /// A paused node's moves stand still.
+    /// Suspends the moves of a paused node.
     mutating func stallMoves(of id: Int) {
         guard var run = rebalancing.current, run.status == .inProgress else { return }
         for index in run.underWay.indices where run.underWay[index].left == nil {
@@ -105,19 +105,19 @@ extension Platform {
         startMoves()
     }
 
-    /// A rebalance cannot continue without a node that it needs.
+    /// Fails the current rebalance if it still needs this node.
     mutating func nodeFailed(_ id: Int, because reason: String) {
         guard let run = rebalancing.current, run.status == .inProgress, run.involves(id) else { return }
         failRebalance(because: reason)
     }
 
-    /// Ends the rebalance under way, as a failed one.
+    /// Stops the current rebalance and marks it as failed.
     mutating func stopRebalance(because reason: String) {
         guard rebalancing.isUnderWay else { return }
         failRebalance(because: reason)
     }
 
-    /// What had not arrived stays with its giver.
+    /// Partitions that are still in transit stay with their donor.
     private mutating func failRebalance(because reason: String) {
         guard let run = rebalancing.current else { return }
         for moving in run.underWay { notify(.moveAbandoned, fields(of: run.moves[moving.move])) }

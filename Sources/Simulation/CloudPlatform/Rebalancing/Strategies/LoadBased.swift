@@ -1,5 +1,5 @@
-/// Moves as little as makes the nodes even: from the fullest to the emptiest node, until all are well within the
-/// threshold or no single move betters it.
+/// Greedily moves partitions from the fullest to the emptiest node, until all nodes are well within the threshold or no
+/// single move improves the balance.
 struct LoadBased: PlacementStrategy {
     func place(_ view: PlacementView) -> [Int] {
         var run = Run(view)
@@ -10,12 +10,12 @@ struct LoadBased: PlacementStrategy {
     }
 
     private struct Run {
-        /// The place among the members of each partition's node.
+        /// For each partition, the index of its node in `members`; nil if the node is not a member.
         var homes: [Int?]
         private let movable: [Bool]
         private let weights: [Double]
         private var sizes: [Double]
-        /// Half the threshold, so that the next key does not bring it back over it.
+        /// Half the threshold, so that the next insert does not exceed it again.
         private let goal: Double
 
         init(_ view: PlacementView) {
@@ -32,7 +32,7 @@ struct LoadBased: PlacementStrategy {
             }
         }
 
-        /// Partitions of nodes that are not members: the heaviest first, to the emptiest node.
+        /// Assigns the partitions of non-members, heaviest first, each to the emptiest node.
         mutating func placeUnassigned() {
             let unassigned = homes.indices.filter { homes[$0] == nil && movable[$0] }
             for partition in unassigned.sorted(by: { (-weights[$0], $0) < (-weights[$1], $1) }) {
@@ -40,7 +40,7 @@ struct LoadBased: PlacementStrategy {
             }
         }
 
-        /// False if it is even enough, or cannot be bettered.
+        /// Makes one move. Returns false if the nodes are balanced enough or no move helps.
         mutating func improve() -> Bool {
             guard Spread(sizes).imbalance > goal else { return false }
             let least = emptiest
@@ -54,7 +54,7 @@ struct LoadBased: PlacementStrategy {
             return false
         }
 
-        /// The partition that makes two nodes most alike.
+        /// The partition whose move brings the two nodes' sizes closest together.
         private func best(on home: Int, halving gap: Double) -> Int? {
             var best: Int?
             for partition in homes.indices where homes[partition] == home && movable[partition] {

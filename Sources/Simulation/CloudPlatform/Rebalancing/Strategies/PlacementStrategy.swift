@@ -1,26 +1,26 @@
-/// Says which node shall have each partition.
+/// Assigns partitions to nodes.
 protocol PlacementStrategy: Sendable {
     /// The id of a node of `view` for each partition.
     func place(_ view: PlacementView) -> [Int]
 }
 
-/// What a strategy sees.
+/// The input of a placement strategy.
 struct PlacementView: Sendable {
     struct Member: Sendable {
         let id: Int
-        /// Of its name.
+        /// The hash of the node's name.
         let hash: UInt64
     }
 
     /// At least one, in order of joining.
     let members: [Member]
-    /// The id of each partition's node now; it may be none of the members.
+    /// The id of each partition's current node, which need not be a member.
     let owners: [Int]
-    /// False for partitions whose node does not answer: they stay, whatever is said of them.
+    /// False for partitions on an inactive node. They stay there, whatever the strategy returns.
     let movable: [Bool]
-    /// What a partition weighs: bytes or requests; at least 0.
+    /// Each partition's weight in bytes or requests; never negative.
     let weights: [Double]
-    /// How uneven it may stay: max |size - mean| / mean.
+    /// The tolerated imbalance: max |size - mean| / mean.
     let threshold: Double
 }
 
@@ -40,7 +40,7 @@ enum StrategyName: String, Sendable, CaseIterable {
     }
 }
 
-/// Partitions stand on a ring with the nodes' points: who joins or leaves moves its own share only. Sizes do not count.
+/// Places partitions on a hash ring, so a node that joins or leaves moves only its own share. Sizes are ignored.
 struct ConsistentHashing: PlacementStrategy {
     let virtualNodes: Int
     private static let domain = KeyHash.of("partition")
@@ -53,7 +53,7 @@ struct ConsistentHashing: PlacementStrategy {
     }
 }
 
-/// Partition i goes to node i mod n: as even in number as can be, and nearly all move when n changes.
+/// Partition i goes to node i mod n. The counts are as even as possible, but nearly all move when n changes.
 struct RoundRobin: PlacementStrategy {
     func place(_ view: PlacementView) -> [Int] {
         view.owners.indices.map { view.members[$0 % view.members.count].id }

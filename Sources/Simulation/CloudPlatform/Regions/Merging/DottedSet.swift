@@ -1,15 +1,15 @@
 import SimKernel
 
-/// Concurrent values under the versions that made them, with all that was ever seen beside them.
+/// Concurrent values, each tagged with the dot that created it, and a version vector of all updates seen.
 ///
-/// With a client's context as what a write replaces these are siblings under dotted version vectors (Preguiça, Baquero,
-/// Almeida, Fonte, Gonçalves 2010); with the element's own dots as what an add or remove replaces, the optimised
+/// If a write replaces its client's context, the values are siblings under dotted version vectors (Preguiça, Baquero,
+/// Almeida, Fonte, Gonçalves 2010). If an add or remove replaces the element's own dots, this is the optimised
 /// observed-remove set without tombstones (Bieniusa et al. 2012, after Shapiro et al. 2011). `join` is commutative,
-/// associative and idempotent, so any order of deliveries, doubled ones too, gives the same.
+/// associative and idempotent, so reordered or duplicated deliveries give the same result.
 struct DottedSet: Sendable, Hashable {
     struct Entry: Sendable, Hashable {
         let dot: Dot
-        /// The write in the ledger.
+        /// The write's index in the store's ledger.
         let write: Int
     }
 
@@ -34,7 +34,7 @@ struct DottedSet: Sendable, Hashable {
         insert(Entry(dot: Dot(site: site, counter: seen[site]), write: write))
     }
 
-    /// Takes out entries that were observed; what others add meanwhile stays.
+    /// Removes observed entries. Concurrent adds at other sites survive.
     mutating func remove(_ chosen: (Entry) -> Bool) {
         entries.removeAll(where: chosen)
     }

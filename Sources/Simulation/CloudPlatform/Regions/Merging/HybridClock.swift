@@ -11,8 +11,8 @@ struct ClockReading: Sendable, Hashable, Comparable {
 /// The clock that a site stamps its writes with.
 ///
 /// A wall clock shows true time plus its skew. A hybrid logical clock (Kulkarni, Demirbas, Madappa, Avva, Leone 2014,
-/// "Logical Physical Clocks") never falls behind a stamp that it has seen, so that what a writer has seen is older than
-/// what it writes, however wrong its clock is.
+/// "Logical Physical Clocks") never falls behind a stamp that it has seen, so a write is stamped later than everything
+/// its writer has seen, whatever the skew.
 struct SiteClock: Sendable, Hashable {
     enum Kind: String, Sendable, Hashable, CaseIterable {
         case hybrid
@@ -20,7 +20,7 @@ struct SiteClock: Sendable, Hashable {
     }
 
     let kind: Kind
-    /// What the site's clock is ahead of true time; negative behind it.
+    /// How far the site's clock is ahead of true time; negative if it is behind.
     var skew: Micros = 0
     private var latest = ClockReading(time: .min, counter: 0)
 
@@ -39,7 +39,7 @@ struct SiteClock: Sendable, Hashable {
         return latest
     }
 
-    /// A stamp from elsewhere has been seen.
+    /// Advances a hybrid clock to a stamp received from another site.
     mutating func observe(_ reading: ClockReading) {
         if kind == .hybrid { latest = max(latest, reading) }
     }

@@ -1,13 +1,13 @@
 import SimKernel
 
-/// What a site holds of one key: a join semilattice (Shapiro et al. 2011), by the store's policy.
+/// A site's state of one key: a join semilattice (Shapiro et al. 2011) whose type depends on the store's policy.
 enum KeyState: Sendable, Hashable {
     case register(LastWriterRegister)
     /// Siblings, or the elements of a set.
     case dotted(DottedSet)
     case counter(PNCounter)
 
-    /// Takes in another site's state; gives the write that a register dropped.
+    /// Merges another site's state. If a register drops a write, returns that write and the one it kept.
     @discardableResult
     mutating func join(_ other: Self) -> (lost: Int, kept: Int)? {
         switch (self, other) {
@@ -26,14 +26,14 @@ enum KeyState: Sendable, Hashable {
         return nil
     }
 
-    /// Whether `other` has anything that this state has not.
+    /// Whether `other` has updates that this state lacks.
     func lacks(_ other: Self) -> Bool {
         var joined = self
         joined.join(other)
         return joined != self
     }
 
-    /// The updates that are in this state or were replaced in it; nil for a register, which does not know.
+    /// The updates that this state contains or has replaced; nil for a register, which does not track them.
     var seen: VersionVector? {
         switch self {
         case .register: nil

@@ -1,11 +1,11 @@
 import SimKernel
 
-/// A write's place in the one order that lets the last writer win.
+/// A write's position in the total order of last-writer-wins.
 struct Stamp: Sendable, Hashable, Comparable {
     let clock: ClockReading
-    /// Breaks ties, by the place of the site's region in the store's list.
+    /// Breaks ties, by the index of the site's region in the store's list.
     let site: Int
-    /// The site's own order.
+    /// The write's sequence number at its site.
     let number: UInt32
 
     static func < (left: Self, right: Self) -> Bool {
@@ -16,10 +16,10 @@ struct Stamp: Sendable, Hashable, Comparable {
 
 /// A register whose largest stamp wins: the LWW-register (Shapiro et al. 2011, specification 8).
 ///
-/// It converges, and what it drops it forgets: the ledger of the store knows what that was.
+/// It converges but forgets the writes that it drops; only the store's ledger records them.
 struct LastWriterRegister: Sendable, Hashable {
     private(set) var stamp: Stamp
-    /// The write in the ledger.
+    /// The write's index in the store's ledger.
     private(set) var write: Int
 
     init(_ write: Int, _ stamp: Stamp) {
@@ -27,7 +27,7 @@ struct LastWriterRegister: Sendable, Hashable {
         self.stamp = stamp
     }
 
-    /// Gives the write that lost, if it is another one.
+    /// Keeps the write with the larger stamp. Returns the losing write, or nil if both are the same.
     @discardableResult
     mutating func join(_ other: Self) -> Int? {
         if other.write == write { return nil }

@@ -1,15 +1,15 @@
 import SimKernel
 
-/// A counter that each site raises and lowers on its own share, merged by the larger of each share: the PN-counter
+/// A PN-counter: each site counts its own increments and decrements, and a merge takes the maximum of each count
 /// (Shapiro, Preguiça, Baquero, Zawirski 2011, "A comprehensive study of Convergent and Commutative Replicated Data
 /// Types", specification 7).
 struct PNCounter: Sendable, Hashable {
     private(set) var raised: [Int64]
     private(set) var lowered: [Int64]
-    /// The updates of each site that the shares hold.
+    /// How many updates of each site the counts include.
     private(set) var seen: VersionVector
 
-    /// One increment or decrement.
+    /// The largest single increment or decrement.
     static let stepLimit: Int64 = 1_000_000_000
 
     init(sites: Int) {
@@ -18,7 +18,7 @@ struct PNCounter: Sendable, Hashable {
         seen = VersionVector(sites: sites)
     }
 
-    /// At most `stepLimit` either way and so many writes as a store takes: no sum overflows.
+    /// The sums cannot overflow, because `amount` is within `stepLimit` and a store limits its number of writes.
     mutating func add(_ amount: Int64, at site: Int) {
         seen[site] += 1
         if amount >= 0 { raised[site] += amount } else { lowered[site] -= amount }

@@ -1,7 +1,7 @@
 import SimKernel
 
-/// How many updates of each site have been seen, by the site's place (Parker et al. 1983, "Detection of Mutual
-/// Inconsistency in Distributed Systems").
+/// How many updates of each site have been seen, by site index (Parker et al. 1983, "Detection of Mutual Inconsistency
+/// in Distributed Systems").
 struct VersionVector: Sendable, Hashable {
     private(set) var counts: [UInt32]
 
@@ -14,7 +14,7 @@ struct VersionVector: Sendable, Hashable {
 
     func covers(_ dot: Dot) -> Bool { counts[dot.site] >= dot.counter }
 
-    /// The least vector that covers both.
+    /// Takes the element-wise maximum.
     mutating func join(_ other: Self) {
         for site in counts.indices { counts[site] = max(counts[site], other.counts[site]) }
     }

@@ -7,7 +7,7 @@ struct MessageQueue: Sendable {
         let state: KeyState
     }
 
-    /// By number, never walked through: its order would be another one in another process.
+    /// Keyed by message number. Never iterate over it: the order differs between processes.
     private var messages: [Int: Message] = [:]
     private var next = 0
 

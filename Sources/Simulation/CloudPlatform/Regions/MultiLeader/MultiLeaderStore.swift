@@ -3,11 +3,12 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A key-value store with a leader in each of its regions: every leader takes writes at once and replicates them later.
+/// A key-value store with a leader in each of its regions. Every leader accepts writes immediately and replicates them
+/// asynchronously.
 ///
-/// Leaders exchange the whole state of a key; joining states is commutative, associative and idempotent, so messages may
-/// be lost, doubled and late. The ledger of writes is not part of the store: it records what became of
-/// each write.
+/// Leaders exchange the whole state of a key. Joining states is commutative, associative and idempotent, so messages
+/// may be lost, duplicated or delayed. The ledger of writes is not part of the simulated store: it records each write's
+/// outcome.
 struct MultiLeaderStore: Sendable {
     let name: String
     let policy: ConflictPolicy
@@ -16,10 +17,10 @@ struct MultiLeaderStore: Sendable {
     private(set) var keys: [String] = []
     private var places: [String: Int] = [:]
     private(set) var writes = PersistentArray<WriteRecord>()
-    /// The writes that were dropped and not replaced.
+    /// The number of writes that were dropped without being overwritten by a write that had seen them.
     private(set) var lostCount = 0
     var post = MessageQueue()
-    /// When the sites compare what they hold, if that is due.
+    /// When the next anti-entropy comparison is scheduled, if any.
     var comparesAt: Micros?
     /// Revisions at which two sites were last found equal.
     var compared: [[Int]]
@@ -44,9 +45,9 @@ struct MultiLeaderStore: Sendable {
 
     func place(ofKey key: String) -> Int? { places[key] }
 
-    /// A place for a key, for a write of so many bytes.
+    /// Checks the limits for a write of `bytes`, and returns the key's index, adding the key if it is new.
     ///
-    /// - Throws: BadValue (2) beyond what a store takes.
+    /// - Throws: BadValue (2) if a limit of the store is exceeded.
     mutating func admit(_ key: String, bytes: Int) throws(CommandError) -> Int {
         guard !key.isEmpty, key.utf8.count <= 255 else {
             throw .badValue("A key must be a string of 1 to 255 bytes.")
@@ -79,13 +80,13 @@ struct MultiLeaderStore: Sendable {
         if writes[seen].dropped != nil { lostCount -= 1 }
     }
 
-    /// A leader holds this now; the write that made it gets its version.
+    /// Stores a key's new state at a leader, and records the version of the write that produced it.
     mutating func hold(_ state: KeyState, key: Int, at site: Int, after write: Int) {
         sites[site].set(state, forKey: key)
         writes[write].dot = state.seen.map { Dot(site: site, counter: $0[site]) }
     }
 
-    /// A site takes in a state of a key; what it drops is noted.
+    /// Merges a key's state into a site, and records any write that this drops.
     mutating func join(_ state: KeyState, key: Int, at site: Int, now: Micros) {
         if case .register(let theirs) = state { sites[site].clock.observe(theirs.stamp.clock) }
         guard var own = sites[site].state(key) else {
@@ -99,7 +100,7 @@ struct MultiLeaderStore: Sendable {
         sites[site].set(own, forKey: key)
     }
 
-    /// Whether every leader holds the same of every key.
+    /// Whether all leaders have the same state for every key.
     var converged: Bool {
         keys.indices.allSatisfy { key in
             sites.allSatisfy { $0.state(key) == sites[0].state(key) }

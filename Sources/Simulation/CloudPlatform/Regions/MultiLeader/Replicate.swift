@@ -1,8 +1,8 @@
 import SimKernel
 
-/// Leaders replicate to each other, and compare what they hold after a message was lost.
+/// Replication between leaders, and anti-entropy after lost messages.
 extension Platform {
-    /// From a lost message, or a healed link, to the comparison.
+    /// The delay between a lost message or a healed link and the next comparison.
     static let antiEntropyDelay: Micros = .seconds(1)
 
     /// A leader sends its state of a key to all others.
@@ -12,7 +12,7 @@ extension Platform {
         }
     }
 
-    /// - Parameter ways: how often the distance is travelled before the state is there.
+    /// - Parameter ways: The number of one-way trips before the state arrives.
     private mutating func send(store index: Int, key: Int, from: Int, to: Int, ways: Int64) {
         guard let state = regions.stores[index].sites[from].state(key) else { return }
         let (home, there) = (regions.stores[index].sites[from].region, regions.stores[index].sites[to].region)
@@ -24,7 +24,7 @@ extension Platform {
         queue.schedule(.regionMessage(store: index, message: number), at: now + delay)
     }
 
-    /// A link that is cut when the message arrives has lost it.
+    /// The message is lost if its link is cut when it arrives.
     mutating func deliver(store index: Int, message number: Int) {
         guard let message = regions.stores[index].post.take(number) else { return }
         let home = regions.stores[index].sites[message.from].region
@@ -33,15 +33,15 @@ extension Platform {
         regions.stores[index].join(message.state, key: message.key, at: message.to, now: now)
     }
 
-    /// Makes an appointment for a comparison unless there is one.
+    /// Schedules a comparison unless one is already scheduled.
     mutating func compareSoon(store index: Int) {
         guard regions.stores[index].comparesAt == nil else { return }
         regions.stores[index].comparesAt = now + Self.antiEntropyDelay
         queue.schedule(.regionComparison(store: index), at: now + Self.antiEntropyDelay)
     }
 
-    /// Every pair that can talk compares digests: a leader hears what it lacks one and a half round trips later, its
-    /// neighbour's news from third leaders among it (Demers et al. 1987, anti-entropy). Ends once no pair that can talk
+    /// Anti-entropy (Demers et al. 1987): every connected pair compares digests, and a leader receives what it lacks
+    /// one and a half round trips later, including updates from third leaders. It repeats until no connected pair
     /// differs; a cut pair is compared again when its link heals.
     mutating func compareLeaders(store index: Int) {
         regions.stores[index].comparesAt = nil
@@ -64,7 +64,7 @@ extension Platform {
         return lacking?.isEmpty == false
     }
 
-    /// What one leader lacks of another's; nil if they cannot talk, or nothing has changed since they were equal.
+    /// The keys for which `to` lacks updates of `from`; nil if they are disconnected, or unchanged since last equal.
     private func lackedKeys(store index: Int, from: Int, to: Int) -> [Int]? {
         let store = regions.stores[index]
         let (giver, taker) = (store.sites[from], store.sites[to])

@@ -4,9 +4,9 @@ import SimKernel
 struct Site: Sendable, Hashable {
     let region: String
     var clock: SiteClock
-    /// By the key's place in the store; nil for what this site has not heard of.
+    /// By key index; nil for a key that this site has not seen.
     private(set) var states: [KeyState?] = []
-    /// Grows with every change.
+    /// Incremented on every change.
     private(set) var revision = 0
     var writes: UInt32 = 0
 

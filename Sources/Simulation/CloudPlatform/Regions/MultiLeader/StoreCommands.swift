@@ -75,7 +75,7 @@ extension Platform {
 }
 
 extension MultiLeaderStore {
-    /// What a leader shows of a key: values in the order of their versions; none for a key it has not heard of.
+    /// A leader's values for a key, in version order; empty for a key that it has not seen.
     func values(_ key: String, at site: Int) -> [BSONValue] {
         guard let place = place(ofKey: key), let state = sites[site].state(place) else { return [] }
         switch state {
@@ -117,7 +117,7 @@ extension MultiLeaderStore {
         return context
     }
 
-    /// Elements in their order of comparison, equal ones once: two regions may have added the same.
+    /// Sorts the elements and removes duplicates, since two regions may have added the same one.
     private func distinct(_ values: [BSONValue]) -> [BSONValue] {
         var kept: [BSONValue] = []
         for value in values.sorted(by: { BSONValue.compare($0, $1) < 0 }) {

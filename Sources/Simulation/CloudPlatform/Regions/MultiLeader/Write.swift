@@ -6,8 +6,8 @@ import SimKernel
 extension MultiLeaderStore {
     /// A leader accepts a value without asking the others.
     ///
-    /// - Parameter context: what the writer has read, for siblings; without it the write replaces nothing.
-    /// - Throws: BadValue (2) for what the store does not take.
+    /// - Parameter context: The versions that the writer has read, for siblings. Without it the write replaces nothing.
+    /// - Throws: BadValue (2) for a write that exceeds the store's limits or has an invalid context.
     mutating func put(
         _ value: BSONValue, key name: String, at site: Int, context: VersionVector?, now: Micros
     ) throws(CommandError) -> Int {
@@ -91,7 +91,7 @@ extension MultiLeaderStore {
         if case .dotted(let set) = state { set } else { DottedSet(sites: sites.count) }
     }
 
-    /// A context may only speak of writes that were made.
+    /// Rejects a context that refers to versions that were never written.
     private func check(_ context: VersionVector, key: Int) throws(CommandError) {
         for site in sites.indices {
             var made: UInt32 = 0

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// One acknowledged write, as an observer outside of all sites knows it.
+/// One acknowledged write, as seen by a global observer.
 struct WriteRecord: Sendable, Hashable {
     enum Kind: String, Sendable, Hashable {
         case put
@@ -11,18 +11,18 @@ struct WriteRecord: Sendable, Hashable {
     }
 
     let kind: Kind
-    /// Place in the store's keys.
+    /// An index into the store's keys.
     let key: Int
-    /// Place of the region in the store's list.
+    /// An index into the store's sites.
     let site: Int
     let time: Micros
     /// What was put, added or removed; the amount of an increment.
     let value: BSONValue
-    /// What the site showed as the writer came: the write that this one knowingly replaces.
+    /// The write that the site held when this one arrived, and which this one therefore knowingly replaces.
     let seen: Int?
-    /// Its version, where versions are counted.
+    /// Its version, for policies that use version vectors.
     var dot: Dot?
-    /// Where the write stands in the order of a last-writer-wins store.
+    /// Its stamp, in a last-writer-wins store.
     var stamp: Stamp?
     /// Whether a write that had seen it has a later stamp.
     var isReplaced = false

@@ -1,12 +1,12 @@
 import SimKernel
 
-/// What became of an acknowledged write.
+/// The outcome of an acknowledged write.
 enum WriteResolution: Sendable, Hashable {
     /// Some leader shows it, or counts it.
     case visible
-    /// A later write had seen it.
+    /// It was replaced by a later write that had seen it.
     case overwritten
-    /// It was dropped for a write that did not know of it, or that it had itself replaced.
+    /// It lost to a concurrent write, or to an earlier write that it was meant to replace.
     case lost(to: Int, because: Reason)
 
     enum Reason: String, Sendable, Hashable {
@@ -26,7 +26,7 @@ enum WriteResolution: Sendable, Hashable {
 }
 
 extension MultiLeaderStore {
-    /// The fate of every write from `first` on, in the order of writing. Takes time in proportion to those writes.
+    /// The outcome of every write from `first` on, in write order. Linear in the number of those writes.
     func fates(from first: Int = 0) -> [WriteResolution] {
         switch policy {
         case .lastWriterWins: return registerFates(from: first)
@@ -46,7 +46,7 @@ extension MultiLeaderStore {
         }
     }
 
-    /// Whether a write had seen the other one, or what followed from it.
+    /// Whether `write` had seen `earlier`, directly or through a chain of writes.
     private func follows(_ write: Int, _ earlier: Int) -> Bool {
         var step = writes[write].seen
         while let index = step, index >= earlier {

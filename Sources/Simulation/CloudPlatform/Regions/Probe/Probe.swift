@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A client that measures: what it tried, and what came of it.
+/// A measuring client, with its operations and their outcomes.
 struct Probe: Sendable {
     struct Operation: Sendable, Hashable {
         let isWrite: Bool
@@ -13,13 +13,13 @@ struct Probe: Sendable {
         var state: State
         /// How stale a read's answer was; nil for a fresh one.
         var staleness: Micros?
-        /// The session of a write that may be sent again, and its number in it.
+        /// The session and transaction number of a retryable write.
         var transaction: ProbeSessions.Transaction?
         var isRetry = false
     }
 
     enum State: Sendable, Hashable {
-        /// On its way to a leader of a store, by its place, or to the cluster.
+        /// In transit to the store's leader with this index, or to the cluster if it is nil.
         case sent(leader: Int?)
         /// The cluster has not answered yet.
         case waiting(OperationID)
@@ -33,7 +33,7 @@ struct Probe: Sendable {
         case failure(code: Int32)
     }
 
-    /// A kind of failure, with the first one's words.
+    /// A kind of failure, with the message of its first occurrence.
     struct Failure: Sendable, Hashable {
         let code: Int32
         let name: String
@@ -41,7 +41,7 @@ struct Probe: Sendable {
     }
 
     let specification: ProbeSpecification
-    /// Place of the target's log.
+    /// The index of the target's log.
     let log: Int
     let began: Micros
     var operations = PersistentArray<Operation>()
@@ -55,7 +55,7 @@ struct Probe: Sendable {
         began = time
     }
 
-    /// Whether the cluster has not answered an operation yet, and the client still has time. Asked often.
+    /// Whether an operation is still unanswered and has not timed out. Called on every poll, so it must be cheap.
     func waits(_ operation: Int, at now: Micros, for cluster: borrowing Cluster) -> Bool {
         guard case .waiting(let command) = operations[operation].state else { return false }
         return !cluster.hasAnswered(command) && now - operations[operation].started < specification.timeout

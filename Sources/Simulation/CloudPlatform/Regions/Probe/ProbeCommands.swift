@@ -4,12 +4,12 @@ import ShardCluster
 import SimKernel
 
 extension ProbeSpecification {
-    /// Whether a success means that the write was acknowledged: not so with `w: 0`.
+    /// Whether writes are acknowledged, which is false for `w: 0`.
     var acknowledges: Bool { writeOptions["writeConcern"]?.document?["w"]?.int64 != 0 }
 }
 
 extension Probe {
-    /// A write sets the number that reads look for and adds it to the document's list, so that a lost one is missed.
+    /// A write sets the number that reads check, and appends it to the document's list so that a loss can be detected.
     func command(_ operation: Int, on namespace: Namespace) -> BSONDocument {
         let entry = operations[operation]
         let filter: BSONDocument = ["_id": .string(specification.key(entry.key))]
@@ -38,16 +38,16 @@ extension Probe {
     }
 }
 
-/// What a reply of the cluster says to a probe.
+/// Reads the cluster's replies for a probe.
 enum ProbeReply {
-    /// The command's error, or the first of its writes, or of its write concern.
+    /// The command's error, or else its first write error, or else its write concern error.
     static func error(in reply: BSONDocument) -> CommandError? {
         guard reply["ok"]?.double == 1 else { return CommandError(reply: reply) }
         let error = reply["writeErrors"]?.array?.first?.document ?? reply["writeConcernError"]?.document
         return error.map { CommandError(reply: $0) }
     }
 
-    /// The number of the write that a found document shows; nil where there is none.
+    /// The write number in the document that a read found; nil if it found none.
     static func number(in reply: BSONDocument) -> Int? {
         reply["cursor"]?.document?["firstBatch"]?.array?.first?.document?["n"]?.int64.map { Int($0) }
     }

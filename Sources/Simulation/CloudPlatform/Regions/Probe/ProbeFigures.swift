@@ -2,9 +2,9 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What a probe's finished operations come to.
+/// Statistics of a probe's completed operations.
 struct ProbeFigures {
-    /// Those that ended and began in the window.
+    /// The completed operations that started in the window.
     private var ended: [(operation: Probe.Operation, outcome: Probe.Outcome, latency: Micros)] = []
 
     init(_ probe: Probe, window: Window) {
@@ -14,7 +14,7 @@ struct ProbeFigures {
         }
     }
 
-    /// attempts, successes, failures, availability: the part of the attempts that succeeded; null before any ended.
+    /// Attempts, successes, failures and availability (successes / attempts, or null if there are none).
     func counts(writes: Bool? = nil) -> BSONDocument {
         let chosen = ended.filter { writes == nil || $0.operation.isWrite == writes }
         let good = chosen.filter { $0.outcome == .success }.count
@@ -25,7 +25,7 @@ struct ProbeFigures {
         ]
     }
 
-    /// Nearest rank over the successes, in milliseconds.
+    /// Nearest-rank latency percentiles of the successful operations, in milliseconds.
     func latencies(writes: Bool) -> BSONDocument {
         let samples = ended.filter { $0.operation.isWrite == writes && $0.outcome == .success }
             .map { $0.latency.inSeconds * 1_000 }

@@ -1,21 +1,21 @@
 import ShardCluster
 import SimKernel
 
-/// The writes that probes have made to one target, from any probe. Reads are judged against them.
+/// All probes' writes to one target. Reads are checked against this log for staleness.
 struct ProbeLog: Sendable {
     struct Write: Sendable, Hashable {
         /// Nil for the insert of a new document, which no read looks for.
         let key: Int?
         let started: Micros
-        /// When the client had its answer; nil before, and for good if it failed.
+        /// When the client received the acknowledgement; nil until then, and forever if the write failed.
         var acknowledged: Micros?
-        /// The write in a store's ledger.
+        /// The write's index in a store's ledger.
         var stored: Int?
     }
 
     let target: ProbeSpecification.Target
     private(set) var writes = PersistentArray<Write>()
-    /// Numbers of the writes to each key that went to each leader, in the order of starting.
+    /// Write numbers by key and leader, in start order.
     private var chains: [[[Int]]] = []
 
     init(target: ProbeSpecification.Target) { self.target = target }
@@ -34,11 +34,10 @@ struct ProbeLog: Sendable {
 
     mutating func acknowledge(_ number: Int, at time: Micros) { writes[number].acknowledged = time }
 
-    /// How long before a read began the first acknowledged write to its key was there that the read does not know of;
-    /// nil for a read that knows them all.
+    /// How long before a read started the oldest write that it missed was acknowledged; nil if it missed none.
     ///
-    /// Knowing a leader's write implies knowing all earlier ones there: each chain is walked from its end, until
-    /// what is left started too early to have been overtaken on the way.
+    /// Seeing a leader's write implies seeing all earlier ones at that leader. So each chain is walked backwards only
+    /// until the remaining writes started too early to have been reordered in transit.
     func staleness(of key: Int, readAt start: Micros, knows: (Int) -> Bool) -> Micros? {
         guard key < chains.count else { return nil }
         var oldest: Micros?
@@ -57,8 +56,8 @@ struct ProbeLog: Sendable {
         return oldest.map { start - $0 }
     }
 
-    /// What a read that shows one write knows: all but the writes that began after that one was acknowledged. Nothing
-    /// if it shows none; all if it shows one that has not been acknowledged yet.
+    /// The writes that a read has seen if it returns `shown`: all but those that started after `shown` was
+    /// acknowledged. It has seen none if it returns nothing, and all if `shown` has not been acknowledged yet.
     func known(showing shown: Int?) -> (Int) -> Bool {
         guard let shown, writes.indices.contains(shown) else { return { _ in false } }
         guard let limit = writes[shown].acknowledged else { return { _ in true } }

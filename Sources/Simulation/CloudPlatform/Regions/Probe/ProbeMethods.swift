@@ -53,7 +53,7 @@ extension Platform {
         return document
     }
 
-    /// Acknowledged writes that are not there any more; nil if the cluster cannot be asked now.
+    /// The number of acknowledged writes that have been lost; nil if the cluster cannot be queried now.
     private mutating func lostWrites(of probe: Probe, _ acknowledged: [Int], cluster: inout Cluster) -> Int? {
         guard probe.specification.inserts, case .collection(let namespace) = probe.specification.target,
             hasCluster, !acknowledged.isEmpty
@@ -68,7 +68,7 @@ extension Platform {
         return acknowledged.count { !present.contains(Int64($0)) }
     }
 
-    /// Those of some acknowledged writes of a log that are not there any more; nil if the cluster cannot be asked now.
+    /// The writes among `acknowledged` that have been lost; nil if the cluster cannot be queried now.
     mutating func lostWrites(_ log: ProbeLog, _ acknowledged: [Int], cluster: inout Cluster) -> [Int]? {
         switch log.target {
         case .store(let index):

@@ -1,7 +1,7 @@
 import ShardCluster
 import SimKernel
 
-/// What is sampled of a probe: its operations that ended in the last interval.
+/// The metrics of a probe's operations that ended in the last interval.
 struct ProbeSample: Sendable {
     private var answered = 0
     private var failed = 0
@@ -13,7 +13,7 @@ struct ProbeSample: Sendable {
 
     init(_ probe: Probe, since: Micros) {
         sent = probe.operations.count
-        // Of those that began earlier none is still open.
+        // Operations that started before this have already ended.
         let earliest = since &- probe.specification.timeout &- RegionLatency.farthest
         for operation in probe.operations.reversed().prefix(while: { $0.started >= earliest }) {
             guard case .ended(let outcome, let time) = operation.state, time > since else { continue }

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A probe's operations on a multi-leader store, as the store's policy has them: a put or an increment, and a read.
+/// A probe's reads and writes on a multi-leader store. The kind of write depends on the store's policy.
 extension Platform {
     mutating func atLeader(_ site: Int, of store: Int, _ index: Int, _ operation: Int) -> Probe.Outcome {
         let entry = regions.probes[index].operations[operation]
@@ -41,7 +41,7 @@ extension Platform {
 }
 
 extension MultiLeaderStore {
-    /// A probe's write: a client that has read what its leader shows, and writes its number.
+    /// A probe's write, as from a client that has just read the key at this leader.
     mutating func probe(_ number: Int64, key: String, at site: Int, now: Micros) throws(CommandError) -> Int {
         switch policy {
         case .counter: return try increment(1, key: key, at: site, now: now)

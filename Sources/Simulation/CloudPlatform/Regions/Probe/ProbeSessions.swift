@@ -1,10 +1,10 @@
 import BSON
 import SimKernel
 
-/// A driver's pool of sessions: a write takes one that no other write is using, and gives it back with its answer.
+/// A driver's session pool: a write checks out an unused session and returns it with its answer.
 struct ProbeSessions: Sendable {
     struct Transaction: Sendable, Hashable {
-        /// The session's place in the pool.
+        /// The session's index in the pool.
         let session: Int
         let number: Int64
     }
@@ -19,7 +19,7 @@ struct ProbeSessions: Sendable {
         return Transaction(session: session, number: numbers[session])
     }
 
-    /// One whose last write was never answered is not used again: that write may still take effect.
+    /// Returns a session to the pool. Not called for an unanswered write, which may still take effect.
     mutating func end(_ transaction: Transaction) { free.append(transaction.session) }
 
     func fields(_ transaction: Transaction) -> BSONDocument {

@@ -3,10 +3,10 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a probe does: reads and writes at a pace, from a region, to one target.
+/// A probe's settings: its read and write rates, its region and its target.
 struct ProbeSpecification: Sendable, Hashable {
     enum Target: Sendable, Hashable {
-        /// A multi-leader store, by its place.
+        /// A multi-leader store, by its index.
         case store(Int)
         case collection(Namespace)
     }
@@ -23,17 +23,17 @@ struct ProbeSpecification: Sendable, Hashable {
     /// Keys that the operations spread over: "probe-1", "probe-2" and so on.
     let keys: Int
     let duration: Micros
-    /// When a client gives up.
+    /// How long the client waits for an answer.
     let timeout: Micros
-    /// Whether an operation on a collection is sent once more after an error that may pass, as drivers do by default.
+    /// Whether an operation on a collection is retried once after a transient error, as drivers do by default.
     let retries: Bool
-    /// What each read and write to a collection carries.
+    /// Fields added to each read command and each write command on a collection.
     let readOptions: BSONDocument
     let writeOptions: BSONDocument
 
-    /// Operations of one probe.
+    /// The maximum number of operations per probe.
     static let operationLimit: Int64 = 20_000
-    /// Operations per second; a slower one would come after the sandbox's end.
+    /// The lowest rate in operations per second. Below it, the next operation could fall after the sandbox's end.
     static let minRate = 0.001
 
     func key(_ index: Int) -> String { "probe-\(index + 1)" }

@@ -6,7 +6,7 @@ struct ProbeTally: Sendable {
     private(set) var failures: Int64 = 0
     private(set) var staleReads: Int64 = 0
     private(set) var maxStaleness: Micros = 0
-    /// Of the last operation that succeeded.
+    /// The latency of the last successful operation.
     private(set) var lastLatency: Micros?
 
     mutating func add(_ operation: Probe.Operation, _ outcome: Probe.Outcome, at time: Micros) {

@@ -5,7 +5,7 @@ import SimKernel
 
 /// A probe's operations, from the client to the target and back.
 extension Platform {
-    /// Between two questions whether the cluster has answered.
+    /// The interval between polls for the cluster's reply.
     private static let pollPause: Micros = .milliseconds(5)
 
     mutating func startProbe(_ specification: ProbeSpecification) -> Int {
@@ -20,7 +20,7 @@ extension Platform {
         return index
     }
 
-    /// Sends one operation, and makes the next one's appointment: the pace does not wait for answers.
+    /// Sends one operation and schedules the next. The loop is open: it does not wait for answers.
     mutating func sendProbe(_ index: Int, writes: Bool) {
         let specification = regions.probes[index].specification
         guard now < regions.probes[index].ends else { return }
@@ -67,7 +67,7 @@ extension Platform {
         }
     }
 
-    /// The operation has come to its target.
+    /// Handles an operation's arrival at its target.
     mutating func arriveProbe(_ index: Int, operation: Int, cluster: inout Cluster) {
         guard case .sent(let leader) = regions.probes[index].operations[operation].state else { return }
         switch regions.probes[index].specification.target {
@@ -83,7 +83,7 @@ extension Platform {
         }
     }
 
-    /// The client has its answer, or asks once more, or gives up.
+    /// Completes an answered operation, polls again, or times out.
     mutating func answerProbe(_ index: Int, operation: Int, cluster: inout Cluster) {
         if regions.probes[index].waits(operation, at: now, for: cluster) {
             return queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.pollPause)
@@ -120,14 +120,14 @@ extension Platform {
         }
     }
 
-    /// A command, or the reply, between a probe's region and the cluster's.
+    /// Records the traffic of a command or reply between a probe's region and the cluster's.
     private mutating func noteTraffic(_ document: BSONDocument, of index: Int) {
         let specification = regions.probes[index].specification
         noteTraffic(
             document.bytes.count, from: specification.region, to: configuration.region.name, for: specification.name)
     }
 
-    /// A write that is acknowledged can be sent again, as drivers do by default.
+    /// Gives an acknowledged write a session, so that it can be retried as drivers do by default.
     private mutating func takeSession(_ index: Int, _ operation: Int) {
         let specification = regions.probes[index].specification
         let entry = regions.probes[index].operations[operation]
@@ -135,7 +135,7 @@ extension Platform {
         regions.probes[index].operations[operation].transaction = regions.probes[index].sessions.begin(&generator)
     }
 
-    /// The driver sends an operation once more when its answer says that it may work then.
+    /// Retries an operation once after a retryable error. Returns false if it cannot be retried.
     private mutating func sendAgain(_ index: Int, _ operation: Int, after latency: Micros) -> Bool {
         let specification = regions.probes[index].specification
         let entry = regions.probes[index].operations[operation]
@@ -167,7 +167,7 @@ extension Platform {
         send(outcome, to: index, operation, from: configuration.region.name, after: latency)
     }
 
-    /// A read of a register, or of a document, that shows one write.
+    /// Records the staleness of a read of a register or document that returned the write `number`.
     mutating func judge(_ index: Int, _ operation: Int, showing number: Int?) {
         let entry = regions.probes[index].operations[operation]
         let log = regions.logs[regions.probes[index].log]
@@ -189,7 +189,7 @@ extension Platform {
         queue.schedule(.probeAnswer(probe: index, operation: operation), at: there)
     }
 
-    /// The client waits until its time is over.
+    /// Fails the operation when its timeout expires.
     private mutating func giveUp(_ index: Int, _ operation: Int, _ error: CommandError) {
         let outcome = regions.probes[index].note(error)
         regions.probes[index].operations[operation].state = .answered(outcome)

@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What users in several regions have lived through: latency and staleness by region, and what an outage cost.
+/// The report on users in several regions: latency and staleness by region, and the impact of an outage.
 extension Platform {
     mutating func regionReport(
         _ users: RegionUsers, _ window: Window, quickMs: Double, cluster: inout Cluster
@@ -28,7 +28,7 @@ extension Platform {
         return document
     }
 
-    /// From the first to the last acknowledgement that did not hold.
+    /// The time between the acknowledgements of the first and the last lost write.
     private func span(of lost: [Int], in log: Int) -> Micros {
         let times = lost.compactMap { regions.logs[log].writes[$0].acknowledged }
         guard let first = times.min(), let last = times.max() else { return 0 }
@@ -79,8 +79,7 @@ extension Platform {
         }
     }
 
-    /// What the users of all regions together felt of an outage: failures, and the longest time without an answer,
-    /// which is the recovery time as they see it.
+    /// An outage as all regions' users saw it: failures, and the longest time without an answer (the recovery time).
     private func outage(_ ended: [PoolRun.Ended]) -> BSONDocument {
         let good = ended.lazy.filter { $0.problem == nil }.count
         return [

@@ -3,24 +3,24 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// Users in several regions who read and write one collection, each region through a connection string of its own.
+/// Users in several regions who read and write one collection. Each region can have its own connection string.
 struct RegionUsers: Sendable {
     struct Place: Sendable, Hashable {
         let region: String
         let users: Int
-        /// The run of this region's users, by its place in the book of pools.
+        /// The index of this region's run in `PoolRegistry.runs`.
         let run: Int
     }
 
     let name: String
     let namespace: Namespace
     let places: [Place]
-    /// Place of the collection's log of writes.
+    /// The index of the collection's write log.
     let log: Int
 
     static let limit = 64
     static let placeLimit = 12
-    /// Milliseconds within which an answer counts as quick, unless a report is asked for another limit.
+    /// An answer counts as quick within this many milliseconds.
     static let quick = 100.0
 
     func hash(into trace: inout TraceHash) {
@@ -47,7 +47,7 @@ extension Platform {
             pools.runs.count + requests.count <= PoolRegistry.runLimit
         else { throw .badValue("A sandbox can create at most \(PoolRegistry.runLimit) pools and runs.") }
         let namespace = try Namespace(parsing: try options.string("collection") ?? "app.items")
-        // Everything is read before anything begins: a mistake in the last region leaves nothing of the first.
+        // Validate everything before starting anything, so that an error in one region leaves no other running.
         var parts: [(client: ClientSpecification, run: BSONDocument)] = []
         for request in requests {
             let client = try clientSpecification(
@@ -81,7 +81,7 @@ extension Platform {
         users.places.contains { now < pools.runs[$0.run].ends || pools.runs[$0.run].open > 0 }
     }
 
-    /// Users who begin again under a name that is free again get new clients.
+    /// Closes the clients of earlier users with this name, so that the name can be reused.
     private mutating func closeClients(ofUsers name: String) {
         guard let users = regions.users.last(where: { $0.name == name }) else { return }
         for place in users.places {

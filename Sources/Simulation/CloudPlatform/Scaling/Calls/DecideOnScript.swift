@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 import SimKernel
 
-/// `scaler.decide`: a policy over a script of figures, without anything being scaled.
+/// `scaler.decide`: a dry run of a policy over scripted metrics.
 extension Platform {
     private static let rowLimit = 1_000
     private static let instanceLimit = 200
@@ -27,7 +27,7 @@ extension Platform {
     private static let instance =
         [
             MethodOption("ready", .flag, "Whether it is ready.", default: "true"),
-            MethodOption("cores", .number(0.001...1_024), "Its processors.", default: "1"),
+            MethodOption("cores", .number(0.001...1_024), "Number of CPUs.", default: "1"),
             MethodOption("memoryGiB", .number(0.001...65_536), "Its memory, in GiB.", default: "1"),
         ] + metrics
 
@@ -35,10 +35,10 @@ extension Platform {
         MethodOption($0.rawValue, .number(0...1e9), $0.isUtilisation ? "Percent." : "Per second.")
     }
 
-    /// `{ policy, ..., size, script: [{ at, size, cpu, instances: [{ cpu, ready }], refuse }] }`.
+    /// Takes `{ policy, ..., size, script: [{ at, size, cpu, instances: [{ cpu, ready }], refuse }] }`.
     ///
-    /// Each row is one evaluation, at its `at` or one interval after the row before. The number of instances follows the
-    /// decisions, at once, unless a row says `size`; a row with `refuse` lets the action fail for that reason.
+    /// Each row is one evaluation, at its `at` or one interval after the previous row. Decisions change the number of
+    /// instances immediately, unless a row sets `size`. A row with `refuse` makes the action fail for that reason.
     func decideOnScript(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0, refusesUnknown: false)
         let rows = try options.documents("script")

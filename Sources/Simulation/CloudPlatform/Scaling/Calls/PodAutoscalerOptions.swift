@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The fields of a HorizontalPodAutoscaler, in short.
+/// Reads a simplified form of a HorizontalPodAutoscaler's fields.
 extension ScalerOptions {
     private static let maxWindow: Micros = .hours(1)
     private static let maxPeriod: Micros = .minutes(30)
@@ -93,7 +93,7 @@ extension ScalerOptions {
     }
 }
 
-/// Options that also have the name that Kubernetes uses.
+/// Options that can also be given under their Kubernetes names.
 extension Options {
     func integer(_ key: String, or alias: String) throws(CommandError) -> Int64? {
         guard document[alias] != nil else { return try integer(key) }
@@ -101,7 +101,7 @@ extension Options {
         return try integer(alias)
     }
 
-    /// The value of `period`, or of `periodSeconds` as a duration.
+    /// The value of `key`, or of its alias in seconds: `period` or `periodSeconds`.
     fileprivate func duration(_ key: String) throws(CommandError) -> BSONValue? {
         guard let seconds = try integer(key + "Seconds") else { return value(key) }
         try refuseBoth(key, key + "Seconds")

@@ -40,7 +40,7 @@ extension Platform {
         return .document(status(of: scaler))
     }
 
-    /// Requests stand in one place: with the service, where it states them.
+    /// Rejects resource requests on the scaler if the service already has its own.
     private func checkResources(of policy: ScalingPolicy, _ target: ScalingTarget) throws(CommandError) {
         guard policy.specifiesResources, case .service(let name) = target else { return }
         guard traffic.services[try traffic.place(ofService: name)].settings.resources.isEmpty else {
@@ -50,7 +50,7 @@ extension Platform {
         }
     }
 
-    /// What is not given stays; with another policy all that belongs to the old one goes.
+    /// Omitted options keep their values. Switching the policy discards all settings of the old one.
     mutating func configureScaler(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let index = try scalerIndex(arguments)
         let options = try arguments.options(1, refusesUnknown: false)

@@ -1,14 +1,14 @@
 import ShellSyntax
 import SimKernel
 
-/// What a scaler can be set to. Which options count depends on its policy.
+/// A scaler's options. Which of them apply depends on its policy.
 extension ScalerOptions {
     static let common: [MethodOption] = [
         MethodOption(
             "target", .text, "What it scales: \"nodes\", \"service/NAME\" or \"database/NAME\"."),
-        MethodOption("policy", .choice(ScalingPolicy.names), "How it decides."),
-        MethodOption("min", .integer(1...ScalingBounds.countLimit), "Fewest instances.", default: "1"),
-        MethodOption("max", .integer(1...ScalingBounds.countLimit), "Most instances.", default: "10"),
+        MethodOption("policy", .choice(ScalingPolicy.names), "The scaling policy."),
+        MethodOption("min", .integer(1...ScalingBounds.countLimit), "Minimum number of instances.", default: "1"),
+        MethodOption("max", .integer(1...ScalingBounds.countLimit), "Maximum number of instances.", default: "10"),
         MethodOption(
             "interval", .span(.seconds(1 as Int64) ... .hours(24)),
             "Time between evaluations: 5 s, 60 s for TARGET_TRACKING, 15 s for HPA."),
@@ -17,7 +17,7 @@ extension ScalerOptions {
             "How long a new instance may take to become ready.", default: "\"10m\""),
     ]
 
-    /// By policy.
+    /// The options specific to each policy.
     static let own: [String: [MethodOption]] = [
         "AUTOMATIC": [
             MethodOption(
@@ -60,7 +60,7 @@ extension ScalerOptions {
         ] + ContainerResources.options,
     ]
 
-    /// Of all policies, each once.
+    /// The options of all policies, without duplicates.
     static let all: [MethodOption] = {
         var seen: Set<String> = []
         return (common + ScalingPolicy.names.flatMap { own[$0] ?? [] }).filter { seen.insert($0.name).inserted }
@@ -106,7 +106,7 @@ extension ScalerOptions {
     private static let limit = [
         MethodOption("type", .choice(ScalingRates.Limit.Kind.allCases.map(\.rawValue)), "The unit of value."),
         MethodOption("value", .integer(1...1_000_000), "How many pods, or percent of them, in a period."),
-        MethodOption("period", .span(1 ... .minutes(30)), "The period.", default: "\"15s\""),
+        MethodOption("period", .span(1 ... .minutes(30)), "The period that the limit applies to.", default: "\"15s\""),
         MethodOption("periodSeconds", .integer(1...1_800), "The same in seconds, as in Kubernetes."),
     ]
 }

@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 import SimKernel
 
-/// Reads what a learner sets a scaler to, and refuses what contradicts itself.
+/// Reads and validates a scaler's options.
 struct ScalerOptions {
     let options: Options
 
@@ -113,8 +113,9 @@ struct ScalerOptions {
         return rule
     }
 
-    /// `{ cpu: { up: 80, down: 30 }, queryRate: 1000 }`; what is left out is not looked at. A single number is the upper
-    /// trigger: 30 of 100 is the lower one of a utilisation, three tenths that of a rate.
+    /// Reads `{ cpu: { up: 80, down: 30 }, queryRate: 1000 }`; omitted metrics are ignored. A single number is the
+    /// upper trigger. The lower one defaults to 3/8 of it (at most 30%) for a utilisation, and to 3/10 of it for a
+    /// rate.
     private func triggers(_ given: Options) throws(CommandError) -> [TriggerRule.Trigger] {
         var triggers: [TriggerRule.Trigger] = []
         for name in given.document.keys {

@@ -7,7 +7,7 @@ package struct CapacitySample: Sendable, Equatable {
     package internal(set) var end: Micros
     /// The mean over the interval.
     package internal(set) var demand = 0.0
-    /// Of the instances that were ready at the end.
+    /// The capacity of the instances that were ready at the end.
     package internal(set) var capacity = 0.0
     package internal(set) var ready = 0
     /// The most instances that were starting, and the highest capacity including them.
@@ -95,7 +95,7 @@ struct CapacityLog: Sendable {
         var requests = 0.0
         var failed = 0.0
 
-        /// Takes over newer counts, and returns the increase.
+        /// Stores the new counts, and returns the increase.
         mutating func advance(to new: Counts) -> Counts {
             defer { self = new }
             guard new.since == since else { return new }
@@ -104,9 +104,9 @@ struct CapacityLog: Sendable {
     }
 
     private var histories: [CapacityHistory] = []
-    /// By the index of the client.
+    /// Indexed by client.
     var clients: [Counts] = []
-    /// By the index of the service.
+    /// Indexed by service.
     var arrivals: [Int64] = []
     var elastic = Counts()
 

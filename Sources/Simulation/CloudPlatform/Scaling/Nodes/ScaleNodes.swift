@@ -36,7 +36,7 @@ extension Platform {
         count > size ? addNodes(count - size) : removeNodes(size - count, because: reason)
     }
 
-    /// Nodes that are about to leave stay; the others are ordered.
+    /// Cancels pending removals first, and launches new nodes for the rest.
     private mutating func addNodes(_ count: Int) -> String? {
         let leaving = nodes.nodes.filter(\.isLeaving).prefix(count)
         let missing = count - leaving.count
@@ -64,7 +64,7 @@ extension Platform {
         return "auto-\(number)"
     }
 
-    /// An ordered node runs, and joins.
+    /// Adds a launched node to the cluster once it is running.
     mutating func finishLaunch(_ id: Int) {
         guard let place = scaling.provider.launches.firstIndex(where: { $0.id == id }) else { return }
         let launch = scaling.provider.launches.remove(at: place)
@@ -86,7 +86,7 @@ extension Platform {
         return "10.0.\(1 + number / 250 % 250).\(number % 250 + 1)"
     }
 
-    /// Orders are taken back first, then the youngest nodes leave.
+    /// Cancels pending launches first, then removes the newest nodes.
     private mutating func removeNodes(_ count: Int, because reason: String) -> String? {
         let cancelled = min(count, scaling.provider.launches.count)
         let going = nodes.nodes.filter { !$0.isLeaving }.suffix(count - cancelled)
@@ -123,7 +123,7 @@ extension Platform {
         startRebalance(plan(RebalancePlan.Request(rebalancing.settings)), because: reason)
     }
 
-    /// Orders that did not come in time are taken back, and who could not leave stays.
+    /// Cancels the launches and removals that are still pending after a timeout.
     mutating func abandonNodesResize() {
         scaling.provider.release(scaling.provider.launches.count)
         scaling.provider.launches = []

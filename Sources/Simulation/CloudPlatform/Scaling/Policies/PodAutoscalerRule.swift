@@ -2,12 +2,12 @@ import SimKernel
 
 /// The Kubernetes HorizontalPodAutoscaler (autoscaling/v2).
 ///
-/// Each metric proposes a count, the largest counts; it is stabilised over a window, limited in its rate, and kept
-/// within minimum and maximum. Ready pods, missing metrics and the order of the steps are as in its controller.
+/// Each metric proposes a count, and the largest wins. It is stabilised over a window, rate-limited, and clamped to the
+/// minimum and maximum. Unready pods, missing metrics and the order of the steps follow the real controller.
 struct PodAutoscalerRule: ScalingRule {
     struct Metric: Sendable, Hashable {
         enum Target: Sendable, Hashable {
-            /// Of what the pods request, of 100.
+            /// A percentage of the pods' resource requests.
             case utilisation(Double)
             /// The mean over pods.
             case value(Double)
@@ -19,12 +19,12 @@ struct PodAutoscalerRule: ScalingRule {
 
     /// At least one.
     var metrics: [Metric]
-    /// Of pods that state none themselves; without any, what an instance has.
+    /// The default for pods that specify no resources. If it is empty too, the instance's size is used.
     var resources = ContainerResources()
     var tolerance = 0.1
     var up = ScalingRates.standardUp
     var down = ScalingRates.standardDown
-    /// What was recommended, within the longer of both windows.
+    /// Past recommendations within the longer of the two stabilisation windows.
     private var recommendations: [(at: Micros, count: Int)] = []
 
     init(metrics: [Metric]) { self.metrics = metrics }
@@ -87,7 +87,7 @@ struct PodAutoscalerRule: ScalingRule {
         return (largest.count, largest.reason, seen)
     }
 
-    /// Up to the least that was recommended within the window for going up, down to the most within that for down.
+    /// Scales up only to the lowest recommendation in the scale-up window, and down only to the highest in its window.
     private mutating func stabilised(_ proposed: Int, _ observed: ScalingMetrics) -> Int {
         let now = observed.at
         if recommendations.isEmpty { recommendations.append((now, observed.size)) }

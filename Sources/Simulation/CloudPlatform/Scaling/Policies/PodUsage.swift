@@ -1,14 +1,14 @@
 /// One metric over the pods, and the count that it proposes.
 struct PodUsage {
-    /// What it ought to be.
+    /// The metric's target value.
     let target: Double
-    /// Usage of each pod that reports it, as a part of 100 of its request or as a plain value. For CPU a pod has to be
-    /// ready, since its start says nothing of its load.
+    /// The usage of each pod that reports it, as a percentage of its request or as a raw value. For CPU only ready pods
+    /// count, because usage during startup does not reflect the load.
     private var reported: [Double] = []
     private var missing = 0
     private var unready = 0
     private let size: Int
-    /// What a pod without a metric is assumed to use when the others would be reduced.
+    /// The usage assumed for a pod without the metric when scaling down.
     private let assumedForMissing: Double
 
     init(_ metric: PodAutoscalerRule.Metric, _ observed: ScalingMetrics, _ resources: ContainerResources) {
@@ -31,7 +31,7 @@ struct PodUsage {
         }
     }
 
-    /// A part of an instance as a part of what the pod requests.
+    /// Converts a percentage of the instance's size to a percentage of the pod's request.
     private static func ofRequest(
         _ percent: Double, _ metric: ScalingMetric, _ instance: InstanceFigures,
         _ common: ContainerResources
@@ -48,10 +48,10 @@ struct PodUsage {
         return 100 * used / (request ?? limit ?? has)
     }
 
-    /// The reported mean and the count, or nil if no ready pod reports the metric.
+    /// The reported mean and the proposed count, or nil if no ready pod reports the metric.
     ///
-    /// Going up, pods that do not report it or are not ready count as idle; going down, those that do not report it count
-    /// as fully used. If that turns the direction, nothing is done.
+    /// When scaling up, unready pods and pods without the metric count as idle. When scaling down, pods without the
+    /// metric count as fully used. If that reverses the direction, the size stays unchanged.
     func proposal(tolerance: Double) -> (mean: Double, count: Int)? {
         guard !reported.isEmpty else { return nil }
         let sum = reported.reduce(0, +)
@@ -74,6 +74,6 @@ struct PodUsage {
         return (mean, turns ? size : proposed)
     }
 
-    /// Up, to a whole pod; an excess that only the arithmetic made does not count.
+    /// Rounds up to a whole pod, ignoring floating-point error.
     private func rounded(_ pods: Double) -> Int { Int(min((pods - 1e-9).rounded(.up), 1e9)) }
 }

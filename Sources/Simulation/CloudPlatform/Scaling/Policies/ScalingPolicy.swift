@@ -1,6 +1,6 @@
 import SimKernel
 
-/// What a policy wants, before bounds and cooldowns.
+/// A policy's recommendation, before bounds and cooldowns apply.
 struct ScalingRecommendation: Sendable {
     let count: Int
     let reason: String
@@ -9,7 +9,7 @@ struct ScalingRecommendation: Sendable {
 
 /// A rule that says how many instances there should be.
 protocol ScalingRule: Sendable {
-    /// Called once for each evaluation; `observed.size` instances are its base.
+    /// Called once per evaluation, with `observed.size` as the current count.
     mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
         -> ScalingRecommendation
     func hash(into trace: inout TraceHash)
@@ -24,13 +24,13 @@ struct ScalingHistory: Sendable, Hashable {
         let to: Int
     }
 
-    /// Actions that did not fail, of the last `span`; the oldest first.
+    /// The actions within the last `span` that did not fail, oldest first.
     private(set) var changes: [Change] = []
-    /// When the last one up and the last one of any kind were made, or completed where the policy counts from there.
+    /// The last scale-up and scale-down. `at` is the start time, or the completion time for target tracking.
     var lastUp: Change?
     var lastDown: Change?
 
-    /// The Kubernetes API allows a policy no longer period.
+    /// The longest policy period that the Kubernetes API allows.
     static let span: Micros = .minutes(30)
 
     mutating func record(_ change: Change) {
@@ -39,13 +39,13 @@ struct ScalingHistory: Sendable, Hashable {
         if change.to > change.from { lastUp = change } else { lastDown = change }
     }
 
-    /// The last change failed.
+    /// Removes a failed change, and restores the previous `lastUp` and `lastDown`.
     mutating func revert(_ change: Change, up: Change?, down: Change?) {
         changes.removeAll { $0 == change }
         (lastUp, lastDown) = (up, down)
     }
 
-    /// How many were added and removed since `time`, that moment not included.
+    /// The instances added and removed strictly after `time`.
     func moved(after time: Micros) -> (added: Int, removed: Int) {
         var moved = (added: 0, removed: 0)
         for change in changes where change.at > time {
@@ -56,7 +56,6 @@ struct ScalingHistory: Sendable, Hashable {
     }
 }
 
-/// The policies that there are.
 enum ScalingPolicy: Sendable {
     case automatic(TriggerRule)
     case manual(ManualRule)
@@ -104,7 +103,7 @@ enum ScalingPolicy: Sendable {
         }
     }
 
-    /// Decides again while instances start: an HPA only sets a number, and target tracking may add more.
+    /// Whether it may act while instances are starting: an HPA only sets a number, and target tracking may add more.
     var actsWhileStarting: Bool {
         switch self {
         case .podAutoscaler, .targetTracking: true
@@ -112,20 +111,19 @@ enum ScalingPolicy: Sendable {
         }
     }
 
-    /// An HPA that says what its pods request, or may use.
+    /// Whether it is an HPA that specifies its pods' requests or limits.
     var specifiesResources: Bool {
         if case .podAutoscaler(let rule) = self { return !rule.resources.isEmpty }
         return false
     }
 
-    /// Orders that take too long are cancelled and placed again; a pod that waits for its node just waits.
+    /// Whether launches that time out are cancelled and retried. An HPA's pending pod simply keeps waiting.
     var abandonsLateStarts: Bool {
         if case .podAutoscaler = self { return false }
         return true
     }
 
-    /// The wait before an action that has failed so many times is tried again: an HPA at its next evaluation, all others
-    /// with a wait that doubles.
+    /// The delay before retrying a failed action: none for an HPA, exponential backoff for other policies.
     func backOff(failures: Int) -> Micros {
         if case .podAutoscaler = self { return 0 }
         let doublings = min(max(failures - 1, 0), 10)

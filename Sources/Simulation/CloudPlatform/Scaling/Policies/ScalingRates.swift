@@ -1,6 +1,6 @@
 import SimKernel
 
-/// How fast a HorizontalPodAutoscaler may go in one direction: its `behavior.scaleUp` or `scaleDown`.
+/// A HorizontalPodAutoscaler's rate limits in one direction: its `behavior.scaleUp` or `scaleDown`.
 struct ScalingRates: Sendable, Hashable {
     struct Limit: Sendable, Hashable {
         enum Kind: String, Sendable, CaseIterable {
@@ -13,9 +13,9 @@ struct ScalingRates: Sendable, Hashable {
         let period: Micros
     }
 
-    /// Which of several limits counts.
+    /// Which of several limits applies.
     enum Choice: String, Sendable, CaseIterable {
-        /// The one that allows most.
+        /// The limit that allows the largest change.
         case most = "Max"
         case least = "Min"
         case disabled = "Disabled"
@@ -33,7 +33,7 @@ struct ScalingRates: Sendable, Hashable {
     static let standardDown = ScalingRates(
         window: .seconds(300), limits: [Limit(kind: .percent, value: 100, period: .seconds(15))])
 
-    /// As many as there may be now, from what there was at the start of each period; a part is rounded up.
+    /// The largest size allowed now, based on the size at the start of each period. Fractions are rounded up.
     func scaleUpLimit(of size: Int, _ past: ScalingHistory, now: Micros) -> Int {
         pick(size) { limit, start in
             switch limit.kind {
@@ -47,7 +47,7 @@ struct ScalingRates: Sendable, Hashable {
         }
     }
 
-    /// As few as there may be now; what stays is rounded down.
+    /// The smallest size allowed now. Fractions are rounded down.
     func scaleDownLimit(of size: Int, _ past: ScalingHistory, now: Micros) -> Int {
         pick(size) { limit, start in
             switch limit.kind {

@@ -1,18 +1,18 @@
 import SimKernel
 
-/// As many as a table says for the time of day.
+/// Sets the number of instances from a schedule by time of day.
 struct ScheduleRule: ScalingRule {
     struct Entry: Sendable, Hashable {
-        /// Since midnight.
+        /// Minutes since midnight.
         let minute: Int
         let count: Int
-        /// Days of the week on which it holds, 0 for Sunday; empty for all.
+        /// The days of the week on which it applies, with 0 for Sunday; empty for every day.
         let days: [Int]
     }
 
     static let entryLimit = 100
     static let dayNames = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"]
-    /// 2026-01-01, on which virtual time begins.
+    /// The weekday of 2026-01-01, when virtual time begins: Thursday.
     private static let firstDay = 4
     private static let minutesADay: Int64 = 1_440
 
@@ -29,7 +29,7 @@ struct ScheduleRule: ScalingRule {
         return ScalingRecommendation(count: entry.count, reason: "the schedule says \(entry.count) from \(text) on")
     }
 
-    /// The entry that began last, looked for in the week before.
+    /// The entry that started most recently, within the past week.
     func entry(at time: Micros) -> Entry? {
         let now = time / .minutes(1)
         var last: (began: Int64, entry: Entry)?

@@ -1,14 +1,14 @@
 import SimKernel
 
-/// Target tracking as Amazon ECS has it: two alarms on a metric's mean, and a count in proportion to it.
+/// Target tracking as in Amazon ECS: two alarms on a metric's mean, and a count proportional to that mean.
 ///
-/// The upper alarm needs three minutes in a row above the target, the lower one fifteen below nine tenths of it. Counts
+/// The high alarm needs three consecutive minutes above the target, and the low alarm fifteen below 90% of it. Counts
 /// are rounded up in both directions, so that neither too little is added nor too much removed.
 struct TargetTrackingRule: ScalingRule {
     var metric = ScalingMetric.cpu
     var target = 70.0
     var disablesScaleIn = false
-    /// The last ones, nil where the metric was missing.
+    /// The most recent means; nil where the metric was missing.
     private var datapoints: [Double?] = []
 
     static let highDatapoints = 3
@@ -28,7 +28,7 @@ struct TargetTrackingRule: ScalingRule {
         let seen = [ScalingDecision.Observation(metric: metric, value: mean, against: target)]
         let what = "\(metric.rawValue) is \(metric.text(mean)) for a target of \(Figure.text(target))"
         if isHigh {
-            // Within its cooldown a scale-out counts as a part of the next one.
+            // During its cooldown, the last scale-out counts towards the next one.
             let base =
                 past.lastUp.map { observed.at < $0.at + bounds.cooldownUp ? $0.from : observed.size } ?? observed.size
             let count = max(observed.size, proportional(base, mean))

@@ -1,21 +1,21 @@
 import SimKernel
 
-/// One more if any instance is over any trigger; one less only if all are under the lower ones.
+/// Scales up if any instance exceeds any upper trigger, and down only if all are below all lower triggers.
 struct TriggerRule: ScalingRule {
     struct Trigger: Sendable, Hashable {
         let metric: ScalingMetric
-        /// Over it, one is added.
+        /// The threshold above which it scales up.
         let up: Double
-        /// Under it, one may go.
+        /// The threshold below which it may scale down.
         let down: Double
     }
 
     /// At least one, each metric once.
     var triggers: [Trigger] = TriggerRule.standard
-    /// How many evaluations in a row it must be so.
+    /// How many consecutive evaluations must agree before it acts.
     var evaluations = 1
     var step = 1
-    /// Does not remove what would have to be added again: the load of those that go is put upon the others first.
+    /// Whether it skips a scale-down that would push the remaining instances over an upper trigger.
     var looksAhead = true
     private var over = 0
     private var under = 0

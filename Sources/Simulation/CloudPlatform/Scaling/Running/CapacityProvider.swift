@@ -2,14 +2,14 @@ import SimKernel
 
 /// The cloud that scalers get instances from.
 struct CapacityProvider: Sendable {
-    /// A node that was ordered and does not run yet.
+    /// A node that has been requested but is not running yet.
     struct Launch: Sendable {
         let id: Int
         let name: String
         let dueAt: Micros
     }
 
-    /// What a node is made as.
+    /// The size of a new node.
     struct Shape: Sendable, Hashable {
         var cpus = 2
         var memoryGB: Int64 = 8
@@ -18,18 +18,18 @@ struct CapacityProvider: Sendable {
 
     static let standardStart: Micros = .minutes(1)
 
-    /// How many more instances it can give; nil: any number.
+    /// How many more instances it can provide; nil for no limit.
     var available: Int?
-    /// From an order until a node has joined.
+    /// The time from requesting a node until it joins.
     var startTime = CapacityProvider.standardStart
     var shape = Shape()
     var launches: [Launch] = []
-    /// How many nodes were ever ordered.
+    /// The number of nodes ever requested.
     var ordered = 0
 
-    /// Takes so many instances away from what there is.
+    /// Reserves `count` instances, all or nothing.
     ///
-    /// - Returns: What is wrong if there are not so many: then it gives none.
+    /// - Returns: An error message if too few are available; nil on success.
     mutating func take(_ count: Int) -> String? {
         guard let left = available else { return nil }
         guard count <= left else {

@@ -1,7 +1,7 @@
 import QueryLanguage
 import ShardCluster
 
-/// The seam between scalers and what they scale: a target's figures, and a change of its size.
+/// The interface between scalers and their targets: reading metrics and resizing.
 extension Platform {
     /// - Throws: BadValue (2) if there is no such target.
     func checkTarget(_ target: ScalingTarget) throws(CommandError) {
@@ -21,9 +21,9 @@ extension Platform {
         }
     }
 
-    /// Begins to change the size; whether it comes about shows in what is seen later.
+    /// Starts a resize. Later metrics show whether it has completed.
     ///
-    /// - Returns: Why it cannot be; then nothing has changed.
+    /// - Returns: The reason for a refusal, in which case nothing has changed; nil on success.
     mutating func resize(_ target: ScalingTarget, from size: Int, to count: Int, because reason: String) -> String? {
         switch target {
         case .nodes: resizeNodes(from: size, to: count, because: reason)
@@ -32,7 +32,7 @@ extension Platform {
         }
     }
 
-    /// Takes back what has not come about in time.
+    /// Cancels the unfinished part of a resize that has timed out.
     mutating func abandonResize(_ target: ScalingTarget) {
         switch target {
         case .nodes: abandonNodesResize()

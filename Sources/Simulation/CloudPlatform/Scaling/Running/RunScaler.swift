@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// A scaler at its appointments.
+/// A scaler's periodic evaluation.
 extension Platform {
     mutating func evaluateScaler(_ id: Int, incarnation: Int) {
         guard let index = scaling.index(of: id), scaling.scalers[index].incarnation == incarnation else { return }
@@ -55,6 +55,6 @@ extension Platform {
         ]
     }
 
-    /// What scalers decided against their rules; empty for sound ones.
+    /// The violated invariants of all scalers; empty if all hold.
     package var scalingViolations: [String] { scaling.scalers.flatMap(\.violations) }
 }

@@ -1,7 +1,7 @@
 import SimKernel
 
 extension Scaler {
-    /// What its decisions broke: bounds left, or an action within its cooldown. Empty for a sound scaler.
+    /// Its actions that left the bounds or ignored a cooldown; empty if there are none.
     var violations: [String] {
         var broken: [String] = []
         var lastUp: Micros?

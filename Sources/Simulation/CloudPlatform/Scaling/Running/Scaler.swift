@@ -1,17 +1,17 @@
 import SimKernel
 
-/// A policy for a target, what it did so far, and what is under way. It decides without touching anything.
+/// A policy for a target, with its history and its action in progress. It only decides; the platform resizes.
 package struct Scaler: Sendable {
-    /// Decisions to act that are remembered.
+    /// The maximum number of actions kept in the history.
     static let actLimit = 1_000
-    /// Evaluations that are remembered, whatever came of them.
+    /// The maximum number of evaluations kept, including those without an action.
     static let recentLimit = 240
 
     /// An action that is not over yet.
     struct Activity: Sendable {
         let change: ScalingHistory.Change
         let deadline: Micros
-        /// What the past showed before.
+        /// The history's values before this action, restored if it fails.
         let lastUp: ScalingHistory.Change?
         let lastDown: ScalingHistory.Change?
     }
@@ -28,19 +28,19 @@ package struct Scaler: Sendable {
     var policy: ScalingPolicy
     package var bounds: ScalingBounds
     package var isSuspended = false
-    /// Appointments of an earlier configuration are void.
+    /// Incremented on reconfiguration, so that evaluations scheduled earlier are ignored.
     var incarnation = 0
     var past = ScalingHistory()
     package private(set) var acts: [ScalingDecision] = []
     private(set) var recent: [ScalingDecision] = []
     private(set) var evaluations = 0
-    /// Instances that the last evaluation saw, and that its policy asked for within the bounds, held or not.
+    /// The size at the last evaluation, and the size its policy wanted within the bounds, even if it could not act.
     private(set) var size: Int?
     private(set) var desired: Int?
     /// Decisions to act, and those of them that failed.
     private(set) var counts = Counts()
     private(set) var activity: Activity?
-    /// In a row.
+    /// The number of consecutive failures.
     private(set) var failures = 0
     private(set) var retryAt: Micros = 0
     /// An injected bug.
@@ -86,7 +86,7 @@ package struct Scaler: Sendable {
 
     private enum Hold {
         case held(String)
-        /// Free to act; within a cooldown from the size before it.
+        /// Free to act. During a cooldown, the payload is the size before the scale-up that started it.
         case freeFrom(Int?)
     }
 
@@ -122,9 +122,9 @@ package struct Scaler: Sendable {
         list.append(decision)
     }
 
-    // MARK: What comes of an action
+    // MARK: Outcome of an action
 
-    /// The last decision is being carried out.
+    /// Records that the last decision has started to be carried out.
     mutating func begin() {
         guard let decision = acts.last else { return }
         let change = ScalingHistory.Change(at: decision.at, from: decision.from, to: decision.wanted)
@@ -134,14 +134,14 @@ package struct Scaler: Sendable {
         acts[acts.count - 1].outcome = .started
     }
 
-    /// The last decision could not be carried out, or what was begun has not come about: it starts no cooldown and is
-    /// tried again later.
+    /// Records that the last decision was refused, or that a started action timed out. It starts no cooldown and is
+    /// retried later.
     mutating func fail(because reason: String, at now: Micros) {
         failures += 1
         counts.failed += 1
         retryAt = now + policy.backOff(failures: failures)
         if let last = acts.indices.last, acts[last].outcome == nil {
-            // Continues the change that is in progress.
+            // Only the new decision failed. Any change in progress continues.
             acts[last].outcome = .failed(reason)
             return
         }
@@ -152,7 +152,7 @@ package struct Scaler: Sendable {
         activity = nil
     }
 
-    /// What has become of the action under way.
+    /// The state of the action in progress.
     enum Progress: Sendable, Equatable {
         case none, underWay, completed, timedOut
     }

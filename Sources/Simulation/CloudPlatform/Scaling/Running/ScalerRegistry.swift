@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The scalers, and who gives them instances.
+/// The scalers, and the provider of their instances.
 package struct ScalerRegistry: Sendable {
     static let limit = 32
     static let nameLimitBytes = 60
@@ -15,7 +15,7 @@ package struct ScalerRegistry: Sendable {
 
     func index(of id: Int) -> Int? { scalers.firstIndex { $0.id == id } }
 
-    /// - Throws: BadValue (2) naming the scalers that there are.
+    /// - Throws: BadValue (2), listing the existing scalers.
     func index(named name: String) throws(CommandError) -> Int {
         guard let index = scalers.firstIndex(where: { $0.name == name }) else {
             let names = scalers.map(\.name).joined(separator: ", ")

@@ -4,11 +4,12 @@ import SimKernel
 
 /// The servers of a service as a target of scalers.
 extension Platform {
-    /// Over which CPU and rates are measured: the Kubernetes metrics server's default resolution.
+    /// The window over which CPU and rates are measured: the Kubernetes metrics server's default resolution.
     static let serviceWindow: Micros = .seconds(15 as Int64)
 
-    /// CPU is the part of the time that was work of what the workers, or a limit, allow; memory a part of the limit or else
-    /// of the request; the query rate what came to a server. Nil if there is no such service. Servers that are down count as instances that are not ready.
+    /// CPU is the busy share of the time that the workers or the CPU limit allow. Memory is a percentage of the limit,
+    /// or else of the request. The query rate is a server's arrival rate. Servers that are down count as unready
+    /// instances. Nil if there is no such service.
     func serviceScalingMetrics(_ name: String) -> ScalingMetrics? {
         guard let place = traffic.serviceNames.firstIndex(of: name) else { return nil }
         let since = max(0, now - Self.serviceWindow)
@@ -39,9 +40,9 @@ extension Platform {
             isSettled: servers.allSatisfy { $0.state == .up || $0.state == .down })
     }
 
-    /// New servers start, or the newest drain.
+    /// Starts new servers, or drains the newest ones.
     ///
-    /// - Returns: Why it cannot be; then nothing has changed.
+    /// - Returns: The reason for a refusal, in which case nothing has changed; nil on success.
     mutating func resizeService(_ name: String, from size: Int, to count: Int) -> String? {
         guard traffic.serviceNames.contains(name) else { return "service/\(name) is gone" }
         guard count <= TrafficService.serverLimit else {
@@ -59,7 +60,7 @@ extension Platform {
         return nil
     }
 
-    /// Servers that have not come up in time are taken back.
+    /// Removes the servers that are still starting after a timeout.
     mutating func abandonServiceResize(_ name: String) {
         guard let place = traffic.serviceNames.firstIndex(of: name) else { return }
         let late = traffic.services[place].servers.filter { traffic.servers[Int($0)].state == .starting }

@@ -1,11 +1,11 @@
 package import SimKernel
 
-/// How a balancer chooses among the servers that it may use.
+/// How a balancer chooses among its eligible servers.
 package enum BalancingAlgorithm: String, Sendable, Hashable, CaseIterable {
     case roundRobin, weighted, random, leastConnections, twoChoices, ipHash, consistentHash
 }
 
-/// What a learner or a layer above says of a balancer.
+/// A balancer's configuration.
 package struct BalancerSettings: Sendable, Hashable {
     package enum Layer: Int, Sendable {
         /// A connection sticks to its server; paths and headers are not seen.
@@ -14,10 +14,10 @@ package struct BalancerSettings: Sendable, Hashable {
         case application = 7
     }
 
-    /// Requests that fit go to these services; the first route that fits counts.
+    /// Matching requests go to these services. The first matching route wins.
     package struct Route: Sendable, Hashable {
         package var path = "/"
-        /// Name and value that the request must carry.
+        /// A header that the request must carry.
         package var header: Header?
         package var services: [String]
 
@@ -36,15 +36,15 @@ package struct BalancerSettings: Sendable, Hashable {
         }
     }
 
-    /// Asking each server whether it is well.
+    /// The settings of health checks.
     package struct Check: Sendable, Hashable {
         package var interval: Micros = .seconds(2 as Int64)
         package var timeout: Micros = .seconds(1 as Int64)
-        /// Answers in a row after which a server is up.
+        /// Consecutive passed checks that mark a server up.
         package var rise = 2
-        /// Failures in a row after which it is down.
+        /// Consecutive failed checks that mark a server down.
         package var fall = 3
-        /// The request waits in the server's queue; else it is enough that a connection is taken.
+        /// Whether a check is a request that waits in the server's queue. Otherwise it only tests the connection.
         package var isRequest = true
 
         package init() {}
@@ -54,16 +54,16 @@ package struct BalancerSettings: Sendable, Hashable {
     package var algorithm = BalancingAlgorithm.roundRobin
     package var layer = Layer.application
     package var routes: [Route]
-    /// Of a server or of a service by name; 1 where nothing is said.
+    /// Weights by server or service name. The default is 1.
     package var weights: [Weight] = []
     /// Services whose servers are used only while all others are down.
     package var backup: [String] = []
-    /// The backups share the requests; else the first one that is up gets all (HAProxy's `option allbackups`).
+    /// Whether the backups share the requests (HAProxy's `option allbackups`). Otherwise the first one up gets all.
     package var allBackups = false
     package var check: Check?
-    /// A cookie keeps a user on the server that answered first, as long as it may be used.
+    /// Whether a cookie keeps each user on the same server for as long as that server is available.
     package var hasAffinity = false
-    /// Of consistent hashing: how far over the mean load a server may be; nil: no bound.
+    /// For consistent hashing: how far above the mean load a server may be; nil for no bound.
     package var slack: Double?
     package var virtualNodes = 100
     package var region: String?

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A request at its balancer.
+/// How a balancer dispatches requests.
 extension TrafficWorld {
     /// Finds the request's route and its server, and hands it over.
     mutating func dispatch(_ request: Int32) {
@@ -57,10 +57,10 @@ extension TrafficWorld {
         return server
     }
 
-    /// Whether a server that drains still takes those that it knows.
+    /// Whether the server still accepts its existing users, which a draining server does during its grace period.
     private func isOpen(_ server: Int32) -> Bool { now < servers[Int(server)].closedFrom }
 
-    /// On layer 4 a user's requests follow his connection.
+    /// On layer 4, all of a user's requests use the same connection.
     private mutating func dispatchConnection(_ request: Int32, client c: Int, user: Int, balancer b: Int, pool: Int) {
         let known = clients[c].users[user]
         if known.connection >= 0 {
@@ -97,7 +97,7 @@ extension TrafficWorld {
         }
     }
 
-    /// An attempt has its outcome, at the balancer; the answer goes back to its client.
+    /// Ends an attempt at the balancer and sends its outcome back to the client.
     @inline(__always)
     mutating func respond(_ request: Int32, _ outcome: Outcome) {
         let pool = requests[request].pool

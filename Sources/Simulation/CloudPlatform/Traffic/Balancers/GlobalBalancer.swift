@@ -1,13 +1,13 @@
 package import SimKernel
 
-/// What a learner or a layer above says of a balancer over balancers.
+/// A global balancer's configuration.
 package struct GlobalSettings: Sendable, Hashable {
     package enum Policy: String, Sendable, CaseIterable {
-        /// The nearest one that is well.
+        /// The nearest healthy balancer.
         case latency
         /// At random, in proportion to the weights.
         case weight
-        /// The first one that is well, in the order given.
+        /// The first healthy balancer, in the order given.
         case failover
     }
 
@@ -23,11 +23,11 @@ package struct GlobalSettings: Sendable, Hashable {
     package var name: String
     package var policy = Policy.latency
     package var members: [Member]
-    /// Between health checks of each member.
+    /// The interval between health checks of each member.
     package var interval: Micros = .seconds(10 as Int64)
     package var rise = 1
     package var fall = 2
-    /// Clients keep an answer for so long (of latency and fail-over).
+    /// How long clients cache an answer, under the latency and failover policies.
     package var ttl: Micros = 0
 
     package init(name: String, members: [Member]) {
@@ -36,7 +36,7 @@ package struct GlobalSettings: Sendable, Hashable {
     }
 }
 
-/// A balancer over balancers, as DNS does it: it tells clients whom to ask and sees no request.
+/// A DNS-style balancer over balancers: it tells clients which one to use, and sees no requests itself.
 struct GlobalBalancer: Sendable {
     struct Member: Sendable {
         let balancer: Int32
@@ -55,7 +55,7 @@ struct GlobalBalancer: Sendable {
     /// A check that was scheduled for another time, under earlier settings, is skipped.
     var nextCheck: Micros = 0
 
-    /// The balancer for a client that is so far from each; nil where none is well.
+    /// Chooses a balancer for a client with these delays to each; nil if none is healthy.
     mutating func choose(delays: [Micros]) -> Int32? {
         var best: Int?
         switch settings.policy {
@@ -87,7 +87,7 @@ struct GlobalBalancer: Sendable {
 }
 
 extension TrafficWorld {
-    /// The balancer that a client's attempt goes to; -1 where a global one knows none that is well.
+    /// The balancer for a client's attempt; -1 if its global balancer has no healthy member.
     @inline(__always)
     mutating func balancer(for c: Int) -> Int {
         let target = clients[c].target
@@ -109,7 +109,7 @@ extension TrafficWorld {
         queue.schedule(.globalCheck(global: Int32(g)), at: globals[g].nextCheck)
     }
 
-    /// A global balancer looks at its members: is there a server behind each route?
+    /// Runs a global balancer's health checks on its members.
     mutating func checkMembers(of g: Int) {
         guard now == globals[g].nextCheck else { return }
         let settings = globals[g].settings

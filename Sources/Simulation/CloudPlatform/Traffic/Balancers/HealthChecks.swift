@@ -1,8 +1,8 @@
 import SimKernel
 
-/// Balancers ask their servers whether they are well.
+/// Balancers' health checks of their servers.
 extension TrafficWorld {
-    /// The first check of a server that has just come into a balancer's pools, somewhere in its interval.
+    /// Schedules the first check of a server that has just joined a balancer, at a random offset within the interval.
     mutating func scheduleCheck(of s: Int, by b: Int) {
         guard let check = balancers[b].settings.check else { return }
         let phase = Micros(balancers[b].generator.below(UInt64(check.interval))) &+ 1
@@ -27,7 +27,7 @@ extension TrafficWorld {
         admit(request, to: s)
     }
 
-    /// The server has answered a check, or turned it away.
+    /// Handles a check that the server has answered or rejected.
     mutating func endCheck(_ request: Int32) {
         let (server, b) = (Int(requests[request].server), Int(requests[request].balancer))
         let isOK = requests[request].outcome == .ok
@@ -35,7 +35,7 @@ extension TrafficWorld {
         noteCheck(of: server, by: b, isOK: isOK)
     }
 
-    /// No answer in time: the server keeps working on it, but the client has given up.
+    /// Fails a check that has timed out. The server keeps working on it.
     mutating func expireCheck(_ request: Int32) {
         let (server, b) = (Int(requests[request].server), Int(requests[request].balancer))
         requests[request].kind = .orphan

@@ -7,16 +7,16 @@ package struct LoadBalancer: Sendable {
     var settings: BalancerSettings
     /// In the order of the routes.
     package var pools: [ServerPool]
-    /// Made for a client that asks a service directly; not shown.
+    /// Whether it is an implicit balancer for clients that call a service directly. Those are not listed.
     let isHidden: Bool
-    /// The route of each path and set of headers of the world; -1 where none fits.
+    /// The route index for each combination of header set and path; -1 if no route matches.
     private var table: [Int16] = []
     private var pathCount = 0
-    /// Its own process has ended: clients are refused.
+    /// Whether the balancer's own process is down, so that it refuses connections.
     var isDown = false
-    /// Goes up when it is configured: checks that were arranged before are void.
+    /// Incremented on reconfiguration, so that checks scheduled earlier are ignored.
     var epoch: Int32 = 0
-    /// A copy of the settings that each choice needs.
+    /// Copies of the settings that each choice needs, for fast access.
     var algorithm: BalancingAlgorithm
     var slack: Double?
     var generator: Generator
@@ -31,7 +31,7 @@ package struct LoadBalancer: Sendable {
         makePools()
     }
 
-    /// Empty ones.
+    /// Replaces the pools with empty ones, one per route.
     mutating func makePools() {
         pools = []
         for _ in settings.routes { pools.append(ServerPool(generator: generator.split())) }
@@ -42,7 +42,7 @@ package struct LoadBalancer: Sendable {
         pools.count == 1 && table.isEmpty ? 0 : table[Int(headers) &* pathCount &+ Int(path)]
     }
 
-    /// After paths, headers or routes have changed.
+    /// Rebuilds the routing table after paths, headers or routes have changed.
     mutating func resolve(paths: [String], headers: [[BalancerSettings.Header]]) {
         pathCount = paths.count
         table = headers.flatMap { set in

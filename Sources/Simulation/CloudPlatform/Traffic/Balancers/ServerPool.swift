@@ -3,17 +3,17 @@ import SimKernel
 /// A server as a balancer sees it.
 struct PoolMember: Sendable {
     let server: Int32
-    /// Hash of its name: its place in rings.
+    /// The hash of its name, which determines its points on the ring.
     let hash: UInt64
     var weight: Int32 = 1
-    /// Of smooth weighted round robin.
+    /// The current weight in smooth weighted round robin.
     var current: Int32 = 0
     /// Requests, or on layer 4 connections, that are open through this balancer.
     var connections: Int32 = 0
     var isBackup = false
     var isDraining = false
     var check = HealthCheck.up
-    /// Ever chosen.
+    /// How often it has been chosen.
     var chosen: Int64 = 0
 
     var isUp: Bool { check.isUp }
@@ -22,11 +22,11 @@ struct PoolMember: Sendable {
 /// The servers behind one route of a balancer.
 package struct ServerPool: Sendable {
     private(set) var members: [PoolMember] = []
-    /// Places of those that new requests may go to, in the order of joining.
+    /// The indices of the members that can take new requests, in order of joining.
     private(set) var eligible: [Int32] = []
-    /// A server's place among the members, by its number in the world; -1 if it is none.
+    /// The index in `members` for each server index; -1 for a server that is not a member.
     private var places: [Int32] = []
-    /// Turn of round robin; also where the search for the fewest connections begins.
+    /// The round-robin position, which is also where the search for the fewest connections starts.
     private var turn = 0
     private var ring: HashRing?
     /// Open requests of all members.
@@ -35,7 +35,7 @@ package struct ServerPool: Sendable {
 
     private var generator: Generator
 
-    /// Strictly a test's: a member that drains stays eligible.
+    /// An injected bug for tests: a draining member stays eligible.
     package var isFaulty = false {
         didSet { findEligible() }
     }
@@ -73,7 +73,7 @@ package struct ServerPool: Sendable {
         if wasMember == members[place].isDraining { rebuild(settings) } else { findEligible() }
     }
 
-    /// After members or settings changed.
+    /// Rebuilds the index and the ring after members or settings have changed.
     mutating func rebuild(_ settings: BalancerSettings) {
         let top = members.reduce(-1) { max($0, Int($1.server)) }
         places = [Int32](repeating: -1, count: top + 1)
@@ -86,7 +86,8 @@ package struct ServerPool: Sendable {
         }
     }
 
-    /// Those that are not backups; if none is up the first backup, or with HAProxy's `allbackups` all of them.
+    /// Selects the usable members that are not backups. If there are none, selects the first backup, or all backups
+    /// with HAProxy's `allbackups`.
     private mutating func findEligible() {
         let usable = members.indices.filter { members[$0].isUp && (!members[$0].isDraining || isFaulty) }
         let active = usable.filter { !members[$0].isBackup }
@@ -94,7 +95,7 @@ package struct ServerPool: Sendable {
         eligible = chosen.map { Int32($0) }
     }
 
-    /// What a health check has shown; true if the server counts as up, or as down, from now on.
+    /// Records the result of a health check. Returns true if the server's state changed.
     mutating func note(_ server: Int32, isOK: Bool, _ check: BalancerSettings.Check, at now: Micros) -> Bool {
         guard let place = place(of: server),
             members[place].check.record(isOK, rise: check.rise, fall: check.fall, at: now)
@@ -103,7 +104,7 @@ package struct ServerPool: Sendable {
         return true
     }
 
-    /// The server for a request whose address has this hash; nil where none may be used.
+    /// Chooses a server for a request whose address hashes to `key`; nil if none is eligible.
     @inline(__always)
     mutating func choose(_ algorithm: BalancingAlgorithm, slack: Double?, key: UInt64) -> Int32? {
         let count = eligible.count
@@ -130,7 +131,7 @@ package struct ServerPool: Sendable {
         return place
     }
 
-    /// Smooth weighted round robin (nginx, 2012): all gain their weight, the one that has most pays the total.
+    /// Smooth weighted round robin (nginx, 2012): each member adds its weight, and the highest subtracts the total.
     private mutating func weighted() -> Int {
         var total: Int32 = 0
         var best = Int(eligible[0])
@@ -144,7 +145,7 @@ package struct ServerPool: Sendable {
         return best
     }
 
-    /// Ties go to the next one in turn.
+    /// Least connections. Ties are broken by round robin.
     private mutating func fewest() -> Int {
         let count = eligible.count
         if turn >= count { turn = 0 }
@@ -160,7 +161,7 @@ package struct ServerPool: Sendable {
         return best
     }
 
-    /// Of two different random ones, the one with fewer connections (Mitzenmacher, 1996).
+    /// The power of two choices: the less busy of two random servers (Mitzenmacher, 1996).
     private mutating func twoChoices() -> Int {
         let count = UInt64(eligible.count)
         let first = generator.below(count)
@@ -171,7 +172,7 @@ package struct ServerPool: Sendable {
         return members[b].connections < members[a].connections ? b : a
     }
 
-    /// On from the key's place to the first server that may be used and is not full.
+    /// Walks the ring from the key's position to the first eligible server that is not full.
     private func onRing(_ key: UInt64, slack: Double?) -> Int {
         guard let ring, eligible.count > 1 else { return Int(eligible[0]) }
         let usesBackup = members[Int(eligible[0])].isBackup

@@ -1,13 +1,13 @@
 import SimKernel
 
-/// Nygard's circuit breaker (2007), counting as Resilience4j does: the last so many attempts, and their part of failures.
+/// Nygard's circuit breaker (2007), with Resilience4j's count-based window: the failure rate of the last n attempts.
 struct CircuitBreaker: Sendable {
     enum State: String, Sendable {
         case closed = "CLOSED"
         case open = "OPEN"
         case halfOpen = "HALF_OPEN"
 
-        /// As a metric: 0, 1, or between them.
+        /// The state as a metric value.
         var level: Double {
             switch self {
             case .closed: 0
@@ -26,7 +26,7 @@ struct CircuitBreaker: Sendable {
     private var failures: [Bool] = []
     private var next = 0
     private var failed = 0
-    /// Of the probes.
+    /// The probes sent and completed while half-open.
     private var sent = 0
     private var judged = 0
 
@@ -34,7 +34,7 @@ struct CircuitBreaker: Sendable {
         self.settings = settings
     }
 
-    /// Whether an attempt may be sent; an open one that has waited lets probes through.
+    /// Whether an attempt may be sent. After its wait, an open breaker becomes half-open and lets probes through.
     mutating func allows(at now: Micros) -> Bool {
         switch state {
         case .closed: return true
@@ -52,7 +52,7 @@ struct CircuitBreaker: Sendable {
         return false
     }
 
-    /// The end of an attempt that was let through.
+    /// Records the result of an attempt that was let through.
     mutating func note(isFailure: Bool, at now: Micros) {
         switch state {
         case .open: return

@@ -1,22 +1,22 @@
 package import SimKernel
 
-/// What a learner or a layer above says of clients.
+/// The configuration of a group of clients.
 package struct ClientSettings: Sendable, Hashable {
     package enum Load: Sendable, Hashable {
-        /// Requests come whatever becomes of those before them.
+        /// Requests arrive at a rate, regardless of earlier answers.
         case open(RateSchedule)
-        /// So many users, each of whom waits for the answer.
+        /// A fixed number of users, each of whom waits for an answer before sending again.
         case closed(Users)
     }
 
     package struct Users: Sendable, Hashable {
         package var count: Int
-        /// Between an answer and the next request: mean of an exponential time, or the time itself if `isFixed`.
+        /// The pause between an answer and the next request: an exponential mean, or the exact time if `isFixed`.
         package var thinkTime: Micros
         package var isFixed = false
-        /// A request is meant to be sent each so often, however long the one before took; instead of `thinkTime`.
+        /// The interval between a user's scheduled requests, however long each takes. It replaces `thinkTime`.
         package var pacing: Micros?
-        /// Users come one by one over this time.
+        /// Users start one by one over this time.
         package var ramp: Micros = 0
 
         package init(count: Int, thinkTime: Micros) {
@@ -27,7 +27,7 @@ package struct ClientSettings: Sendable, Hashable {
 
     package struct Endpoint: Sendable, Hashable {
         package var path: String
-        /// Its part of all requests is this to the sum.
+        /// The endpoint's share of the requests is its weight divided by the sum of all weights.
         package var weight: Double
 
         package init(path: String, weight: Double) {
@@ -36,33 +36,33 @@ package struct ClientSettings: Sendable, Hashable {
         }
     }
 
-    /// Sending again what failed.
+    /// The retry policy.
     package struct Retries: Sendable, Hashable {
-        /// All attempts of a request, the first among them.
+        /// The maximum number of attempts, including the first.
         package var attempts = 3
-        /// Before the second attempt.
+        /// The delay before the first retry.
         package var backoff: Micros = .milliseconds(100)
         package var factor = 2.0
         package var longest: Micros = .seconds(10 as Int64)
-        /// A random fraction of the pause.
+        /// Whether each delay is multiplied by a random fraction.
         package var hasJitter = true
-        /// Retries for each request that was sent, at most; nil: no bound.
+        /// The retry budget, in retries per request; nil for no limit.
         package var budget: Double?
 
         package init() {}
     }
 
-    /// Sending nothing for a while when too much fails.
+    /// The settings of the circuit breaker.
     package struct Breaker: Sendable, Hashable {
-        /// The part of failures from which on it opens.
+        /// The failure rate at which it opens.
         package var threshold = 0.5
-        /// Attempts that are looked at.
+        /// The number of recent attempts that the failure rate covers.
         package var window = 100
-        /// Attempts before it may open.
+        /// The minimum number of attempts before it can open.
         package var minimum = 20
-        /// How long it is open.
+        /// How long it stays open.
         package var open: Micros = .seconds(30 as Int64)
-        /// Attempts that are let through half-open, and judged.
+        /// The number of trial attempts while half-open.
         package var probes = 10
 
         package init() {}
@@ -74,7 +74,7 @@ package struct ClientSettings: Sendable, Hashable {
     package var load: Load
     package var endpoints = [Endpoint(path: "/", weight: 1)]
     package var headers: [BalancerSettings.Header] = []
-    /// Of each attempt.
+    /// The timeout of each attempt.
     package var timeout: Micros? = .seconds(10 as Int64)
     package var retries: Retries?
     package var breaker: Breaker?
@@ -84,6 +84,10 @@ package struct ClientSettings: Sendable, Hashable {
     package var region: String?
     /// Every request is kept as a record until `takeRecords` fetches it.
     package var isRecorded = false
+
+    var userCount: Int {
+        if case .closed(let users) = load { users.count } else { population }
+    }
 
     package init(name: String, target: String, load: Load) {
         self.name = name

@@ -1,8 +1,8 @@
 import SimKernel
 
-/// Requests leave their clients.
+/// How clients issue requests.
 extension TrafficWorld {
-    /// An open load's next request, and the appointment of the one after it.
+    /// Issues an open load's next request, and schedules the one after it.
     mutating func arrive(client c: Int, epoch: Int32) {
         guard clients[c].epoch == epoch else { return }
         scheduleArrival(c)
@@ -32,7 +32,7 @@ extension TrafficWorld {
         issue(client: c, user: user, intended: users.pacing == nil ? now : clients[c].users[Int(user)].due)
     }
 
-    /// A request begins: its first attempt is sent, if the client lets it.
+    /// Starts a request and sends its first attempt, unless the breaker is open or no slot is free.
     mutating func issue(client c: Int, user: Int32, intended: Micros) {
         guard sent < Self.requestLimit else { return stopAll() }
         let endpoint = clients[c].drawEndpoint()
@@ -60,15 +60,9 @@ extension TrafficWorld {
     /// An attempt goes to the client's balancer.
     mutating func send(_ request: Int32, of c: Int) {
         sent &+= 1
-        let timeout = clients[c].timeout
-        if timeout >= 0 {
-            requests[request].deadline = now &+ timeout
-            clients[c].link(request, in: &requests)
-            if clients[c].timerAt == nil {
-                clients[c].timerAt = now &+ timeout
-                queue.schedule(.deadline(client: Int32(c)), at: now &+ timeout)
-            }
-        }
+        requests[request].sentAt = now
+        clients[c].link(request, in: &requests)
+        if clients[c].timerAt == nil { scheduleDeadline(c) }
         let balancer = balancer(for: c)
         guard balancer >= 0 else {
             requests[request].outcome = .noServer

@@ -3,7 +3,7 @@ package import SimKernel
 /// A rate of requests that changes with time: points with a rate each, joined by steps or by straight lines.
 package struct RateSchedule: Sendable, Hashable {
     package struct Point: Sendable, Hashable {
-        /// Since the client's start.
+        /// The time since the schedule's start.
         package var at: Micros
         /// Requests per second.
         package var rate: Double
@@ -14,10 +14,10 @@ package struct RateSchedule: Sendable, Hashable {
         }
     }
 
-    /// In order of time, the first at 0; the last one's rate holds on.
+    /// In time order, starting at 0. The last point's rate continues indefinitely.
     package var points: [Point]
     package var isRamp: Bool
-    /// One request each 1/rate seconds, instead of independent ones.
+    /// Whether requests are exactly 1/rate seconds apart, instead of Poisson arrivals.
     package var isEven = false
 
     package init(_ points: [Point], isRamp: Bool = false) {
@@ -29,7 +29,7 @@ package struct RateSchedule: Sendable, Hashable {
         self.init([Point(at: 0, rate: rate)])
     }
 
-    /// Mean microseconds between independent requests at one rate; 0 where it is not that simple.
+    /// The mean microseconds between Poisson arrivals at a constant rate; 0 for any other schedule.
     var meanGap: Double { points.count == 1 && !isEven && points[0].rate > 0 ? 1e6 / points[0].rate : 0 }
 
     package func rate(at time: Micros) -> Double {
@@ -40,10 +40,11 @@ package struct RateSchedule: Sendable, Hashable {
         return from.rate + (to.rate - from.rate) * part
     }
 
-    /// When the next request comes after `time`; nil if none ever does.
+    /// The time of the next request after `time`; nil if there is none.
     ///
-    /// Piece by piece: a piece's highest rate gives candidates, and each is taken with the chance of its own rate to that
-    /// (Lewis and Shedler's thinning, 1979). Past a piece's end nothing is owed to it: waiting has no memory.
+    /// Within each segment, candidates are drawn at the segment's highest rate and accepted with probability rate /
+    /// highest (Lewis and Shedler's thinning, 1979). Drawing restarts at each segment boundary, which is valid because
+    /// the process is memoryless.
     func next(after time: Micros, _ generator: inout Generator) -> Micros? {
         if points.count == 1 {
             guard points[0].rate > 0 else { return nil }

@@ -1,10 +1,11 @@
 import SimKernel
 
-/// Tokens for retries: each request brings a part of one, each retry takes one.
+/// A token bucket for retries: each request deposits `ratio` of a token, and each retry takes a whole one.
 ///
-/// So retries add at most that part to the load, however much fails (Finagle's RetryBudget). Thousandths of tokens.
+/// So retries add at most that fraction to the load, however much fails (Finagle's RetryBudget). Amounts are in
+/// thousandths of a token.
 struct RetryBudget: Sendable, Hashable {
-    /// What it begins with and what it holds at most.
+    /// The initial and the maximum balance.
     static let reserve: Int64 = 10_000
     static let most: Int64 = 100_000
 
@@ -13,7 +14,7 @@ struct RetryBudget: Sendable, Hashable {
     }
     private var deposit: Int64 = 0
     private(set) var tokens = reserve
-    /// Retries that were not sent for want of a token.
+    /// Retries that were not sent because no token was available.
     private(set) var refused: Int64 = 0
 
     @inline(__always)

@@ -1,8 +1,8 @@
 import SimKernel
 
-/// Attempts and requests end at their clients.
+/// How clients complete, time out and retry requests.
 extension TrafficWorld {
-    /// The answer of an attempt, or its failure, is at the client.
+    /// Handles an attempt's answer or failure when it reaches the client.
     mutating func settle(_ request: Int32) {
         switch requests[request].kind {
         case .call: break
@@ -10,7 +10,7 @@ extension TrafficWorld {
         case .orphan, .check: return requests.give(back: request)
         }
         let c = Int(requests[request].client)
-        if clients[c].timeout >= 0 { clients[c].unlink(request, in: &requests) }
+        clients[c].unlink(request, in: &requests)
         let outcome = requests[request].outcome
         noteAttempt(c, outcome)
         if let pause = pauseBeforeRetry(request, outcome) {
@@ -22,14 +22,23 @@ extension TrafficWorld {
         }
     }
 
-    /// Requests whose time is over are given up; their servers continue with them.
+    /// Times out the requests whose deadline has passed. Their servers keep working on them.
     mutating func expire(client c: Int) {
-        clients[c].timerAt = nil
-        while clients[c].oldest >= 0, requests[clients[c].oldest].deadline <= now { giveUp(clients[c].oldest, of: c) }
-        guard clients[c].oldest >= 0 else { return }
-        let deadline = requests[clients[c].oldest].deadline
+        guard clients[c].timerAt == now else { return }
+        while let deadline = nextDeadline(c), deadline <= now { giveUp(clients[c].oldest, of: c) }
+        scheduleDeadline(c)
+    }
+
+    /// Sets the clients' only timer. An event that was scheduled for another time is ignored.
+    mutating func scheduleDeadline(_ c: Int) {
+        let deadline: Micros? = nextDeadline(c)
         clients[c].timerAt = deadline
-        queue.schedule(.deadline(client: Int32(c)), at: deadline)
+        if let deadline { queue.schedule(.deadline(client: Int32(c)), at: deadline) }
+    }
+
+    private func nextDeadline(_ c: Int) -> Micros? {
+        guard clients[c].timeout >= 0, clients[c].oldest >= 0 else { return nil }
+        return max(now, requests[clients[c].oldest].sentAt &+ clients[c].timeout)
     }
 
     private mutating func giveUp(_ request: Int32, of c: Int) {
@@ -61,9 +70,10 @@ extension TrafficWorld {
         noteBreaker(c, before: before)
     }
 
-    /// Nil if the request is not sent again.
+    /// The delay before a retry; nil if the request is not retried.
     ///
-    /// Exponential back-off, with jitter a part of it by chance ("full jitter", AWS Architecture Blog, 2015).
+    /// Exponential backoff. With jitter, the delay is a random fraction of it ("full jitter", AWS Architecture Blog,
+    /// 2015).
     private mutating func pauseBeforeRetry(_ request: Int32, _ outcome: Outcome) -> Micros? {
         guard outcome.isRetried else { return nil }
         let c = Int(requests[request].client)
@@ -92,7 +102,6 @@ extension TrafficWorld {
     ) {
         clients[c].end(at: now, started: started, outcome)
         outcomes[Int(outcome.rawValue)] &+= 1
-        if clients[c].byEndpoint.count > 1, outcome == .ok { clients[c].byEndpoint[endpoint].record(now &- started) }
         if clients[c].isRecorded {
             clients[c].records.append(
                 TrafficRecord(
@@ -100,7 +109,7 @@ extension TrafficWorld {
                     attempts: attempts))
         }
         if clients[c].isClosed, clients[c].isRunning, case .closed(let users) = clients[c].settings.load,
-            Int(user) < users.count
+            user >= 0
         {
             scheduleNextRequest(client: c, user: user, users, isFailure: outcome != .ok)
         }

@@ -1,13 +1,13 @@
 import SimKernel
 
-/// A user of a client with a population: where the balancers have put him.
+/// One user of a client, with its connection, cookie and session.
 struct TrafficUser: Sendable {
     /// Server of the open connection (layer 4).
     var connection: Int32 = -1
     /// Balancer and pool of that connection.
     var connectionBalancer: Int16 = -1
     var connectionPool: Int16 = 0
-    /// Server that his cookie names.
+    /// The server that the user's affinity cookie names.
     var cookie: Int32 = -1
     /// Server, or store, that holds the user's session, and its incarnation.
     var session: Int32 = -1
@@ -16,41 +16,41 @@ struct TrafficUser: Sendable {
     var due: Micros = 0
 }
 
-/// Clients of one kind: their load, and what becomes of it.
+/// A group of identical clients: their load and its results.
 package struct TrafficClient: Sendable {
     static let limit = 32
     static let userLimit: Int64 = 100_000
 
     package var settings: ClientSettings
-    /// Goes up when it is stopped or given another load.
+    /// Incremented when it is stopped or its load changes, so that events scheduled earlier are ignored.
     var epoch: Int32 = 0
     var isRunning = true
     let startedAt: Micros
-    /// Where its load's schedule begins.
+    /// When its load's schedule starts.
     var scheduleStart: Micros
-    /// Place of the balancer that it asks; of a global one -2 minus its place.
+    /// The index of its balancer. The global balancer with index g is encoded as -2 - g.
     var target: Int32
-    /// What a global balancer answered last, and until when that holds.
+    /// The global balancer's cached answer, and when it expires.
     var resolved: Int32 = -1
     var resolvedUntil: Micros = .min
-    /// One way to each balancer.
+    /// The one-way latency to each balancer.
     var delays: [Micros] = []
     var generator: Generator
-    /// The world's places of its paths, and the sum of weights up to each.
+    /// Its endpoints' indices in `TrafficWorld.paths`, and their cumulative weights.
     var paths: [Int16] = []
     private(set) var bounds: [Double] = []
-    /// Place of its headers in the world's list.
+    /// The index of its headers in `TrafficWorld.headerSets`.
     var headers: Int16 = 0
     var users: [TrafficUser] = []
 
-    /// Requests by deadline.
+    /// The ends of a linked list of its requests, ordered by deadline.
     private(set) var oldest = TrafficRequest.none
     private var newest = TrafficRequest.none
     var timerAt: Micros?
-    let timeout: Micros
-    /// What each request asks, beside the settings so that these are not copied for it.
-    let hasBreaker: Bool
-    let isClosed: Bool
+    private(set) var timeout: Micros = -1
+    /// Cached from the settings, so that these are not copied for each request.
+    private(set) var hasBreaker = false
+    private(set) var isClosed = false
     let isRecorded: Bool
     /// Mean time between the requests of a constant rate; 0 for any other load.
     var meanGap = 0.0
@@ -60,15 +60,14 @@ package struct TrafficClient: Sendable {
     var failed: Int64 = 0
     /// Requests that have neither been answered nor failed.
     package var inFlight: Int64 = 0
-    /// Integral of `inFlight` until `accounted`; against it stand the times of the requests (Little's law).
+    /// The integral of `inFlight` up to `accounted`. By Little's law it equals the sum of the requests' times.
     private(set) var area: Micros = 0
     private var accounted: Micros
-    /// Times of all that ended.
+    /// The total duration of the requests that have ended.
     var timeSum: Micros = 0
-    /// Starting times of all that is in flight.
+    /// The sum of the start times of the requests in flight.
     var startSum: Micros = 0
     var log: FigureLog
-    var byEndpoint: [LatencyHistogram]
     var budget = RetryBudget()
     var breaker: CircuitBreaker?
     var records: [TrafficRecord] = []
@@ -80,13 +79,19 @@ package struct TrafficClient: Sendable {
         startedAt = now
         scheduleStart = now
         accounted = now
-        timeout = settings.timeout ?? -1
         log = FigureLog(at: now)
-        byEndpoint = settings.endpoints.map { _ in LatencyHistogram() }
-        breaker = settings.breaker.map { CircuitBreaker($0) }
-        hasBreaker = breaker != nil
         isRecorded = settings.isRecorded
-        if case .closed = settings.load { isClosed = true } else { isClosed = false }
+        apply(settings)
+    }
+
+    var endsAt: Micros? { settings.duration.map { startedAt &+ $0 } }
+
+    /// Updates everything that is derived from the settings. An unchanged breaker keeps its state.
+    mutating func apply(_ settings: ClientSettings) {
+        self.settings = settings
+        timeout = settings.timeout ?? -1
+        if breaker?.settings != settings.breaker { breaker = settings.breaker.map { CircuitBreaker($0) } }
+        hasBreaker = breaker != nil
         budget.ratio = settings.retries?.budget
         var sum = 0.0
         bounds = settings.endpoints.map {
@@ -94,14 +99,14 @@ package struct TrafficClient: Sendable {
             return sum
         }
         switch settings.load {
-        case .open(let schedule):
-            meanGap = schedule.meanGap
-            users = Array(repeating: TrafficUser(), count: settings.population)
-        case .closed(let closed): users = Array(repeating: TrafficUser(), count: closed.count)
+        case .open(let schedule): (isClosed, meanGap) = (false, schedule.meanGap)
+        case .closed: (isClosed, meanGap) = (true, 0)
         }
+        users.removeLast(max(0, users.count - settings.userCount))
+        users += repeatElement(TrafficUser(), count: settings.userCount - users.count)
     }
 
-    /// Place in the list of endpoints, by weight.
+    /// Draws an endpoint index by weight.
     @inline(__always)
     mutating func drawEndpoint() -> Int {
         guard bounds.count > 1 else { return 0 }
@@ -137,7 +142,7 @@ package struct TrafficClient: Sendable {
         area &+ (now &- accounted) &* inFlight &- timeSum &- (inFlight &* now &- startSum)
     }
 
-    /// Appends to the list of deadlines; they are all equally long, so the list is in order.
+    /// Appends to the deadline list. All attempts have the same timeout, so the list stays sorted.
     @inline(__always)
     mutating func link(_ request: Int32, in slots: inout RequestSlots) {
         slots[request].older = newest

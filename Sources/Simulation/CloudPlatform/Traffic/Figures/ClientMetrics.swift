@@ -1,6 +1,6 @@
 import SimKernel
 
-/// What is sampled of clients.
+/// The metrics sampled from a group of clients.
 struct ClientSample: Sendable {
     let client: TrafficClient
     let figures: FigureSample
@@ -58,7 +58,7 @@ extension Metric {
 }
 
 extension Platform {
-    /// Nothing of clients that have stopped and whose last requests were sampled.
+    /// Skips clients that have stopped and whose last requests have already been sampled.
     mutating func sampleClients() {
         for c in traffic.clients.indices {
             let figures = traffic.clients[c].log.takeSample()

@@ -1,8 +1,8 @@
 package import SimKernel
 
-/// What became of a client's requests, in windows of time that hold a histogram each.
+/// The outcomes of a client's requests, in time windows with one latency histogram each.
 ///
-/// A window is a second long; when there are too many, each two become one, so that any length of time fits.
+/// A window starts out one second long. When there are too many, neighbours are merged, so any duration fits.
 struct FigureLog: Sendable {
     static let windowLimit = 4_096
 
@@ -19,12 +19,12 @@ struct FigureLog: Sendable {
     private(set) var width: Micros = .seconds(1 as Int64)
     private(set) var windows: [Window] = []
     private(set) var current: Window
-    /// Of the current window, since it began or was last sampled.
+    /// The current window's latencies since it started or was last sampled.
     private var latencies = LatencyHistogram()
     private(set) var end: Micros
-    /// All windows that are over, and all latencies that were sampled.
+    /// The counts of all closed windows, and all latencies that `settle` has merged.
     private var past = FigureSum()
-    /// Latencies since the last sample, those of `latencies` apart.
+    /// Latencies since the last sample, excluding those still in `latencies`.
     private var unsampled = LatencyHistogram()
     private var answeredBefore: Int64 = 0
     private var failedBefore: Int64 = 0
@@ -66,7 +66,7 @@ struct FigureLog: Sendable {
         end = start &+ width
     }
 
-    /// What was recorded since it was last done becomes part of the current window and of the sums.
+    /// Merges the newly recorded latencies into the current window and the totals.
     private mutating func settle() {
         guard latencies.count > 0 else { return }
         past.latencies.merge(latencies)
@@ -77,7 +77,7 @@ struct FigureLog: Sendable {
         latencies.clear()
     }
 
-    /// Figures since the beginning, and since they were last taken; nothing is counted in two samples.
+    /// The figures since the start and since the last sample. No request is counted in two samples.
     mutating func takeSample() -> FigureSample {
         settle()
         var whole = past
@@ -111,7 +111,7 @@ struct FigureLog: Sendable {
         windows = merged
     }
 
-    /// How many requests have ended in this way, in constant time.
+    /// How many requests have ended with this outcome, in constant time.
     func total(_ outcome: Outcome) -> Int64 { past[outcome] + Int64(current.ended[Int(outcome.rawValue)]) }
 
     /// Figures of the complete windows that begin at or after `time`. Older windows are not visited.
@@ -130,7 +130,7 @@ struct FigureLog: Sendable {
         return sum
     }
 
-    /// Figures of the windows that begin in `[from, to)`; a window that has begun before `from` counts as out.
+    /// Figures of the windows that begin in `[from, to)`. A window that only overlaps `from` is excluded.
     func sum(from: Micros, to: Micros) -> FigureSum {
         var sum = FigureSum()
         for window in windows where window.start >= from && window.start < to {
@@ -159,7 +159,7 @@ package struct FigureSum: Sendable {
     package internal(set) var issued: Int64 = 0
     package internal(set) var retries: Int64 = 0
     private var ended = [Int64](repeating: 0, count: 16)
-    /// Of the requests that were answered.
+    /// The latencies of the answered requests.
     package internal(set) var latencies = LatencyHistogram()
 
     mutating func add(_ window: FigureLog.Window) {
@@ -171,14 +171,14 @@ package struct FigureSum: Sendable {
     package subscript(outcome: Outcome) -> Int64 { ended[Int(outcome.rawValue)] }
     package var answered: Int64 { self[.ok] }
     package var failed: Int64 { ended.reduce(0, +) - answered }
-    /// The part of all that ended which was answered; nil before anything has.
+    /// The fraction of ended requests that were answered; nil before any has ended.
     package var success: Double? {
         let all = answered + failed
         return all == 0 ? nil : Double(answered) / Double(all)
     }
 }
 
-/// What a client's requests came to, as it is sampled.
+/// A sample of a client's request figures.
 struct FigureSample: Sendable {
     /// Since the client began.
     let whole: FigureSum
@@ -187,7 +187,7 @@ struct FigureSample: Sendable {
     let failed: Int64
     let latencies: LatencyHistogram
 
-    /// The part of what ended since the last sample that was answered; nil where nothing ended.
+    /// The fraction of the requests that ended since the last sample that were answered; nil if none ended.
     var success: Double? { answered + failed > 0 ? Double(answered) / Double(answered + failed) : nil }
 
     /// In milliseconds.

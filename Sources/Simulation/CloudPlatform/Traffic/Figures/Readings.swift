@@ -13,18 +13,18 @@ package struct ServerReading: Sendable, Hashable {
     package let arrivals: Int64
     package let done: Int64
     package let failed: Int64
-    /// Worker-microseconds of work and of possible work: the quotient of two differences is a utilisation.
+    /// Worker-microseconds used and available. The ratio of their increases between two readings is the utilisation.
     package let work: Micros
     package let capacity: Micros
-    /// When its process came up last.
+    /// When its process last came up.
     package let since: Micros
 }
 
-/// What layers above ask and do.
+/// The interface that scalers, stress tests and shell methods use.
 extension TrafficWorld {
     package var serviceNames: [String] { services.map(\.settings.name) }
 
-    /// The servers of a service, those that start or are down among them.
+    /// The servers of a service, including those that are starting or down.
     package func readings(of service: String) throws(CommandError) -> [ServerReading] {
         services[try place(ofService: service)].servers.map { index in
             let server = servers[Int(index)]
@@ -37,8 +37,8 @@ extension TrafficWorld {
         }
     }
 
-    /// The part of the workers' time that was work, by server, since `time` (to a second, of the last 15 minutes); nil
-    /// for a server that did not run.
+    /// Each server's utilisation since `time`, with a resolution of one second and a history of at least 15 minutes;
+    /// nil for a server that did not run.
     package func utilisation(of service: String, since time: Micros) throws(CommandError) -> [(
         server: String, part: Double?
     )] {
@@ -48,13 +48,13 @@ extension TrafficWorld {
         }
     }
 
-    /// Requests that came to a service's servers since they joined, without health checks; a rate is the quotient of two differences.
+    /// The total number of requests that have arrived at a service's servers, excluding health checks.
     package func arrivals(at service: String) throws(CommandError) -> Int64 {
         let place = Int32(try place(ofService: service))
         return servers.reduce(0) { $0 + ($1.service == place ? $1.arrivals - $1.checks : 0) }
     }
 
-    /// New servers, up after the service's start-up time.
+    /// Adds servers, which are up after the service's startup time, and returns their names.
     package mutating func addServers(_ count: Int, to service: String) throws(CommandError) -> [String] {
         let place = try place(ofService: service)
         guard count > 0, services[place].servers.count + count <= TrafficService.serverLimit,
@@ -65,12 +65,12 @@ extension TrafficWorld {
         return (0..<count).map { _ in servers[addServer(to: place, isUp: false)].name }
     }
 
-    /// A server takes no new requests and leaves when it is idle; within the grace it still serves those it knows.
+    /// Drains a server: it gets no new users, serves existing ones during `grace`, and is removed once it is idle.
     package mutating func drain(_ server: String, grace: Micros = 0) throws(CommandError) {
         drain(server: try place(ofServer: server), grace: grace)
     }
 
-    /// A service has so many servers: new ones start, or the newest drain.
+    /// Sets a service's number of servers by starting new ones or draining the newest.
     package mutating func scale(_ service: String, to count: Int, grace: Micros = 0) throws(CommandError) {
         let place = try place(ofService: service)
         guard count >= 0, count <= TrafficService.serverLimit else {
@@ -86,7 +86,7 @@ extension TrafficWorld {
 
     static let maxServersCreated = 20_000
 
-    /// - Throws: BadValue (2) naming the servers that there are.
+    /// - Throws: BadValue (2), listing the existing servers.
     func place(ofServer name: String) throws(CommandError) -> Int {
         guard let index = servers.lastIndex(where: { $0.name == name && $0.state != .removed }) else {
             let names = services.flatMap(\.servers).map { servers[Int($0)].name }
@@ -98,7 +98,7 @@ extension TrafficWorld {
         return index
     }
 
-    /// - Throws: BadValue (2) naming the clients that there are.
+    /// - Throws: BadValue (2), listing the existing clients.
     func place(ofClient name: String) throws(CommandError) -> Int {
         guard let index = clients.firstIndex(where: { $0.settings.name == name }) else {
             throw .badValue(
@@ -127,7 +127,7 @@ extension TrafficWorld {
         stop(place)
     }
 
-    /// The records of clients that are recorded, in the order in which the requests ended; they are handed over once.
+    /// Returns and clears the records of recorded clients, in the order in which the requests ended.
     package mutating func takeRecords(of client: String) throws(CommandError) -> [TrafficRecord] {
         let place = try place(ofClient: client)
         defer { clients[place].records = [] }

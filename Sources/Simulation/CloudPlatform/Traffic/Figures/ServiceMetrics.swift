@@ -1,13 +1,13 @@
 import SimKernel
 
-/// What is sampled of a service.
+/// The metrics sampled from a service.
 struct ServiceSample: Sendable {
     let up: Int
     let servers: [TrafficServer]
     let arrivals: Int64
-    /// Of its workers' time in the last interval; nil where none ran.
+    /// The busy fraction of its workers' time in the last interval; nil if none ran.
     let utilisation: Double?
-    /// Nil where it keeps none.
+    /// Nil if it keeps no sessions.
     let sessions: Int?
 
     static let meter = Meter<ServiceSample>(
@@ -39,7 +39,7 @@ struct ServiceSample: Sendable {
         ])
 }
 
-/// What is sampled of a server that runs.
+/// The metrics sampled from a running server.
 struct ServerSample: Sendable {
     let queued: Int32
     let utilisation: Double?
@@ -68,7 +68,7 @@ extension LoadBalancer {
 }
 
 extension Outcome {
-    /// Requests by outcome, a cause at a time.
+    /// Failed requests, with one series per cause.
     static let meter = Meter<Int64>(
         by: "cause",
         [
@@ -90,7 +90,7 @@ extension Platform {
         }
     }
 
-    /// From a cause's first failure on.
+    /// A cause's series starts with its first failure.
     private mutating func sampleErrors() {
         for outcome in Outcome.allCases where outcome != .ok {
             let count = traffic.outcomes[Int(outcome.rawValue)]
@@ -115,7 +115,7 @@ extension Platform {
 }
 
 extension TrafficWorld {
-    /// The part of the time of all workers together that was work since the second at or after `time`.
+    /// The combined utilisation of the servers' workers since the first one-second mark at or after `time`.
     func wholeUtilisation(of servers: [TrafficServer], since time: Micros) -> Double? {
         var (work, capacity) = (0 as Micros, 0 as Micros)
         for server in servers {

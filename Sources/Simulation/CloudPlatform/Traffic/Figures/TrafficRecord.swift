@@ -1,6 +1,6 @@
 package import SimKernel
 
-/// One request of a client that is recorded, with all its attempts.
+/// One request of a recorded client, covering all its attempts.
 package struct TrafficRecord: Sendable, Hashable {
     /// When it was meant to be sent.
     package let intended: Micros
@@ -8,7 +8,7 @@ package struct TrafficRecord: Sendable, Hashable {
     package let started: Micros
     package let ended: Micros
     package let outcome: Outcome
-    /// Place in the client's list of endpoints.
+    /// An index into the client's endpoints.
     package let endpoint: Int
     package let attempts: Int
 }

@@ -4,14 +4,14 @@ import ShardCluster
 import SimKernel
 
 extension BalancerSettings {
-    /// What `traffic.balancer(name, {...})` says.
+    /// Reads the arguments of `traffic.balancer(name, {...})`.
     init(_ arguments: Arguments) throws(CommandError) {
         let name = try TrafficNames.checked(try arguments.string(0, "the balancer's name"), arguments.method)
         self.init(name: name, services: [])
         try read(try arguments.options(1), isNew: true)
     }
 
-    /// Takes over what is given; the rest stays as it is.
+    /// Applies the given options, and keeps the others.
     mutating func read(_ options: Options, isNew: Bool) throws(CommandError) {
         try readRoutes(options, isNew: isNew)
         if let text = try options.string("algorithm") {
@@ -120,7 +120,7 @@ extension BalancerSettings {
 }
 
 extension GlobalSettings {
-    /// What `traffic.global(name, {...})` says.
+    /// Reads the arguments of `traffic.global(name, {...})`.
     init(_ arguments: Arguments) throws(CommandError) {
         let name = try TrafficNames.checked(try arguments.string(0, "the global balancer's name"), arguments.method)
         self.init(name: name, members: [])

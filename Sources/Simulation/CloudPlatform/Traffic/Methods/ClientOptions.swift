@@ -4,17 +4,30 @@ import ShardCluster
 import SimKernel
 
 extension ClientSettings {
-    /// What `traffic.start(name, {...})` says.
+    /// Reads the arguments of `traffic.start(name, {...})`.
     init(_ arguments: Arguments) throws(CommandError) {
         let name = try TrafficNames.checked(try arguments.string(0, "the clients' name"), arguments.method)
         let options = try arguments.options(1)
-        self.init(name: name, target: try options.required("to"), load: try Self.load(options))
+        self.init(name: name, target: try options.required("to"), load: try Self.load(options, old: nil))
+        try readRequests(options)
+    }
+
+    /// Applies the given options, and keeps the others.
+    mutating func read(_ options: Options) throws(CommandError) {
+        target = try options.string("to") ?? target
+        load = try Self.load(options, old: load)
+        try readRequests(options)
+    }
+
+    private mutating func readRequests(_ options: Options) throws(CommandError) {
+        if options.has("population") { population = 0 }
         if let users = try options.integer("population") {
             guard case .open = load else {
                 throw .badValue("\(options.owner): population only applies to a rate, not to users.")
             }
             population = Int(users)
         }
+        if options.has("endpoints") { endpoints = [Endpoint(path: "/", weight: 1)] }
         if let given = try options.options("endpoints") {
             endpoints = []
             for path in given.document.keys {
@@ -26,18 +39,29 @@ extension ClientSettings {
                 throw .badValue("\(given.owner) must name from 1 to 64 paths, each with its weight.")
             }
         }
-        headers = try options.pairs("headers").map { BalancerSettings.Header(name: $0.0.lowercased(), value: $0.1) }
+        if options.has("headers") {
+            headers = try options.pairs("headers").map { BalancerSettings.Header(name: $0.0.lowercased(), value: $0.1) }
+        }
         if let value = options.document["timeout"] {
             timeout = value == .null ? nil : try options.span("timeout")
         }
-        retries = try Self.retries(options)
-        breaker = try Self.breaker(options)
-        duration = try options.span("duration")
-        region = try options.string("region").map { text throws(CommandError) in try RegionNames.checked(text) }
+        if options.has("retries") { retries = try Self.retries(options) }
+        if options.has("breaker") { breaker = try Self.breaker(options) }
+        if options.has("duration") { duration = try options.span("duration") }
+        if options.has("region") {
+            region = try options.string("region").map { text throws(CommandError) in try RegionNames.checked(text) }
+        }
     }
 
-    private static func load(_ options: Options) throws(CommandError) -> Load {
-        let (isOpen, isClosed) = (options.value("rate") != nil, options.value("users") != nil)
+    private static func load(_ options: Options, old: Load?) throws(CommandError) -> Load {
+        var (isOpen, isClosed) = (options.value("rate") != nil, options.value("users") != nil)
+        var schedule = RateSchedule(rate: 0)
+        var users = Users(count: 1, thinkTime: .seconds(1 as Int64))
+        switch old {
+        case .open(let known)?: (schedule, isOpen) = (known, isOpen || !isClosed)
+        case .closed(let known)?: (users, isClosed) = (known, isClosed || !isOpen)
+        case nil: break
+        }
         guard isOpen != isClosed else {
             throw .badValue(
                 "\(options.owner) needs either rate (requests per second, regardless of answers) or users (each waits for an answer)."
@@ -47,19 +71,20 @@ extension ClientSettings {
             for key in ["thinkTime", "think", "pacing"] where options.value(key) != nil {
                 throw .badValue("\(options.owner): \(key) only applies to users, not to a rate.")
             }
-            return .open(try RateSchedule(options.value("rate"), options, of: options.owner))
+            if let rate = options.value("rate") { schedule.points = try RateSchedule.points(rate, options.owner) }
+            try schedule.read(options, of: options.owner)
+            return .open(schedule)
         }
         guard options.value("arrivals") == nil else {
             throw .badValue("\(options.owner): arrivals only applies to a rate, not to users.")
         }
-        let count = try options.integer("users") ?? 1
+        users.count = Int(try options.integer("users") ?? Int64(users.count))
         guard options.value("pacing") == nil || options.value("thinkTime") == nil else {
             throw .badValue("\(options.owner): pacing and thinkTime cannot be combined.")
         }
-        var users = Users(
-            count: Int(count), thinkTime: try options.span("thinkTime") ?? .seconds(1 as Int64))
-        users.pacing = try options.span("pacing")
-        users.ramp = try options.span("ramp", in: 0...(.hours(24))) ?? 0
+        users.thinkTime = try options.span("thinkTime") ?? users.thinkTime
+        if options.has("pacing") || options.value("thinkTime") != nil { users.pacing = try options.span("pacing") }
+        users.ramp = try options.span("ramp", in: 0...(.hours(24))) ?? users.ramp
         if let think = try options.string("think") {
             guard think == "fixed" || think == "exponential" else {
                 throw .badValue("\(options.owner): think must be \"exponential\" or \"fixed\", not \"\(think)\".")
@@ -69,7 +94,7 @@ extension ClientSettings {
         return .closed(users)
     }
 
-    /// Nothing for no retries, a number of attempts, or a document.
+    /// Reads `retries`: a number of retries or a document. Nil if it is omitted.
     private static func retries(_ options: Options) throws(CommandError) -> Retries? {
         guard let value = options.value("retries") else { return nil }
         var retries = Retries()
@@ -90,7 +115,7 @@ extension ClientSettings {
         return retries
     }
 
-    /// true for what is usual, or a document.
+    /// Reads `breaker`: true for the defaults, or a document.
     private static func breaker(_ options: Options) throws(CommandError) -> Breaker? {
         guard let value = options.value("breaker") else { return nil }
         var breaker = Breaker()
@@ -113,16 +138,13 @@ extension RateSchedule {
     static let most = 1_000_000.0
     static let pointLimit = 1_000
 
-    /// A number, or points `[{ at: "0s", rate: 100 }, ...]`; with `ramp: true` the rate goes in straight lines.
+    /// Reads a number, or points `[{ at: "0s", rate: 100 }, ...]`. With `ramp: true` the rate is interpolated linearly.
     init(_ value: BSONValue?, _ options: Options, of owner: String) throws(CommandError) {
-        if let rate = value?.double {
-            guard rate >= 0, rate <= Self.most else {
-                throw .badValue("\(owner): rate must be from 0 to 1000000 requests per second, not \(rate).")
-            }
-            self.init(rate: rate)
-        } else {
-            self.init(try Self.points(value, owner))
-        }
+        self.init(try Self.points(value, owner))
+        try read(options, of: owner)
+    }
+
+    fileprivate mutating func read(_ options: Options, of owner: String) throws(CommandError) {
         let isSteps = points.count > 1
         if let ramp = try options.bool("ramp") {
             guard isSteps || !ramp else { throw .badValue("\(owner): ramp needs a rate with several points.") }
@@ -136,7 +158,13 @@ extension RateSchedule {
         }
     }
 
-    private static func points(_ value: BSONValue?, _ owner: String) throws(CommandError) -> [Point] {
+    fileprivate static func points(_ value: BSONValue?, _ owner: String) throws(CommandError) -> [Point] {
+        if let rate = value?.double {
+            guard rate >= 0, rate <= most else {
+                throw .badValue("\(owner): rate must be from 0 to 1000000 requests per second, not \(rate).")
+            }
+            return [Point(at: 0, rate: rate)]
+        }
         guard let array = value?.array, (1...pointLimit).contains(array.count) else {
             throw .badValue(
                 "\(owner): rate must be a number of requests per second, or points such as [{ at: \"0s\", rate: 100 }]."

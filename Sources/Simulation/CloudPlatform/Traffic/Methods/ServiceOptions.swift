@@ -4,41 +4,52 @@ import ShardCluster
 import SimKernel
 
 extension ServiceSettings {
-    /// What `traffic.service(name, {...})` says.
+    /// Reads the arguments of `traffic.service(name, {...})`.
     init(_ arguments: Arguments) throws(CommandError) {
         let name = try TrafficNames.checked(try arguments.string(0, "the service's name"), arguments.method)
         let options = try arguments.options(1)
-        let servers = try options.integer("servers") ?? 1
-        let distribution = try Self.distribution(options)
-        var endpoints: [Endpoint] = []
-        if let given = try options.options("endpoints") {
-            for path in given.document.keys {
-                try TrafficNames.checkPath(path, given.owner)
-                guard let mean = try given.span(path, in: 1...(.hours(1))) else { continue }
-                endpoints.append(Endpoint(path: path, mean: mean))
-            }
-        }
-        guard let time = try options.span("time") ?? endpoints.first?.mean else {
+        let endpoints: [Endpoint] = try Self.endpoints(options)
+        guard let mean = try options.span("time") ?? endpoints.first?.mean else {
             throw .badValue("traffic.service needs time, the mean time that a request takes, such as \"20ms\".")
         }
-        self.init(
-            name: name, servers: Int(servers), workers: Int(try options.integer("workers") ?? 1),
-            time: ServiceTime(
-                mean: time, distribution, variation: try options.number("variation") ?? 1))
-        if options.value("variation") != nil, distribution != .lognormal {
-            throw .badValue("traffic.service: variation only applies to distribution \"lognormal\".")
+        self.init(name: name, servers: 1, time: ServiceTime(mean: mean))
+        try read(options)
+    }
+
+    /// Applies the given options, and keeps the others.
+    mutating func read(_ options: Options) throws(CommandError) {
+        servers = Int(try options.integer("servers") ?? Int64(servers))
+        workers = Int(try options.integer("workers") ?? Int64(workers))
+        time.mean = try options.span("time") ?? time.mean
+        time.distribution = try Self.distribution(options) ?? time.distribution
+        time.variation = try options.number("variation") ?? time.variation
+        if options.value("variation") != nil, time.distribution != .lognormal {
+            throw .badValue("\(options.owner): variation only applies to distribution \"lognormal\".")
         }
-        self.endpoints = endpoints
-        queueLimit = Int(try options.integer("queue") ?? 1_000)
-        queueTimeout = try options.span("queueTimeout")
+        if options.has("endpoints") { endpoints = try Self.endpoints(options) }
+        queueLimit = Int(try options.integer("queue") ?? Int64(queueLimit))
+        if options.has("queueTimeout") { queueTimeout = try options.span("queueTimeout") }
         startup = try options.span("startup") ?? startup
-        sessions = try Self.sessions(options)
-        isDurable = try options.bool("durable") ?? false
-        region = try options.string("region").map { text throws(CommandError) in try RegionNames.checked(text) }
+        if options.has("sessions") { sessions = try Self.sessions(options) }
+        isDurable = try options.bool("durable") ?? isDurable
+        if options.has("region") {
+            region = try options.string("region").map { text throws(CommandError) in try RegionNames.checked(text) }
+        }
         try readResources(options)
     }
 
-    /// `requests`, `limits` and `memory`; what is not named stays.
+    private static func endpoints(_ options: Options) throws(CommandError) -> [Endpoint] {
+        guard let given = try options.options("endpoints") else { return [] }
+        var endpoints: [Endpoint] = []
+        for path in given.document.keys {
+            try TrafficNames.checkPath(path, given.owner)
+            guard let mean = try given.span(path, in: 1...(.hours(1))) else { continue }
+            endpoints.append(Endpoint(path: path, mean: mean))
+        }
+        return endpoints
+    }
+
+    /// Reads `requests`, `limits` and `memory`. Omitted options keep their values.
     mutating func readResources(_ options: Options) throws(CommandError) {
         resources = try options.containerResources(resources)
         if let given = try options.options("memory") {
@@ -64,11 +75,11 @@ extension ServiceSettings {
         }
     }
 
-    private static func distribution(_ options: Options) throws(CommandError) -> ServiceTime.Distribution {
-        guard let text = try options.string("distribution") else { return .exponential }
+    private static func distribution(_ options: Options) throws(CommandError) -> ServiceTime.Distribution? {
+        guard let text = try options.string("distribution") else { return nil }
         guard let distribution = ServiceTime.Distribution(rawValue: text) else {
             let known = ServiceTime.Distribution.allCases.map(\.rawValue).joined(separator: ", ")
-            throw .badValue("traffic.service: there is no distribution \"\(text)\". Expected one of: \(known).")
+            throw .badValue("\(options.owner): there is no distribution \"\(text)\". Expected one of: \(known).")
         }
         return distribution
     }
@@ -79,7 +90,8 @@ extension ServiceSettings {
         if let text = value.string {
             guard text == "memory" else {
                 throw .badValue(
-                    "traffic.service: sessions must be \"memory\" or { store: \"a service's name\" }, not \"\(text)\".")
+                    "\(options.owner): sessions must be \"memory\" or { store: \"a service's name\" }, not \"\(text)\"."
+                )
             }
             return .memory
         }
@@ -88,7 +100,7 @@ extension ServiceSettings {
     }
 }
 
-/// Names and paths as a learner writes them.
+/// Validates names and paths from learners.
 enum TrafficNames {
     static let limitBytes = 60
 

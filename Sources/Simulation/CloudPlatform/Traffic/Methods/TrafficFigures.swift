@@ -6,7 +6,7 @@ import ShellSyntax
 private let clients = Parameter.string("clients")
 private let service = Parameter.string("service")
 
-/// What `traffic.*` answers without changing anything.
+/// The read-only methods of `traffic`.
 extension Platform {
     static let trafficViews: [PlatformMethod] = [
         .reads(

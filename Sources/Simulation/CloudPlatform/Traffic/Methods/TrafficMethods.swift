@@ -5,27 +5,6 @@ import ShellSyntax
 import SimKernel
 
 extension Platform {
-    mutating func configureBalancer(_ arguments: Arguments) throws(CommandError) -> BSONValue {
-        let name = try arguments.string(0, "the balancer's name")
-        func options(_ declared: [MethodOption]) throws(CommandError) -> Options {
-            let options = try arguments.options(1, refusesUnknown: false).reading(declared)
-            try options.refuseUndeclared()
-            return options
-        }
-        if rules.configuresGlobalBalancers, let place = traffic.globals.firstIndex(where: { $0.settings.name == name })
-        {
-            var settings = traffic.globals[place].settings
-            try settings.read(try options(GlobalSettings.options))
-            try traffic.configure(global: place, settings)
-            return .document(traffic.report(global: place))
-        }
-        let place = try traffic.place(ofBalancer: name)
-        var settings = traffic.balancers[place].settings
-        try settings.read(try options(BalancerSettings.options), isNew: false)
-        try traffic.configure(balancer: place, settings)
-        return .document(traffic.report(balancer: place))
-    }
-
     mutating func resizeServers(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let name = try arguments.string(0, "the service's name")
         let place = try traffic.place(ofService: name)
@@ -35,21 +14,23 @@ extension Platform {
         }
         var settings = traffic.services[place].settings
         try settings.readResources(options)
+        try checkNoScalerSetsResources(of: name)
+        try traffic.resize(place, settings)
+        return try servers(of: name)
+    }
+
+    func checkNoScalerSetsResources(of name: String) throws(CommandError) {
         if let scaler = scaling.scalers.first(where: { $0.target == .service(name) && $0.policy.specifiesResources }) {
             throw .illegalOperation(
                 "Scaler \(scaler.name) sets requests or limits for \(name). Remove it, or configure it instead."
             )
         }
-        try traffic.resize(place, settings)
-        return try servers(of: name)
     }
 
     mutating func changeRate(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let client = try arguments.string(0, "the clients' name")
         let place = try traffic.place(ofClient: client)
-        guard traffic.clients[place].isRunning else {
-            throw .illegalOperation("Clients \(client) have stopped. Restart them with traffic.start.")
-        }
+        try traffic.checkRunning(client: place)
         guard case .open = traffic.clients[place].settings.load else {
             throw .illegalOperation("Clients \(client) are a closed load: users have no rate of their own.")
         }
@@ -78,7 +59,7 @@ extension Platform {
 
     // MARK: One server
 
-    /// Does something to the server that the first argument names, and answers with its state.
+    /// Applies `change` to the server that the first argument names, and returns the server's state.
     mutating func steerServer(
         _ arguments: Arguments, _ change: (inout Platform, Int) throws(CommandError) -> Void
     ) throws(CommandError) -> BSONValue {
@@ -117,7 +98,7 @@ extension Platform {
         .illegalOperation("Server \(traffic.servers[server].name) \(reason).")
     }
 
-    /// Ends or starts a balancer's own process; nil if the first argument names no balancer.
+    /// Stops or starts a balancer's process; nil if the first argument does not name a balancer.
     mutating func switchBalancer(_ arguments: Arguments, isDown: Bool) throws(CommandError) -> BSONValue? {
         let balancer = try arguments.string(0, "the server's name")
         guard let place = try? traffic.place(ofBalancer: balancer) else { return nil }
@@ -152,7 +133,7 @@ extension Arguments {
 }
 
 extension Options {
-    /// One text, or an array of them.
+    /// A string or an array of strings.
     func names(_ key: String) throws(CommandError) -> [String] {
         if let name = value(key)?.string { return [name] }
         return try strings(key)

@@ -40,10 +40,10 @@ extension Platform {
             return .document(platform.traffic.report(global: platform.traffic.globals.count - 1))
         },
         .writes(
-            "configure", [name, .options(BalancerSettings.options + GlobalSettings.ownOptions)],
-            "Changes a balancer or a global balancer. Options that are left out stay; a given check replaces the old one as a whole.",
+            "configure", [name, .options(TrafficPart.allOptions)],
+            "Changes a running balancer, service or clients. Omitted options keep their values; a document such as check or retries is replaced as a whole.",
             #""lb", { algorithm: "twoChoices" }"#
-        ) { (platform, call, _) throws(CommandError) in try platform.configureBalancer(call) },
+        ) { (platform, call, _) throws(CommandError) in try platform.configureTraffic(call) },
     ]
 
     private static let sending: [PlatformMethod] = [
@@ -51,7 +51,7 @@ extension Platform {
             "start", [name, .options(ClientSettings.options)], "Starts clients.",
             #""shop", { to: "lb", rate: 200, timeout: "1s" }"#
         ) { (platform, call, _) throws(CommandError) in
-            try platform.traffic.start(try ClientSettings(call))
+            try platform.traffic.start(try ClientSettings(call), abandonsRequests: platform.rules.reconfiguresTraffic)
             return ["ok": 1]
         },
         .writes("stop", [clients], "Stops clients; requests in flight are still answered.", #""shop""#) {

@@ -10,7 +10,7 @@ extension ServiceSettings {
     static let options: [MethodOption] =
         [
             MethodOption("servers", .integer(1...Int64(TrafficService.serverLimit)), "How many servers.", default: "1"),
-            MethodOption("workers", .integer(1...1_000), "Requests that a server works on at once.", default: "1"),
+            MethodOption("workers", .integer(1...1_000), "Concurrent requests per server.", default: "1"),
             MethodOption("time", .span(1 ... .hours(1)), "The mean time that a request takes."),
             MethodOption(
                 "distribution", .choice(ServiceTime.Distribution.allCases.map(\.rawValue)),
@@ -29,15 +29,16 @@ extension ServiceSettings {
             regionOption,
         ] + resourceOptions
 
-    /// What `traffic.resize` changes.
+    /// The options that `traffic.resize` can change.
     static let resourceOptions =
         ContainerResources.options + [
-            MethodOption("memory", .document(memory), "What a server uses.")
+            MethodOption("memory", .document(memory), "Memory use of a server.")
         ]
 
     private static let memory = [
-        MethodOption("base", size, "At startup."), MethodOption("request", size, "For each request.", default: "0"),
-        MethodOption("session", size, "For each session.", default: "0"),
+        MethodOption("base", size, "Memory in use at startup."),
+        MethodOption("request", size, "Memory per request.", default: "0"),
+        MethodOption("session", size, "Memory per session.", default: "0"),
     ]
     private static let size = MethodOption.Kind.other("a quantity such as \"200Mi\"")
 }
@@ -51,16 +52,17 @@ extension BalancerSettings {
             default: "\"roundRobin\""),
         MethodOption("layer", .integer(4...7), "4 balances connections, 7 requests.", default: "7"),
         MethodOption(
-            "weights", .names("a document of servers, each with a weight from 1 to 1000"), "weighted: the shares."),
+            "weights", .names("a document of servers, each with a weight from 1 to 1000"),
+            "Share of traffic for each server, with the algorithm weighted."),
         MethodOption(
             "backup", services, "Standby services; when no other server is up, their first server gets all requests."
         ),
         MethodOption("allBackups", .flag, "Whether the servers of backup share the requests.", default: "false"),
         MethodOption("check", .document(check), "Health checks; null for none."),
         MethodOption("affinity", .flag, "Whether a client stays with its server, by cookie.", default: "false"),
-        MethodOption("slack", .number(0.01...10), "consistentHash: the share above the mean that a server may hold."),
+        MethodOption("slack", .number(0.01...10), "How far above the mean load consistentHash lets a server go."),
         MethodOption(
-            "virtualNodes", .integer(1...1_000), "consistentHash: points of each server on the ring.", default: "100"),
+            "virtualNodes", .integer(1...1_000), "Points per server on the ring of consistentHash.", default: "100"),
         regionOption,
     ]
 
@@ -85,16 +87,13 @@ extension GlobalSettings {
         MethodOption(
             "policy", .choice(Policy.allCases.map(\.rawValue)), "How it chooses a balancer.", default: "\"latency\""),
         MethodOption(
-            "weights", .names("a document of balancers, each with a weight from 1 to 1000"), "weight: the shares."),
+            "weights", .names("a document of balancers, each with a weight from 1 to 1000"),
+            "Share of traffic for each balancer, with the policy weight."),
         MethodOption("interval", spans, "Time between two checks.", default: "\"10s\""),
         MethodOption("rise", .integer(1...100), "Passed checks until a balancer is up.", default: "1"),
         MethodOption("fall", .integer(1...100), "Failed checks until a balancer is down.", default: "2"),
         MethodOption("ttl", .span(0 ... .hours(24)), "How long clients cache a DNS answer.", default: "0"),
     ]
-
-    /// The options that an ordinary balancer does not have.
-    static let ownOptions = options.filter { option in !BalancerSettings.options.contains { $0.name == option.name } }
-        .map { MethodOption($0.name, $0.kind, "Global balancers only. \($0.summary)", default: $0.standard) }
 }
 
 extension RateSchedule {
@@ -106,7 +105,7 @@ extension RateSchedule {
         "arrivals", .choice(["poisson", "even"]), "How arrivals are distributed over time.", default: "\"poisson\"")
 
     static let point = [
-        MethodOption("at", .span(0 ... .hours(24 * 60)), "When, counted from the start."),
+        MethodOption("at", .span(0 ... .hours(24 * 60)), "Time since the start."),
         MethodOption("rate", .number(0...most), "Requests per second from then on."),
     ]
 }
@@ -124,8 +123,12 @@ extension ClientSettings {
     static let population = MethodOption(
         "population", .integer(1...TrafficClient.userLimit), "With a rate: how many users it comes from.")
     static let closed = [
-        MethodOption("users", .integer(1...TrafficClient.userLimit), "Users who each wait for their answer."),
-        MethodOption("thinkTime", .span(0 ... .hours(24)), "A user's pause after an answer.", default: "\"1s\""),
+        MethodOption(
+            "users", .integer(1...TrafficClient.userLimit),
+            "Concurrent users; each waits for a response before the next request."),
+        MethodOption(
+            "thinkTime", .span(0 ... .hours(24)), "Time between a response and the user's next request.",
+            default: "\"1s\""),
         MethodOption(
             "think", .choice(["exponential", "fixed"]), "How pauses are distributed.", default: "\"exponential\""),
         MethodOption(
@@ -155,10 +158,12 @@ extension ClientSettings {
 
     static let retries = [
         MethodOption("attempts", .integer(1...21), "Total number of attempts.", default: "3"),
-        MethodOption("backoff", .span(.milliseconds(1) ... .hours(1)), "The first pause.", default: "\"100ms\""),
-        MethodOption("factor", .number(1...10), "The factor by which each pause is longer.", default: "2"),
-        MethodOption("max", .span(.milliseconds(1) ... .hours(1)), "The longest pause.", default: "\"10s\""),
-        MethodOption("jitter", .flag, "Whether pauses vary at random.", default: "true"),
+        MethodOption(
+            "backoff", .span(.milliseconds(1) ... .hours(1)), "Delay before the first retry.", default: "\"100ms\""),
+        MethodOption("factor", .number(1...10), "Multiplies the delay after each retry.", default: "2"),
+        MethodOption(
+            "max", .span(.milliseconds(1) ... .hours(1)), "Maximum delay between retries.", default: "\"10s\""),
+        MethodOption("jitter", .flag, "Whether retry delays are randomized.", default: "true"),
         MethodOption("budget", .number(0...10), "Retries per request that all clients share."),
     ]
 

@@ -22,7 +22,7 @@ extension Platform {
         return document
     }
 
-    /// Answered requests per second, in the part of the window in which the clients were there.
+    /// Answered requests per second, over the part of the window since the clients started.
     func throughput(_ sum: FigureSum, _ place: Int, _ window: Window) -> Double {
         let seconds = window.seconds(start: traffic.clients[place].startedAt, now: now)
         return seconds > 0 ? Double(sum.answered) / seconds : 0
@@ -50,7 +50,7 @@ extension Platform {
         return .document(BSONDocument(parts.map { ($0.server, $0.part.map { .double($0) } ?? .null) }))
     }
 
-    /// What each window of a client's figures says of one of them, for charts.
+    /// The value of one figure in each window of a client's log, for charts.
     func trafficSeries(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let place = try traffic.place(ofClient: try arguments.string(0, "the clients' name"))
         let name = try arguments.string(1, "a figure's name")

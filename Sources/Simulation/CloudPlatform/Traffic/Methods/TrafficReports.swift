@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The world's things as documents.
+/// Status documents for servers, services, balancers and clients.
 extension TrafficWorld {
     func report(server s: Int) -> BSONDocument {
         let server = servers[s]
@@ -21,7 +21,7 @@ extension TrafficWorld {
         return document
     }
 
-    /// What Kubernetes reports about a container, where the service has a figure of memory.
+    /// Appends what Kubernetes reports about a container, if the service's memory is simulated.
     private func appendMemory(of server: TrafficServer, to document: inout BSONDocument) {
         guard let bytes = server.memory.bytes(held: server.held) else { return }
         document.append("memoryMiB", server.isRunning ? .dollars(Double(bytes) / 1_048_576) : .null)
@@ -58,7 +58,7 @@ extension TrafficWorld {
         return document
     }
 
-    /// Each endpoint's part of the requests, its service time and what was measured, and how it is.
+    /// Each endpoint's share of the requests, service time, measurements and health.
     private func endpoints(of service: TrafficService, _ health: String) -> [BSONDocument] {
         let rows = service.endpoints(paths)
         let total = rows.reduce(0) { $0 + $1.tally.arrived }
@@ -144,7 +144,7 @@ extension TrafficWorld {
         return document
     }
 
-    /// Those kinds that there were.
+    /// Failure counts by outcome, omitting zeros.
     static func errors(_ sum: FigureSum) -> BSONDocument {
         BSONDocument(
             Outcome.allCases.filter { $0 != .ok && sum[$0] > 0 }.map { ($0.name, .number(sum[$0])) })

@@ -3,7 +3,7 @@ package enum Outcome: UInt8, Sendable, Hashable, CaseIterable {
     case ok
     /// No answer within the client's time-out.
     case timeout
-    /// The server's process is not there: connection refused.
+    /// The server's process is not running: connection refused.
     case refused
     /// The server died while it had the request: connection reset.
     case reset
@@ -13,9 +13,9 @@ package enum Outcome: UInt8, Sendable, Hashable, CaseIterable {
     case noServer
     /// The service has no such path: 404.
     case notFound
-    /// The server that answered knew nothing of the user's session: 401.
+    /// The server did not have the user's session: 401.
     case sessionLost
-    /// The store of sessions did not answer: 500.
+    /// The session store did not answer: 500.
     case storeDown
     /// The client's circuit breaker was open; nothing was sent.
     case breakerOpen
@@ -38,7 +38,7 @@ package enum Outcome: UInt8, Sendable, Hashable, CaseIterable {
         }
     }
 
-    /// Whether another attempt could end otherwise.
+    /// Whether a retry could succeed.
     var isRetried: Bool {
         switch self {
         case .timeout, .refused, .reset, .overloaded, .noServer, .storeDown: true

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// One attempt of a client's request on its way, in a slot that is used again.
+/// One attempt of a request in flight, stored in a reusable slot.
 struct TrafficRequest: Sendable {
     enum State: UInt8, Sendable {
         case free
@@ -10,7 +10,7 @@ struct TrafficRequest: Sendable {
         case queued
         /// Being served.
         case inService
-        /// Its server waits for the store of sessions.
+        /// Its server is waiting for the session store.
         case awaitingStore
         /// The answer is on its way.
         case returning
@@ -21,30 +21,30 @@ struct TrafficRequest: Sendable {
     enum Kind: UInt8, Sendable {
         /// A client waits for it.
         case call
-        /// Its client has given it up; its server knows nothing of that.
+        /// Its client has given up on it, but its server does not know.
         case orphan
-        /// A balancer asks whether its server is well.
+        /// A balancer's health check.
         case check
-        /// A server asks the store of sessions.
+        /// A server's read from the session store.
         case storeRead
     }
 
     static let none: Int32 = -1
 
-    /// When the client meant to send it: later than that it came to it only if it was held up.
+    /// The scheduled send time. `started` is later only if the client was delayed.
     var intended: Micros = 0
     /// When its first attempt was sent.
     var started: Micros = 0
-    /// When this attempt is given up.
-    var deadline: Micros = 0
-    /// When it came to its server.
+    /// When this attempt was sent.
+    var sentAt: Micros = 0
+    /// When it arrived at its server.
     var enqueued: Micros = 0
-    /// Goes up whenever the slot is given back, so that appointments for an earlier request are void.
+    /// Incremented whenever the slot is freed, so that events for an earlier request are ignored.
     var generation: UInt32 = 0
     var client: Int32 = none
     var user: Int32 = none
     var server: Int32 = none
-    /// Neighbours in the server's queue, or the next free slot.
+    /// The next request in the server's queue, or the next free slot.
     var next: Int32 = none
     /// Neighbours among the client's requests, in the order of their deadlines.
     var older: Int32 = none
@@ -54,11 +54,11 @@ struct TrafficRequest: Sendable {
     var parentGeneration: UInt32 = 0
     /// The balancer that it was sent to.
     var balancer: Int16 = -1
-    /// The pool that counts it among its open ones; -1 if none does.
+    /// The server pool that counts it as open; -1 if none does.
     var pool: Int16 = -1
-    /// Place of its path in the world's list of paths.
+    /// An index into `TrafficWorld.paths`.
     var path: Int16 = 0
-    /// Place of its path in its client's list.
+    /// An index into its client's endpoints.
     var endpoint: Int16 = 0
     var attempt: UInt8 = 1
     var kind: Kind = .call
@@ -66,16 +66,16 @@ struct TrafficRequest: Sendable {
     var outcome: Outcome = .ok
 }
 
-/// All requests on their way: an array whose free places are linked, so that no request allocates.
+/// All requests in flight, in an array with a free list, so that a request needs no allocation.
 struct RequestSlots: Sendable {
-    /// On their way at once.
+    /// The maximum number of requests in flight.
     static let limit = 200_000
 
     var slots: [TrafficRequest] = []
     private var firstFree = TrafficRequest.none
     private(set) var used = 0
 
-    /// Nil when there are too many.
+    /// Takes a free slot; nil if the limit is reached.
     @inline(__always)
     mutating func take() -> Int32? {
         if firstFree >= 0 {
@@ -102,7 +102,7 @@ struct RequestSlots: Sendable {
         used &-= 1
     }
 
-    /// Whether an appointment made for `generation` still holds.
+    /// Whether an event scheduled for `generation` still applies to the slot.
     @inline(__always)
     func holds(_ slot: Int32, _ generation: UInt32) -> Bool { slots[Int(slot)].generation == generation }
 

@@ -1,23 +1,23 @@
 import SimKernel
 
-/// The requests that a server with a CPU limit works on: together they get no more processor time than the limit.
+/// The requests in service on a server with a CPU limit, which share the limit equally.
 ///
-/// Each worker runs on a core of its own as long as the limit suffices; where it does not, all run slower alike, which is
-/// what the kernel's throttling (the quota of a period, here spread evenly over it) leaves of them on average. Work is
-/// measured in microseconds of a core.
+/// Each worker has its own core as long as the limit allows. Beyond that, all slow down equally, which is the average
+/// effect of the kernel's throttling (with a period's quota spread evenly over it). Work is measured in
+/// core-microseconds.
 struct CPUQuota: Sendable {
     private struct Entry: Sendable {
-        /// The progress at which it is done.
+        /// The value of `progress` at which it completes.
         let due: Double
         let request: Int32
     }
 
-    /// The first that will be done comes last.
+    /// Sorted so that the next to complete is last.
     private var entries: [Entry] = []
-    /// What each that has been there all the time was given.
+    /// The work done per request since the quota was last empty.
     private var progress = 0.0
     private var accounted: Micros = 0
-    /// Goes up with every change: an appointment of an earlier one is void.
+    /// Incremented on every change, so that events scheduled earlier are ignored.
     private(set) var epoch: Int32 = 0
 
     var count: Int { entries.count }
@@ -26,7 +26,7 @@ struct CPUQuota: Sendable {
         min(1, Double(limitMillis) / 1_000 / Double(max(entries.count, 1)))
     }
 
-    /// Before anything changes.
+    /// Brings `progress` up to date. Call it before any change.
     mutating func advance(to now: Micros, limitMillis: Int64) {
         progress = entries.isEmpty ? 0 : progress + Double(now &- accounted) * pace(limitMillis)
         accounted = now
@@ -43,23 +43,23 @@ struct CPUQuota: Sendable {
         epoch &+= 1
     }
 
-    /// The one that is done; nil where none is there.
+    /// Removes and returns the next request to complete; nil if there is none.
     mutating func end() -> Int32? {
         epoch &+= 1
         return entries.popLast()?.request
     }
 
-    /// When the next one is done if nothing changes.
+    /// When the next request completes if nothing changes.
     func next(limitMillis: Int64) -> Micros? {
         entries.last.map { first in
             accounted &+ Micros(min(max(0, (first.due - progress) / pace(limitMillis)).rounded(.up), 9e15))
         }
     }
 
-    /// The pace has changed: appointments are void.
+    /// Invalidates scheduled events after the limit has changed.
     mutating func renew() { epoch &+= 1 }
 
-    /// All with the work that is left to them; then none is there.
+    /// Removes all requests, and returns each with its remaining work.
     mutating func release() -> [(request: Int32, work: Micros)] {
         defer { (entries, epoch) = ([], epoch &+ 1) }
         return entries.reversed().map { ($0.request, Micros(max(1, min($0.due - progress, 9e15)))) }
@@ -79,7 +79,7 @@ extension TrafficWorld {
         queue.schedule(.quotaDue(server: Int32(s), epoch: servers[s].quota.epoch), at: max(now, next))
     }
 
-    /// The request that needs least is done.
+    /// Completes the request with the least work left.
     mutating func endWithinQuota(server s: Int, epoch: Int32) {
         guard servers[s].quota.epoch == epoch else { return }
         servers[s].account(now)
@@ -89,7 +89,7 @@ extension TrafficWorld {
         if servers[s].quota.epoch == before { scheduleQuota(of: s) }
     }
 
-    /// Another limit, for what is being worked on too; who was without one continues as it is.
+    /// Changes the CPU limit, also for requests in service. Those that started without a limit stay unlimited.
     mutating func setLimit(ofServer s: Int, millis: Int64) {
         servers[s].account(now)
         servers[s].limitMillis = millis

@@ -1,12 +1,12 @@
 import SimKernel
 
-/// What came of the requests for one path at the servers of a service; a request that is sent again comes again.
+/// Counts of the requests for one path at a service's servers. A retry counts as another arrival.
 struct PathTally: Sendable, Hashable {
     var arrived: Int64 = 0
     var answered: Int64 = 0
     /// Refused, dropped, lost with their server, or answered with an error.
     var failed: Int64 = 0
-    /// From arrival at the server to the answer, of those that were answered.
+    /// The total time from arrival to answer, over the answered requests.
     var time: Micros = 0
 
     static func + (left: PathTally, right: PathTally) -> PathTally {
@@ -17,7 +17,7 @@ struct PathTally: Sendable, Hashable {
 }
 
 extension TrafficService {
-    /// Its endpoints with what came to each; without endpoints, each path that was asked for.
+    /// Its endpoints with their tallies. Without endpoints, every path that has been requested.
     func endpoints(_ paths: [String]) -> [(endpoint: ServiceSettings.Endpoint, tally: PathTally)] {
         guard !settings.endpoints.isEmpty else {
             return paths.indices.filter { tallies[$0].arrived > 0 }.map { place in

@@ -1,8 +1,8 @@
 import SimKernel
 
-/// A request at its server.
+/// How a server queues and serves requests.
 extension TrafficWorld {
-    /// It finds a free worker, a place in the queue, or neither.
+    /// Gives a request to a free worker, queues it, or rejects it.
     mutating func admit(_ request: Int32, to s: Int) {
         requests[request].server = Int32(s)
         servers[s].arrivals &+= 1
@@ -24,7 +24,7 @@ extension TrafficWorld {
         weigh(s)
     }
 
-    /// It ends without an answer of the server.
+    /// Fails a request without serving it.
     mutating func reject(_ request: Int32, from s: Int, _ outcome: Outcome) {
         servers[s].failed &+= 1
         if requests[request].kind == .check { servers[s].checksFailed &+= 1 }
@@ -35,7 +35,7 @@ extension TrafficWorld {
         respond(request, outcome)
     }
 
-    /// A worker takes it; `account` has been called.
+    /// Starts a request on a worker. The caller must have called `account`.
     @inline(__always)
     private mutating func begin(_ request: Int32, at s: Int) {
         servers[s].busy &+= 1
@@ -62,7 +62,7 @@ extension TrafficWorld {
         queue.schedule(.served(request: request, generation: requests[request].generation), at: now &+ time)
     }
 
-    /// What a health check takes a worker, and finding out that a path or a store is not there.
+    /// A worker's time for a health check, or to detect a missing path or store.
     static let checkTime: Micros = 1_000
 
     @inline(__always)
@@ -71,7 +71,7 @@ extension TrafficWorld {
         return services[service].settings.time.draw(mean: mean * servers[s].slowness, &services[service].generator)
     }
 
-    /// Its worker is done with it and takes the next one.
+    /// Completes a request, and lets its worker take the next one.
     mutating func serve(_ request: Int32) {
         let s = Int(requests[request].server)
         let outcome: Outcome
@@ -94,7 +94,12 @@ extension TrafficWorld {
         servers[s].done &+= 1
         if requests[request].kind == .check { servers[s].checksDone &+= 1 }
         if requests[request].kind == .call { note(request, at: s, outcome) }
-        takeNext(at: s)
+        if servers[s].surplusWorkers > 0 {
+            servers[s].surplusWorkers &-= 1
+            servers[s].workers &-= 1
+        } else {
+            takeNext(at: s)
+        }
         respond(request, outcome)
         if servers[s].state == .draining { leaveIfIdle(s) }
     }
@@ -110,9 +115,9 @@ extension TrafficWorld {
         }
     }
 
-    /// From the front of the queue; what has waited for too long is dropped on the way.
+    /// Starts the request at the front of the queue, dropping those that have exceeded the queue timeout.
     @inline(__always)
-    private mutating func takeNext(at s: Int) {
+    mutating func takeNext(at s: Int) {
         while true {
             let next = servers[s].dequeue(from: &requests)
             guard next >= 0 else { return }
@@ -126,7 +131,7 @@ extension TrafficWorld {
 
     // MARK: Sessions
 
-    /// What becomes of the user's session as his request is answered.
+    /// Looks up or creates the user's session, and returns `.sessionLost` if an earlier one is not available here.
     @inline(__always)
     private mutating func session(_ request: Int32, at s: Int) -> Outcome {
         let user = requests[request].user
@@ -146,7 +151,7 @@ extension TrafficWorld {
         return known == TrafficRequest.none ? .ok : .sessionLost
     }
 
-    /// The worker waits while the store of sessions is asked.
+    /// Blocks the worker while it reads from the session store.
     private mutating func readSession(_ request: Int32, of service: Int) {
         requests[request].state = .awaitingStore
         let store = Int(services[service].store)
@@ -162,7 +167,7 @@ extension TrafficWorld {
         admit(read, to: Int(server))
     }
 
-    /// A store that is not there is noticed after a millisecond.
+    /// An unavailable store is detected after one millisecond.
     private mutating func fail(read: Int32?, for request: Int32) {
         if let read {
             requests[read].outcome = .refused
@@ -174,7 +179,7 @@ extension TrafficWorld {
         }
     }
 
-    /// The store has answered, or not; the worker continues.
+    /// Resumes the worker after the store's answer, or fails its request.
     mutating func answerStoreRead(_ read: Int32) {
         let (parent, generation) = (requests[read].parent, requests[read].parentGeneration)
         let outcome = requests[read].outcome

@@ -1,8 +1,8 @@
 import SimKernel
 
-/// Servers come, drain, die and come back.
+/// Adds, drains, kills and restarts servers.
 extension TrafficWorld {
-    /// A server begins to start, or is up at once.
+    /// Adds a server, which is either starting or already up.
     @discardableResult
     mutating func addServer(to service: Int, isUp: Bool) -> Int {
         let s = servers.count
@@ -22,7 +22,8 @@ extension TrafficWorld {
         return s
     }
 
-    /// Into the pools of all balancers that know its service; where they check, it has to rise first.
+    /// Adds a server to the pools of all balancers that route to its service. With health checks, it has to pass them
+    /// first unless `isUp`.
     private mutating func enrol(_ s: Int, isUp: Bool) {
         let service = services[Int(servers[s].service)].settings.name
         for b in balancers.indices {
@@ -59,7 +60,7 @@ extension TrafficWorld {
         weigh(s)
     }
 
-    /// A process that is down begins to start.
+    /// Starts a process that is down.
     mutating func begin(server s: Int, incarnation: Int32) {
         guard servers[s].incarnation == incarnation, servers[s].state == .down else { return }
         servers[s].state = .starting
@@ -68,7 +69,7 @@ extension TrafficWorld {
         queue.schedule(.serverUp(server: Int32(s), incarnation: servers[s].incarnation), at: now &+ startup)
     }
 
-    /// The process ends at once and all that it had is lost; with a span it is started again when that is over.
+    /// Kills the process, losing its requests and sessions. With a `span`, it restarts after that time.
     mutating func kill(server s: Int, for span: Micros?) {
         let wasDraining = servers[s].state == .draining
         servers[s].account(now)
@@ -88,6 +89,8 @@ extension TrafficWorld {
     /// Every request that it held ends with a reset connection.
     private mutating func dropAll(from s: Int) {
         while servers[s].dequeue(from: &requests) >= 0 {}
+        servers[s].workers -= servers[s].surplusWorkers
+        servers[s].surplusWorkers = 0
         servers[s].busy = 0
         servers[s].blocked = 0
         _ = servers[s].quota.release()
@@ -97,13 +100,13 @@ extension TrafficWorld {
             case .free, .travelling, .returning, .backingOff: continue
             }
             requests.slots[slot].next = TrafficRequest.none
-            // An appointment for its service is void: the generation it was made for is over.
+            // A new generation invalidates the request's scheduled `served` event.
             requests.slots[slot].generation &+= 1
             reject(Int32(slot), from: s, .reset)
         }
     }
 
-    /// Sessions in the memory of a server, or in a store whose last server it was.
+    /// Drops the sessions in a server's memory, or in a non-durable store whose last running server it was.
     private mutating func loseSessions(of s: Int) -> Int64 {
         let service = Int(servers[s].service)
         let sessionHolder: Int32
@@ -155,7 +158,7 @@ extension TrafficWorld {
         leave(s)
     }
 
-    /// It no longer belongs to its service.
+    /// Removes a server from its service and from all pools.
     private mutating func leave(_ s: Int) {
         disconnectAll(from: s)
         servers[s].account(now)

@@ -2,26 +2,26 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a server of a service has in memory: its working set as a metrics server would report it.
+/// The memory use of a service's server: its working set, as a metrics server would report it.
 struct ServiceMemory: Sendable, Hashable {
-    // In bytes: the process as it starts, and what each request that it holds and each session that it keeps adds.
+    // In bytes: the size at startup, plus amounts per request held and per session.
     var base: Int64
     var request: Int64 = 0
     var session: Int64 = 0
 
-    /// Of each of the three: so large that no sum of them is too large to count.
+    /// The limit for each of the three amounts, so that their sum cannot overflow.
     static let limitBytes: Int64 = 1 << 40
 }
 
-/// A server's memory, and what became of its process for want of it.
+/// A server's memory use and its out-of-memory kills.
 struct ServerMemory: Sendable {
     var need: ServiceMemory?
-    /// `max` where there is no limit.
+    /// `.max` if there is no limit.
     var limit: Int64 = .max
-    /// That it keeps.
+    /// The number of sessions that it holds.
     var sessions: Int64 = 0
 
-    /// Restarts in a row, for the next pause.
+    /// Consecutive restarts, which determine the next backoff.
     private var failures = 0
     private(set) var restarts: Int64 = 0
     private(set) var lastExit: Micros?
@@ -33,7 +33,7 @@ struct ServerMemory: Sendable {
         limit = settings.resources.limitGiB.map { Int64($0 * 1_073_741_824) } ?? .max
     }
 
-    /// Its working set; nil where nothing is said of it.
+    /// Its working set; nil if memory is not simulated.
     func bytes(held: Int32) -> Int64? {
         need.map { $0.base &+ $0.request &* Int64(held) &+ $0.session &* sessions }
     }
@@ -46,10 +46,10 @@ struct ServerMemory: Sendable {
     private static let firstPause: Micros = .seconds(10 as Int64)
     private static let maxBackoff: Micros = .minutes(5)
     private static let goodRun: Micros = .minutes(10)
-    /// What a process that the kernel has killed exits with: 128 and SIGKILL's number.
+    /// The exit code of a process that the kernel has killed: 128 + SIGKILL.
     static let exitCode: Int64 = 137
 
-    /// Its process is killed; the pause before it is started again.
+    /// Records an out-of-memory kill, and returns the delay before the restart.
     mutating func kill(at now: Micros, upFor span: Micros) -> Micros {
         if span >= Self.goodRun { failures = 0 }
         failures += 1
@@ -65,14 +65,14 @@ struct ServerMemory: Sendable {
 }
 
 extension TrafficWorld {
-    /// A server that has more in memory than its limit lets it is killed, before anything else happens.
+    /// Schedules an immediate out-of-memory kill if the server is over its limit.
     @inline(__always)
     mutating func weigh(_ s: Int) {
         guard servers[s].memory.limit != .max, servers[s].memory.isOver(held: servers[s].held) else { return }
         queue.schedule(.outOfMemory(server: Int32(s), incarnation: servers[s].incarnation), at: now)
     }
 
-    /// OOMKilled: all that it held is lost, and it is started again with back-off.
+    /// OOMKilled: the server loses everything that it held, and restarts with backoff.
     mutating func runOutOfMemory(server s: Int, incarnation: Int32) {
         guard servers[s].incarnation == incarnation, servers[s].isRunning else { return }
         let bytes = servers[s].memory.bytes(held: servers[s].held) ?? 0
@@ -81,7 +81,7 @@ extension TrafficWorld {
         kill(server: s, for: pause)
     }
 
-    // MARK: Sessions that are kept
+    // MARK: Stored sessions
 
     /// A new session at a server, or in all servers of a store.
     mutating func storeSession(at s: Int, store: Int) {
@@ -96,13 +96,13 @@ extension TrafficWorld {
         }
     }
 
-    /// Its user has another one, or is gone.
-    mutating func forgetSession(sessionHolder: Int32, incarnation: Int32) {
+    /// Drops a session because its user has a new one or is gone.
+    mutating func forgetSession(sessionHolder: Int32, incarnation: Int32, isLost: Bool = true) {
         if sessionHolder >= 0 {
             guard servers[Int(sessionHolder)].sessionIncarnation == incarnation, servers[Int(sessionHolder)].isRunning
             else { return }
             servers[Int(sessionHolder)].memory.sessions &-= 1
-            servers[Int(sessionHolder)].lostSessions &+= 1
+            if isLost { servers[Int(sessionHolder)].lostSessions &+= 1 }
         } else if sessionHolder <= -2 {
             let store = Int(-2 - sessionHolder)
             guard services[store].storeIncarnation == incarnation else { return }
@@ -113,9 +113,9 @@ extension TrafficWorld {
         }
     }
 
-    /// Other requests and limits, in place, for all servers of a service.
+    /// Changes the resource requests and limits of all of a service's servers in place.
     ///
-    /// - Throws: IllegalOperation (20) for a limit that a server is over already.
+    /// - Throws: IllegalOperation (20) if a server already uses more memory than the new limit.
     mutating func resize(_ service: Int, _ settings: ServiceSettings) throws(CommandError) {
         for server in services[service].servers.map({ servers[Int($0)] }) where server.isRunning {
             var memory = server.memory

@@ -1,6 +1,6 @@
 package import SimKernel
 
-/// How long a request of the mean length takes a worker.
+/// The distribution of a worker's time per request.
 package struct ServiceTime: Sendable, Hashable {
     package enum Distribution: String, Sendable, CaseIterable {
         case exponential
@@ -10,7 +10,7 @@ package struct ServiceTime: Sendable, Hashable {
 
     package var mean: Micros
     package var distribution: Distribution
-    /// Of a lognormal one: standard deviation over mean.
+    /// For a lognormal distribution: the standard deviation divided by the mean.
     package var variation: Double
 
     package init(mean: Micros, _ distribution: Distribution = .exponential, variation: Double = 1) {
@@ -19,7 +19,7 @@ package struct ServiceTime: Sendable, Hashable {
         self.variation = variation
     }
 
-    /// One time for a request whose mean is `mean`, at least a microsecond.
+    /// Draws a service time with this mean, of at least one microsecond.
     func draw(mean: Double, _ generator: inout Generator) -> Micros {
         let time: Double =
             switch distribution {
@@ -39,7 +39,7 @@ package struct ServiceTime: Sendable, Hashable {
 }
 
 extension Generator {
-    /// A number of the standard normal distribution (Marsaglia's polar method, one of its two).
+    /// A standard normal variate, by Marsaglia's polar method. The second of each pair is discarded.
     mutating func normal() -> Double {
         while true {
             let x = 2 * unit() - 1

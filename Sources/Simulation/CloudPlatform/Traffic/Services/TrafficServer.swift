@@ -1,6 +1,6 @@
 import SimKernel
 
-/// One server of a service: so many workers before one queue in order of arrival.
+/// One server of a service: a number of workers that share a FIFO queue.
 struct TrafficServer: Sendable {
     enum State: String, Sendable {
         case starting, up, draining, down, removed
@@ -8,25 +8,27 @@ struct TrafficServer: Sendable {
 
     let name: String
     let service: Int32
-    let workers: Int32
+    var workers: Int32
+    /// Busy workers that leave when their request ends, because the service was configured with fewer.
+    var surplusWorkers: Int32 = 0
     var state: State
-    /// Goes up with each start and end of the process.
+    /// Incremented whenever the process starts or ends, so that events scheduled earlier are ignored.
     var incarnation: Int32 = 0
-    /// When it came up last.
+    /// When it last came up.
     var since: Micros = 0
-    /// Service times are multiplied by it.
+    /// A multiplier for its service times.
     var slowness = 1.0
-    /// From then on nothing may come to it any more: set as it drains, never until then.
+    /// When a draining server stops accepting requests; `.max` until it drains.
     var closedFrom = Micros.max
-    let queueLimit: Int32
-    let queueTimeout: Micros
-    /// Requests that came although it was closed: always 0.
+    var queueLimit: Int32
+    var queueTimeout: Micros
+    /// Requests that arrived after `closedFrom`. An invariant checks that this stays 0.
     var strays = 0
 
-    /// Goes up with each end of the process: sessions of an earlier one are gone.
+    /// Incremented whenever the process ends, which invalidates its sessions.
     var sessionIncarnation: Int32 = 0
     var memory: ServerMemory
-    /// Of a core that its workers together may use; 0: each a core.
+    /// The CPU limit of all workers together, in millicores; 0 means one core per worker.
     var limitMillis: Int64
     var quota = CPUQuota()
 
@@ -43,16 +45,16 @@ struct TrafficServer: Sendable {
     private var capacity: Micros = 0
     private var workerTime = WorkerTime()
 
-    /// Health checks and reads of sessions among them.
+    /// Includes health checks and session reads.
     var arrivals: Int64 = 0
-    /// Health checks among the arrivals, among what is done and among what failed.
+    /// The health checks included in `arrivals`, `done` and `failed`.
     var checks: Int64 = 0
     var checksDone: Int64 = 0
     var checksFailed: Int64 = 0
     var done: Int64 = 0
     /// Turned away, dropped from the queue, or lost with the process.
     var failed: Int64 = 0
-    /// What stood in `work` and `capacity` at each of the last seconds.
+    /// Snapshots of `work` and `capacity`, one for each recent second.
     var marks: [Mark] = []
 
     // Only scenes read the next three, so they are not hashed.
@@ -98,7 +100,7 @@ struct TrafficServer: Sendable {
     /// Requests that it holds.
     var held: Int32 { busy &+ queued }
 
-    /// Brings the integrals up to date: before `busy`, `blocked`, `state` or what is worked on within a quota change.
+    /// Brings the integrals up to date. Call it before changing `busy`, `blocked`, `state` or the quota's requests.
     @inline(__always)
     mutating func account(_ now: Micros) {
         let span = now &- accounted
@@ -130,13 +132,13 @@ struct TrafficServer: Sendable {
         return (work &+ span &* Micros(busy), capacity &+ (isRunning ? span &* Micros(workers) : 0))
     }
 
-    /// The integrals so much later, under a CPU limit.
+    /// The integrals after a further `span`, under a CPU limit.
     private func limited(_ span: Micros) -> (work: Micros, capacity: Micros) {
         let used = min(Int64(quota.count) &* 1_000, limitMillis)
         return (work &+ span &* used / 1_000, capacity &+ (isRunning ? span &* limitMillis / 1_000 : 0))
     }
 
-    /// What its workers may use together.
+    /// The cores that its workers can use together.
     var cores: Double { limitMillis > 0 ? Double(limitMillis) / 1_000 : Double(workers) }
 
     @inline(__always)
@@ -147,7 +149,7 @@ struct TrafficServer: Sendable {
         queued &+= 1
     }
 
-    /// `none` from an empty queue.
+    /// Returns `TrafficRequest.none` if the queue is empty.
     @inline(__always)
     mutating func dequeue(from slots: inout RequestSlots) -> Int32 {
         let request = first
@@ -159,7 +161,7 @@ struct TrafficServer: Sendable {
         return request
     }
 
-    /// Seconds that are remembered for `utilisation(since:)`.
+    /// The seconds of history kept for `utilisation(since:)`.
     static let markLimit = 900
 
     mutating func mark(_ now: Micros) {
@@ -176,14 +178,14 @@ struct TrafficServer: Sendable {
         mark(since: time).flatMap { $0.at < now ? $0 : nil } ?? marks.last { $0.at < now }
     }
 
-    /// Work, and work possible, since the second at or after `time`.
+    /// Work done and work possible since the first mark at or after `time`.
     func spent(since time: Micros, now: Micros) -> (work: Micros, capacity: Micros) {
         let (work, capacity) = integrals(now)
         let mark = windowStart(since: time, now: now)
         return (work &- (mark?.work ?? 0), capacity &- (mark?.capacity ?? 0))
     }
 
-    /// The part of its workers' time that was work since the second at or after `time`; nil before it has run.
+    /// Its workers' utilisation since the first mark at or after `time`; nil if it has not run.
     func utilisation(since time: Micros, now: Micros) -> Double? {
         let (work, capacity) = spent(since: time, now: now)
         return capacity > 0 ? Double(work) / Double(capacity) : nil

@@ -1,9 +1,9 @@
 package import SimKernel
 
-/// What a learner or a layer above says of a service.
+/// A service's configuration.
 package struct ServiceSettings: Sendable, Hashable {
     package struct Endpoint: Sendable, Hashable {
-        /// "/api" stands for all paths below it too; the longest one that fits counts.
+        /// A path prefix: "/api" also matches all paths below it. The longest match wins.
         package var path: String
         package var mean: Micros
 
@@ -15,9 +15,9 @@ package struct ServiceSettings: Sendable, Hashable {
 
     package enum Sessions: Sendable, Hashable {
         case none
-        /// Each server keeps those that began on it.
+        /// Each server keeps the sessions that started on it.
         case memory
-        /// A service of this name keeps them.
+        /// The service with this name stores the sessions.
         case store(String)
     }
 
@@ -25,25 +25,25 @@ package struct ServiceSettings: Sendable, Hashable {
     package var servers: Int
     package var workers: Int
     package var time: ServiceTime
-    /// Empty: every path is there and takes `time`.
+    /// If it is empty, every path exists and takes `time`.
     package var endpoints: [Endpoint] = []
-    /// Requests that may wait at a server.
+    /// The maximum queue length of each server.
     package var queueLimit = 1_000
     /// A request that waited for longer is dropped when its turn comes.
     package var queueTimeout: Micros?
-    /// From a server's start to its being up.
+    /// How long a server takes to start.
     package var startup: Micros = .seconds(30 as Int64)
     package var sessions = Sessions.none
-    /// A store that keeps what it holds when all its servers are down.
+    /// Whether a session store keeps its data when all its servers are down.
     package var isDurable = false
-    /// What a server requests and may use at most.
+    /// Each server's resource requests and limits.
     var resources = ContainerResources()
     /// Nil if memory is not simulated.
     var memory: ServiceMemory?
     /// Nil means no latency to any region.
     package var region: String?
 
-    /// Thousandths of a core that a server may use, where that is less than its workers could; else 0.
+    /// The CPU limit in millicores; 0 if it does not restrict the workers.
     var limitMillis: Int64 {
         let limit = Int64((resources.limitCores ?? 1e6) * 1_000)
         return limit < Int64(workers) * 1_000 ? limit : 0
@@ -63,29 +63,29 @@ struct TrafficService: Sendable {
     static let serverLimit = 64
 
     var settings: ServiceSettings
-    /// Places in the world's list, in the order of joining; those that left are not among them.
+    /// Indices into `TrafficWorld.servers`, in order of joining. Removed servers are excluded.
     var servers: [Int32] = []
-    /// How many have ever joined: their names end with it.
+    /// The number of servers ever added, which gives each server's name its suffix.
     var joined = 0
-    /// Mean in microseconds for each of the world's paths; negative where there is no such path.
+    /// The mean service time in microseconds for each of `TrafficWorld.paths`; negative if the service lacks the path.
     var means: [Double] = []
-    /// The service that keeps its sessions.
+    /// The index of the service that stores its sessions; -1 if there is none.
     var store: Int32 = -1
-    /// Goes up when a store has lost all that it held.
+    /// Incremented when a session store loses all its data.
     var storeIncarnation: Int32 = 0
-    /// What it keeps as a store, each of its servers all of them.
+    /// The number of sessions that it holds as a store. Each of its servers has all of them.
     var storedSessions: Int64 = 0
-    /// What came of the requests for each of the world's paths.
+    /// The request counts for each of `TrafficWorld.paths`.
     var tallies: [PathTally] = []
     var generator: Generator
 
-    /// The mean of a path by the longest endpoint that fits it.
+    /// The mean service time of the longest endpoint that matches a path; -1 if none does.
     func mean(of path: String) -> Double {
         guard !settings.endpoints.isEmpty else { return Double(settings.time.mean) }
         return endpoint(of: path).map { Double($0.mean) } ?? -1
     }
 
-    /// The longest endpoint that fits a path; nil where none does.
+    /// The longest endpoint that matches a path; nil if none does.
     func endpoint(of path: String) -> ServiceSettings.Endpoint? {
         var best: ServiceSettings.Endpoint?
         for endpoint in settings.endpoints where PathPrefix.fits(endpoint.path, path) {
@@ -97,7 +97,7 @@ struct TrafficService: Sendable {
 
 /// Paths as a router compares them.
 enum PathPrefix {
-    /// "/api" fits "/api" and "/api/users", not "/apiary"; "/" fits everything.
+    /// "/api" matches "/api" and "/api/users", but not "/apiary". "/" matches everything.
     static func fits(_ prefix: String, _ path: String) -> Bool {
         guard path.hasPrefix(prefix) else { return false }
         return prefix.hasSuffix("/") || path.utf8.count == prefix.utf8.count

@@ -21,7 +21,7 @@ struct AccumulatorState: Sendable {
     /// An estimate of the memory that the state has collected.
     private var bytes: Int { valueBytes + merged.bytes }
 
-    /// Greatest number of values per group, which stands for the server's memory limit of 100 MB.
+    /// The maximum number of values per group, which models the server's memory limit of 100 MB.
     static let valueLimit = 1_000_000
 
     /// - Parameter maxCount: How many values `$topN` and similar accumulators return.
@@ -136,7 +136,7 @@ struct AccumulatorState: Sendable {
         case .percentile(let percentile): return percentile.result(of: values.compactMap(\.double))
         case .ranked(_, let isBottom, let isSingle):
             func precedes(_ a: Int, _ b: Int) -> Bool { keys[a] < keys[b] || (keys[a] == keys[b] && a < b) }
-            // Of equal keys the first ones count, also at the bottom.
+            // Among equal keys the earliest documents win, for `$bottom` too.
             let order = keys.indices.sorted {
                 isBottom && keys[$0] != keys[$1] ? keys[$1] < keys[$0] : precedes($0, $1)
             }

@@ -6,13 +6,13 @@ struct NumberSum: Sendable {
     private(set) var count: Int64 = 0
     private var whole: Int128 = 0
     private var floating = 0.0
-    /// What `floating` lost by rounding.
+    /// The rounding error of `floating`.
     private var lost = 0.0
     private var decimal: Decimal128?
     private var hasDouble = false
     private var hasLong = false
 
-    /// Ignores other values than numbers.
+    /// Ignores values that are not numbers.
     mutating func add(_ value: BSONValue?) {
         switch value {
         case .int32(let number): whole += Int128(number)
@@ -54,7 +54,7 @@ struct NumberSum: Sendable {
         return Int64(exactly: whole).map(BSONValue.int64) ?? .double(Double(whole))
     }
 
-    /// Null without numbers.
+    /// Null if no number was added.
     var average: BSONValue {
         guard count > 0 else { return .null }
         if case .decimal128(let total) = total {

@@ -1,6 +1,6 @@
 import BSON
 
-/// `$percentile` and `$median`: values of the input at shares of its order, exact for any number of values.
+/// `$percentile` and `$median`, by nearest rank. The result is exact for any number of values.
 package struct Percentile: Sendable {
     let shares: [Double]
     /// `$median` gives a single value.
@@ -16,8 +16,7 @@ package struct Percentile: Sendable {
         isSingle = name == "$median"
         let required = isSingle ? ["input", "method"] : ["input", "p", "method"]
         if let other = document.keys.first(where: { !required.contains($0) }) {
-            throw CommandError(
-                code: 40415, codeName: "IDLUnknownField", message: "BSON field '\(name).\(other)' is an unknown field.")
+            throw CommandError.unknownField(at: "\(name).\(other)")
         }
         if let absent = required.first(where: { document[$0] == nil }) {
             throw CommandError(

@@ -2,7 +2,7 @@ import BSON
 
 /// The server's errors for the named arguments of one operator. Each operator has its own codes and wording.
 ///
-/// In a text `%` stands for the operator and `#` for the argument or the type found.
+/// In a message, `%` stands for the operator, `#` for the argument or the type found, and `=` for the operand.
 struct ArgumentErrors: Sendable {
     typealias Text = (code: Int32, text: String)
 
@@ -21,7 +21,7 @@ struct ArgumentErrors: Sendable {
         self.missingText = missingText
     }
 
-    /// - Throws: The error for an operand that is no document, or has an unknown argument or lacks a required one.
+    /// - Throws: The error for an operand that is not a document, has an unknown argument or lacks a required one.
     func check(_ operand: BSONValue, of name: String, allowed: [String]) throws(CommandError) -> BSONDocument {
         guard let document = operand.document else {
             throw Self.error(notAnObject, name, operand.typeName, operand)
@@ -56,7 +56,7 @@ struct ArgumentErrors: Sendable {
     private static let parameter = "Missing '#' parameter to %"
     private static let parameterUnknown = "Unrecognized parameter to %: #"
 
-    /// `$convert` has general codes.
+    /// `$convert` uses the generic code FailedToParse (9).
     private static let conversion = ArgumentErrors(
         (9, "% expects an object of named arguments but found: #"), (9, found), [("input", 9), ("to", 9)], parameter)
 

@@ -60,7 +60,7 @@ extension Stage {
         var expressions: [Expression] = []
         switch self {
         case .document(.addFields(let fields)): expressions = fields.map(\.value)
-        case .document(.replaceRoot(let expression)): expressions = [expression]
+        case .document(.replaceRoot(let expression)), .literal(let expression): expressions = [expression]
         case .document(.project(let projection)): expressions = projection.expressions
         case .group(let stage): expressions = [stage.id] + stage.accumulators.map(\.input)
         case .bucketAuto(let stage): expressions = [stage.groupBy] + stage.output.map(\.input)

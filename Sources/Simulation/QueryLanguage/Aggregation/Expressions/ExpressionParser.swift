@@ -21,7 +21,7 @@ struct ExpressionParser {
         let nodes = unmeteredNodes - before
         unmeteredNodes += 1
         guard nodes >= 64 else { return expression }
-        // `$group` gives a key with a single field a meaning of its own.
+        // Not wrapped in `.metered`, because `$group` must recognise a key with a single field.
         if case .object(let fields) = expression, fields.count == 1 { return expression }
         unmeteredNodes = before + 1
         return expression.constantValue == nil ? .metered(expression, units: nodes / 16) : expression

@@ -2,8 +2,8 @@ import BSON
 import SimKernel
 
 extension FieldPath {
-    /// A path by the rules of expressions: through an array it gives an array of its documents' values. Positions have no
-    /// meaning.
+    /// Evaluates the path as expressions do: an array on the path yields an array of its documents' values, and numeric
+    /// components are not array positions.
     func value(in value: BSONValue?, from index: Int = 0) -> BSONValue? {
         guard index < parts.count else { return value }
         switch value {

@@ -12,7 +12,8 @@ package final class RandomNumbers: @unchecked Sendable {
 }
 
 extension Expression {
-    /// A random number in 0..<1, new with each evaluation. No variable that a query names can contain a dollar.
+    /// A random number in 0..<1, new with each evaluation. Its name cannot clash with a user variable, which cannot
+    /// contain `$`.
     static let randomNumber = Expression.variable(ExpressionScope.randomNumber, path: nil)
 
     /// `{$rand: {}}`

@@ -69,7 +69,7 @@ extension ExpressionParser {
         return ExpressionOperator.named(name).map { .call($0, operands) }
     }
 
-    /// The order is read while parsing, not computed.
+    /// `sortBy` is read while parsing; it is not an expression.
     private mutating func sortingArray(_ operand: BSONValue) throws(CommandError) -> Expression {
         let document = try ArgumentErrors.of("$sortArray").check(
             operand, of: "$sortArray", allowed: ["input", "sortBy"])

@@ -72,7 +72,7 @@ extension ExpressionOperator {
         },
     ]
 
-    /// A whole number where the powers are whole.
+    /// The logarithm to any base; an exact integer if the number is an integer power of the base.
     private static func logarithm(_ number: Decimal128, base: Decimal128) -> Decimal128 {
         let quotient = DecimalArithmetic.divide(DecimalFunctions.ln(number), DecimalFunctions.ln(base))
         guard quotient.finite != nil else { return quotient }
@@ -81,7 +81,7 @@ extension ExpressionOperator {
         return isWhole ? whole : quotient
     }
 
-    /// Null for null, an error for other types than numbers, else the result of `body`.
+    /// Null for null, an error for non-numeric types, else the result of `body`.
     static func numeric(
         _ name: String, _ value: BSONValue?, _ body: (BSONValue) throws(CommandError) -> BSONValue
     ) throws(CommandError) -> BSONValue {

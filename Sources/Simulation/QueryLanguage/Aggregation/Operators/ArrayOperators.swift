@@ -148,7 +148,7 @@ extension ExpressionOperator {
 enum ArrayTransposition {
     /// The n-th elements of all inputs together. Null if an input is null.
     ///
-    /// - Parameter defaults: By input, for those that are shorter than the longest; a missing value is left out.
+    /// - Parameter defaults: One per input, used to pad the shorter inputs; a missing value is left out.
     static func rows(
         of inputs: ArraySlice<BSONValue?>, isLongest: Bool, defaults: ArraySlice<BSONValue?>
     ) throws(CommandError) -> BSONValue {

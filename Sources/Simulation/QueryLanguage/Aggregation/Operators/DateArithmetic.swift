@@ -101,11 +101,11 @@ enum DateArithmetic {
     static func add(_ ms: Int64, _ amount: Int64, _ unit: String, zone: DateZone) throws(CommandError) -> Int64 {
         if let length = milliseconds(ofUnit: unit) {
             let (span, overflow) = amount.multipliedReportingOverflow(by: length)
-            // A day is as long as the clocks say.
+            // Days and weeks are added in local time, so they follow daylight saving changes.
             let local = length < dayMs ? ms : ms.addingReportingOverflow(zone.offset(at: ms)).partialValue
             let (result, beyond) = local.addingReportingOverflow(span)
             guard !overflow, !beyond else { throw invalidAmount(amount, unit) }
-            return length < dayMs ? result : zone.milliseconds(fromLocal: result, preferringSummer: zone.isSummer(ms))
+            return length < dayMs ? result : zone.milliseconds(fromLocal: result, preferred: zone.offset(at: ms))
         }
         guard let step = months(ofUnit: unit), amount.magnitude < 4_000_000_000 else {
             throw invalidAmount(amount, unit)
@@ -115,7 +115,7 @@ enum DateArithmetic {
         parts.year = floorDivide(months, 12)
         parts.month = floorModulo(months, 12) + 1
         parts.day = min(parts.day, daysIn(month: parts.month, year: parts.year))
-        return zone.milliseconds(fromLocal: parts.milliseconds(), preferringSummer: zone.isSummer(ms))
+        return zone.milliseconds(fromLocal: parts.milliseconds(), preferred: zone.offset(at: ms))
     }
 
     private static func invalidAmount(_ amount: Int64, _ unit: String) -> CommandError {
@@ -141,7 +141,7 @@ enum DateArithmetic {
         }
         let length = milliseconds(ofUnit: unit) ?? 1
         let start = reference(unit, startOfWeek)
-        // Hours and shorter units pass evenly, whatever the clocks say.
+        // Hours and shorter units ignore daylight saving changes.
         let offset = zone.offset(at: length < dayMs ? start : ms)
         return floorDivide(ms.addingReportingOverflow(offset).partialValue &- start, length * size)
     }

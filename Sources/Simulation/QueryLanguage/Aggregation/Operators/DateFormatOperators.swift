@@ -37,7 +37,7 @@ extension ExpressionOperator {
     ]
 }
 
-/// Writes dates, and knows the letters of formats.
+/// Formats dates and validates format strings.
 package enum DateFormat {
     /// The default of `$dateToString`; in UTC a "Z" follows.
     static let standard = "%Y-%m-%dT%H:%M:%S.%L"
@@ -46,7 +46,7 @@ package enum DateFormat {
         ((try? formatted(ms, .utc, standard)) ?? "") + "Z"
     }
 
-    /// - Throws: `code` for another type than a string, 18535 and 18536 for invalid formats.
+    /// - Throws: `code` for a format that is not a string, 18535 and 18536 for invalid formats.
     static func check(
         _ format: BSONValue, _ name: String, _ code: Int32, isForReading: Bool
     ) throws(CommandError) {
@@ -66,7 +66,7 @@ package enum DateFormat {
         guard !isEscape else { throw .location(18535, "Unmatched '%' at end of format string") }
     }
 
-    /// - Throws: 18537 for years that have no four digits.
+    /// - Throws: 18537 for a year outside 0...9999.
     static func formatted(_ ms: Int64, _ zone: DateZone, _ format: String) throws(CommandError) -> String {
         let offset = zone.offset(at: ms)
         let parts = DateParts(ms, offset: offset)

@@ -116,7 +116,8 @@ enum DateOperand {
         return text
     }
 
-    /// 1 is Monday. Units other than weeks do not need it, and it is not checked.
+    /// The first day of the week, where 1 is Monday. For units other than weeks the operand is neither used nor
+    /// checked.
     static func startOfWeek(_ name: String, _ value: BSONValue?, unit: String) throws(CommandError) -> Int64? {
         guard unit == "week" else { return 7 }
         guard let value, !value.isNullish else { return nil }

@@ -5,7 +5,7 @@ struct DateScanner {
     private let scalars: [Unicode.Scalar]
     private(set) var position = 0
     private let text: String
-    /// The server's complaints, each with its position.
+    /// The parse errors in the server's wording, each with its position.
     private(set) var problems: [String] = []
 
     init(_ text: String) {
@@ -35,7 +35,7 @@ struct DateScanner {
         return result.digits > 0 ? result : nil
     }
 
-    /// Letters in lower case.
+    /// Reads a run of letters and returns it in lower case.
     mutating func word() -> String {
         var letters = String.UnicodeScalarView()
         while let scalar = current, scalar.isASCII, scalar.properties.isAlphabetic {
@@ -89,7 +89,7 @@ struct DateScanner {
     }
 }
 
-/// What a text says about a date.
+/// The date fields parsed from a string.
 struct DateFields: Sendable, Hashable {
     var year: Int64?
     var month: Int64?

@@ -100,12 +100,12 @@ struct DateText {
         return ahead.word()
     }
 
-    /// 70 to 99 belong to the 20th century.
+    /// Expands a two-digit year: 70 to 99 are in the 1900s, the others in the 2000s.
     private static func full(_ year: (value: Int64, digits: Int)) -> Int64 {
         year.digits > 2 ? year.value : year.value + (year.value < 70 ? 2000 : 1900)
     }
 
-    /// Year first, or month first with slashes, or day first with points and hyphens.
+    /// Year first, or month first with slashes, or day first with dots or hyphens.
     private mutating func readDate(
         _ first: (value: Int64, digits: Int), _ separator: Unicode.Scalar, from start: DateScanner
     ) {
@@ -134,7 +134,7 @@ struct DateText {
             separator == "/" && named == nil ? (first.value, second.value) : (second.value, first.value)
     }
 
-    /// Called after the hour.
+    /// Reads the rest of a time, after its hour.
     private mutating func readTime(_ hour: Int64) {
         guard fields.clock == nil else {
             scanner.fail("Double time specification")

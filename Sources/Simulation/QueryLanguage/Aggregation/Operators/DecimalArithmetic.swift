@@ -17,7 +17,7 @@ enum DecimalArithmetic {
 
     /// A double's exact value, rounded to this many digits.
     ///
-    /// - Parameter isPadded: Whether it has all digits even if the last ones are zeros.
+    /// - Parameter isPadded: Whether to pad the result with trailing zeros to that many digits.
     static func decimal(_ number: Double, digits: Int, isPadded: Bool = false) -> Decimal128 {
         if number.isNaN { return .nan }
         if number.isInfinite { return infinity(number < 0) }
@@ -65,6 +65,7 @@ enum DecimalArithmetic {
         if upper.1.coefficient == 0, lower.1.coefficient == 0 {
             return make(a.isNegative && b.isNegative, WideCoefficient(0), lower.1.exponent)
         }
+        if upper.1.coefficient == 0 { return lower.0 }
         // Beyond this distance the smaller number cannot change the 34 digits.
         let distance = min(upper.1.exponent - lower.1.exponent, 2 * digits + 2 - decimalDigits(upper.1.coefficient))
         let exponent = upper.1.exponent - distance
@@ -103,7 +104,7 @@ enum DecimalArithmetic {
         guard right.coefficient != 0 else { return .nan }
         let wanted = left.exponent - right.exponent
         guard left.coefficient != 0 else { return make(isNegative, WideCoefficient(0), wanted) }
-        // One digit more than the result has, and another one that stands for the rest.
+        // Computes one digit more than the result has, and appends a sticky digit for a nonzero remainder.
         let shift = digits + 1 + decimalDigits(right.coefficient) - decimalDigits(left.coefficient)
         var (quotient, rest) = WideCoefficient(left.coefficient).shifted(left: shift)
             .quotientAndRemainder(dividingBy: right.coefficient)
@@ -117,7 +118,7 @@ enum DecimalArithmetic {
         return make(isNegative, quotient, exponent)
     }
 
-    /// The rest of a division whose quotient is cut to a whole number; it has the dividend's sign.
+    /// The remainder of a truncating division; it has the dividend's sign.
     static func remainder(_ a: Decimal128, _ b: Decimal128) -> Decimal128 {
         guard let left = a.finite, let right = b.finite, right.coefficient != 0 else {
             return a.finite != nil && b.isInfinite ? a : .nan
@@ -159,7 +160,7 @@ enum DecimalArithmetic {
 }
 
 extension DecimalArithmetic {
-    /// A number with exactly this many decimals, `$round` and similar operators. A number that would need more than 34
+    /// Rounds to exactly this many decimals, for `$round` and similar operators. A number that would need more than 34
     /// digits is returned with 34.
     static func quantized(_ number: Decimal128, decimals: Int, _ rule: FloatingPointRoundingRule) -> Decimal128 {
         guard let (coefficient, exponent) = number.finite else { return number }
@@ -202,7 +203,7 @@ extension DecimalArithmetic {
         let whole = result.narrow ?? 0
         let isUp = last > 5 || (last == 5 && (!isExact || whole % 2 == 1))
         let removed = coefficient.digits - digits
-        // 999 rounded up has a digit more.
+        // Rounding up can add a digit, as 999 becomes 1000.
         if isUp, whole + 1 == WideCoefficient.powersOfTen[digits] { return ((whole + 1) / 10, removed + 1) }
         return (whole + (isUp ? 1 : 0), removed)
     }

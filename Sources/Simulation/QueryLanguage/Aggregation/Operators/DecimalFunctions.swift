@@ -7,7 +7,7 @@ enum DecimalFunctions {
     private static let two = Decimal128(2)
     private static let ten = Decimal128(10)
     static let pi = constant("3.141592653589793238462643383279503")
-    /// Pi minus `pi`.
+    /// The error of the constant `pi`: the true value minus `pi`.
     private static let piRest = constant("-1.158028306006248941790250554076922E-34")
     private static let ln10 = constant("2.302585092994045684017991454684364")
 
@@ -38,7 +38,7 @@ enum DecimalFunctions {
     /// The argument must be greater than 0.
     static func ln(_ x: Decimal128) -> Decimal128 {
         guard let (coefficient, exponent) = x.finite else { return x }
-        // x = 10^k m with m between 0.3 and 3.2; each step of Newton's method triples the digits of a double.
+        // x = 10^k m with m between 0.3 and 3.2.
         let digits = WideCoefficient(coefficient).digits
         var power = digits + exponent
         var mantissa = multiply(Decimal128(1), multiply(x, constant("1E\(-power)")))

@@ -12,7 +12,7 @@ enum FormattedDate {
     private struct Reader {
         var scanner: DateScanner
         var fields = DateFields()
-        /// By letter: Y, m, d, H, M, S, L, j, G, V and u.
+        /// The parsed numbers by format letter: Y, m, d, H, M, S, L, j, G, V and u.
         var numbers: [Character: Int64] = [:]
 
         mutating func read(_ format: String, in zone: DateZone) throws(CommandError) -> Int64 {

@@ -1,7 +1,8 @@
 import BSON
 import SimKernel
 
-/// Fields that are set one after another. Each keeps its first place; setting one takes constant time.
+/// Fields that are set one after another. Each keeps the position at which it was first set; setting one takes constant
+/// time.
 struct MergedFields: Sendable {
     private var fields: [(String, BSONValue)] = []
     private var places: [[UInt8]: Int] = [:]

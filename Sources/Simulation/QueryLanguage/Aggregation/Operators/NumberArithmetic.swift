@@ -77,7 +77,7 @@ enum NumberArithmetic {
         return a.type == .decimal128 || b.type == .decimal128 ? .decimal128(result) : .double(result.double)
     }
 
-    /// A number with all its digits.
+    /// A number as a decimal; a double is converted with 34 digits instead of the usual 15.
     private static func exact(_ value: BSONValue) -> Decimal128 {
         if case .double(let number) = value { return DecimalArithmetic.decimal(number, digits: 34) }
         return DecimalArithmetic.decimal(value)

@@ -58,13 +58,26 @@ extension ExpressionOperator {
         }
         var result = MergedFields()
         for element in elements {
+            guard element.type == elements[0].type else {
+                let isArray = elements[0].array != nil
+                throw .location(
+                    isArray ? 40396 : 40391,
+                    "$arrayToObject requires a consistent input format. Elements must all be arrays or all be objects. "
+                        + "\(isArray ? "Array" : "Object") was detected, now found: \(element.typeName)")
+            }
             switch element {
             case .document(let pair):
-                guard pair.count == 2, let key = pair["k"], let value = pair["v"] else {
+                guard pair.count == 2 else {
                     throw .location(
                         40392,
                         "$arrayToObject requires an object keys of 'k' and 'v'. Found incorrect number of keys:\(pair.count)"
                     )
+                }
+                guard let key = pair["k"], let value = pair["v"] else {
+                    throw .location(
+                        40393,
+                        "$arrayToObject requires an object with keys 'k' and 'v'. Missing either or both keys from: "
+                            + element.valueText)
                 }
                 guard let name = key.string else {
                     throw .location(

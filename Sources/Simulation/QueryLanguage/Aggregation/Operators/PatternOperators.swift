@@ -4,22 +4,19 @@ import SimKernel
 extension ExpressionOperator {
     static let patterns: [ExpressionOperator] = [
         ExpressionOperator("$regexMatch", .named(["input", "regex", "options"])) { operands throws(CommandError) in
-            guard let (pattern, scalars) = try subject("$regexMatch", operands) else { return .bool(false) }
-            return .bool(pattern.firstMatch(in: scalars) != nil)
+            .bool(try search("$regexMatch", operands)?.hasMatch ?? false)
         },
         ExpressionOperator("$regexFind", .named(["input", "regex", "options"])) { operands throws(CommandError) in
-            guard let (pattern, scalars) = try subject("$regexFind", operands),
-                let range = pattern.firstMatch(in: scalars)
-            else { return .null }
-            return try match(pattern, range, in: scalars)
+            guard let search = try search("$regexFind", operands), let range = search.firstMatch() else { return .null }
+            return try match(range, of: search)
         },
         ExpressionOperator("$regexFindAll", .named(["input", "regex", "options"])) { operands throws(CommandError) in
-            guard let (pattern, scalars) = try subject("$regexFindAll", operands) else { return .array([]) }
+            guard let search = try search("$regexFindAll", operands) else { return .array([]) }
             var found: [BSONValue] = []
             var (start, bytes) = (0, 0)
-            // At the end of a text only an empty one is searched.
-            while start < max(1, scalars.count), let range = pattern.firstMatch(in: scalars, from: start) {
-                let value = try match(pattern, range, in: scalars)
+            // No match starts at the end of the input, unless the input is empty.
+            while start < max(1, search.scalars.count), let range = search.firstMatch(from: start) {
+                let value = try match(range, of: search)
                 bytes += value.memoryBytes
                 try ValueLimits.check(bytes: bytes)
                 try WorkMeter.charge(1)
@@ -30,14 +27,12 @@ extension ExpressionOperator {
         },
     ]
 
-    /// The pattern and the text; nil if either is null. The pattern is checked in any case.
-    private static func subject(
-        _ name: String, _ operands: [BSONValue?]
-    ) throws(CommandError) -> (Pattern, [UInt32])? {
+    /// Nil if the pattern or the text is null. The pattern is checked in any case.
+    private static func search(_ name: String, _ operands: [BSONValue?]) throws(CommandError) -> PatternSearch? {
         let pattern = try pattern(name, operands[1], operands.count > 2 ? operands[2] : nil)
         guard let input = operands[0], !input.isNullish else { return nil }
         guard let text = input.string else { throw .location(51104, "\(name) needs 'input' to be of type string") }
-        return pattern.map { ($0, text.scalarValues) }
+        return pattern.map { PatternSearch($0, in: text.scalarValues) }
     }
 
     private static func pattern(
@@ -66,10 +61,9 @@ extension ExpressionOperator {
         }
     }
 
-    private static func match(_ pattern: Pattern, _ range: Range<Int>, in scalars: [UInt32]) throws(CommandError)
-        -> BSONValue
-    {
-        let groups = pattern.captures(in: scalars, match: range, keepsEarlierPasses: true)
+    private static func match(_ range: Range<Int>, of search: PatternSearch) throws(CommandError) -> BSONValue {
+        let scalars = search.scalars
+        let groups = search.captures(of: range, keepsEarlierPasses: true)
         try ValueLimits.check(bytes: groups.reduce(0) { $0 + ($1?.count ?? 0) })
         let captures = groups.map { capture in
             capture.map { BSONValue.string(String(scalars: scalars[$0])) } ?? .null

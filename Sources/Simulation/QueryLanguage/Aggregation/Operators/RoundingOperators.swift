@@ -47,7 +47,7 @@ extension ExpressionOperator {
         return try rounded(value, Int(decimals), rule, name)
     }
 
-    /// Through the exact decimal value: 2.675 is less than it looks, and becomes 2.67.
+    /// Rounds the exact decimal value: the double 2.675 is slightly less than 2.675, so it becomes 2.67.
     private static func rounded(
         _ value: BSONValue, _ decimals: Int, _ rule: FloatingPointRoundingRule, _ name: String
     ) throws(CommandError) -> BSONValue {

@@ -23,7 +23,7 @@ enum StringFunctions {
 
     static func isContinuation(_ byte: UInt8) -> Bool { byte & 0xC0 == 0x80 }
 
-    /// - Throws: 16493 for a text that is as long as a document may be.
+    /// - Throws: 16493 for a string that reaches the maximum size of a document.
     static func checkLength(_ bytes: Int) throws(CommandError) {
         guard bytes < BSONLimits.documentBytes else {
             throw .location(

@@ -109,7 +109,7 @@ final class BucketAutoRun: StageRun {
             while end < ordered.count, constants.collation.compare(ordered[end].value, ordered[end - 1].value) == 0 {
                 end += 1
             }
-            // A bucket ends at the next one's least value, the last one at its own greatest.
+            // A bucket's upper bound is the next bucket's minimum; the last bucket's is its own maximum.
             let high = end < ordered.count ? ordered[end].value : ordered[end - 1].value
             let document = try memory.budget.releasing { () throws(CommandError) in
                 try result(of: ordered[begin..<end], low: ordered[begin].value, high: high)

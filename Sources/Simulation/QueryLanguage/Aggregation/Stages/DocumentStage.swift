@@ -29,7 +29,7 @@ package enum DocumentStage: Sendable {
                     40229, "expected an object as specification for $replaceRoot stage, got \(operand.typeName)")
             }
             for (key, _) in document where key != "newRoot" {
-                throw .location(40415, "BSON field '$replaceRoot.\(key)' is an unknown field.")
+                throw .unknownField(at: "$replaceRoot.\(key)")
             }
             guard let root = document["newRoot"] else {
                 throw .location(40414, "BSON field '$replaceRoot.newRoot' is missing but a required field")
@@ -124,7 +124,7 @@ extension DocumentStage {
         }
     }
 
-    /// `setting` within `ValueLimits`.
+    /// Like `setting`, but enforces `ValueLimits`.
     static func set(
         _ path: FieldPath, to value: BSONValue?, in document: BSONDocument
     ) throws(CommandError) -> BSONDocument {

@@ -26,7 +26,7 @@ package struct GroupStage: Sendable {
                     throw .location(17390, "$group does not support inclusion-style expressions")
                 }
                 id = try Expression(parsing: value, variables: variables)
-                // Alone in a key a missing field is null; beside others it is left out.
+                // A missing field becomes null in a key with one field; in a key with several it is left out.
                 if case .object(let fields)? = id, fields.count == 1 {
                     id = .object([(fields[0].name, .ifNull([fields[0].value, .constant(.null)]))])
                 }
@@ -60,7 +60,7 @@ final class GroupRun: StageRun {
     private var groups: [(id: BSONValue, states: [AccumulatorState])] = []
     private var memory: CollectedMemory
 
-    /// Greatest number of groups, which stands for the server's memory limit of 100 MB.
+    /// The maximum number of groups, which models the server's memory limit of 100 MB.
     static let groupLimit = 1_000_000
 
     init(_ stage: GroupStage, _ environment: PipelineEnvironment) {

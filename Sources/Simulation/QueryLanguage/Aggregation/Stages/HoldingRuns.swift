@@ -47,7 +47,7 @@ final class SortRun: StageRun {
     }
 }
 
-/// `$sample`: a reservoir, shuffled.
+/// `$sample`: reservoir sampling, with the results shuffled.
 final class SampleRun: StageRun {
     private let count: Int
     private var chance: Generator
@@ -90,11 +90,11 @@ final class SampleRun: StageRun {
 
 /// `$unionWith`: appends another collection's results.
 final class UnionRun: StageRun {
-    private let collection: String
+    private let collection: String?
     private let pipeline: Pipeline
     private let environment: PipelineEnvironment
 
-    init(_ collection: String, _ pipeline: Pipeline, _ environment: PipelineEnvironment) {
+    init(_ collection: String?, _ pipeline: Pipeline, _ environment: PipelineEnvironment) {
         self.collection = collection
         self.pipeline = pipeline
         self.environment = environment
@@ -104,7 +104,7 @@ final class UnionRun: StageRun {
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
         let found = try environment.budget.releasing { () throws(CommandError) in
-            try pipeline.results(of: try environment.read(collection), environment)
+            try pipeline.results(of: try collection.map(environment.read) ?? [], environment)
         }
         var memory = CollectedMemory(environment.budget)
         defer { memory.release() }

@@ -3,12 +3,13 @@ import SimKernel
 
 /// `$lookup`: the documents of another collection that belong to each document.
 package struct LookupStage: Sendable {
-    let from: String
+    /// Nil if the pipeline starts with `$documents`.
+    let from: String?
     let name: FieldPath
     /// Local and foreign path of an equality join.
     let equality: (local: FieldPath, foreign: FieldPath)?
     let variables: [(name: String, value: Expression)]
-    let pipeline: Pipeline?
+    var pipeline: Pipeline?
 
     init(_ operand: BSONValue, variables outer: [String], depth: Int, _ collation: Collation) throws(CommandError) {
         guard let document = operand.document else {
@@ -43,7 +44,11 @@ package struct LookupStage: Sendable {
             }
         }
         guard let name = texts["as"] else { throw .failedToParse("must specify 'as' field for a $lookup") }
-        guard let from = texts["from"] else { throw .failedToParse("must specify 'from' field for a $lookup") }
+        from = texts["from"]
+        if from == nil {
+            guard let stages else { throw .failedToParse("must specify 'from' field for a $lookup") }
+            try Pipeline.requireDocuments(in: stages, of: "$lookup")
+        }
         guard (texts["localField"] == nil) == (texts["foreignField"] == nil) else {
             throw .failedToParse("$lookup requires both or neither of 'localField' and 'foreignField' to be specified")
         }
@@ -51,7 +56,6 @@ package struct LookupStage: Sendable {
             throw .failedToParse(
                 "$lookup requires either 'pipeline' or both 'localField' and 'foreignField' to be specified")
         }
-        self.from = from
         self.name = try FieldPath(checking: name)
         if let local = texts["localField"], let foreign = texts["foreignField"] {
             equality = (try FieldPath(checking: local), try FieldPath(checking: foreign))
@@ -63,7 +67,7 @@ package struct LookupStage: Sendable {
             if let stages {
                 try Pipeline(
                     stages, variables: outer + variables.map(\.name), depth: depth + 1,
-                    constants: .comparing(by: collation))
+                    constants: .comparing(by: collation), hasCollection: from != nil)
             } else {
                 nil
             }
@@ -115,8 +119,17 @@ final class LookupRun: StageRun {
                 try inner.constants.set(variable.name, to: try variable.value.evaluate(scope))
             }
         }
+        var pipeline = stage.pipeline
+        if stage.from == nil, var first = pipeline {
+            // The documents can depend on the variables, so they are computed for each document.
+            first.stages = [first.stages[0]]
+            pipeline = pipeline?.droppingFirst()
+            places = [:]
+            let documents = try first.results(of: [], inner)
+            try environment.budget.releasing { () throws(CommandError) in try index(documents) }
+        }
         var found = try candidates(for: document, inner.constants)
-        if let pipeline = stage.pipeline {
+        if let pipeline {
             try environment.budget.hold(inner.constants.variables)
             found = try pipeline.results(of: found, inner)
             environment.budget.release(StepBudget.entryBytes + inner.constants.variables.bytes.count)
@@ -148,15 +161,18 @@ final class LookupRun: StageRun {
         return matched.sorted().map { all[$0] }
     }
 
-    /// Missing, undefined and null are different in an expression, but the pipeline's filter tells them apart.
+    /// The index key of a value. Missing, undefined and null share a key; the pipeline's filter tells them apart later.
     private func key(_ value: BSONValue?) -> KeyString {
         KeyString(environment.constants.collation.key(value.isNullish ? .null : value ?? .null))
     }
 
-    /// Reads the foreign collection and indexes it by the field that is compared, if there is one.
     private func loaded() throws(CommandError) -> [BSONDocument] {
-        if let foreign { return foreign }
-        let documents = try environment.read(stage.from)
+        if foreign == nil, let from = stage.from { try index(try environment.read(from)) }
+        return foreign ?? []
+    }
+
+    /// Keeps the foreign documents, indexed by the field that is compared if there is one.
+    private func index(_ documents: [BSONDocument]) throws(CommandError) {
         if let (_, foreignPath) = stage.equality {
             for (index, document) in documents.enumerated() {
                 try places.add(index, at: foreignPath, of: document, environment)
@@ -169,7 +185,6 @@ final class LookupRun: StageRun {
             }
         }
         foreign = documents
-        return documents
     }
 }
 

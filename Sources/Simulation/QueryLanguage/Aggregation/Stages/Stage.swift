@@ -3,6 +3,8 @@ import BSON
 /// A stage of a pipeline.
 package indirect enum Stage: Sendable {
     case document(DocumentStage)
+    /// `$documents`, which replaces the collection as the pipeline's input.
+    case literal(Expression)
     case match(Matcher)
     case group(GroupStage)
     case bucketAuto(BucketAutoStage)
@@ -12,7 +14,7 @@ package indirect enum Stage: Sendable {
     case unwind(UnwindStage)
     case lookup(LookupStage)
     case graphLookup(GraphLookupStage)
-    case unionWith(collection: String, Pipeline)
+    case unionWith(collection: String?, Pipeline)
     case facet([(name: String, pipeline: Pipeline)])
     case sample(Int)
     case out(OutStage)

@@ -20,6 +20,7 @@ enum StageParser {
             }
             guard filter["$where"] == nil else { throw .badValue("$where is not allowed in this context") }
             return [.match(try Matcher(filter, variables: variables, constants: constants))]
+        case "$documents": return [.literal(try Expression(parsing: operand, variables: variables))]
         case "$sort": return [.sort(try sort(operand))]
         case "$limit": return [.limit(try limit(operand))]
         case "$skip": return [.skip(try skip(operand))]
@@ -32,14 +33,14 @@ enum StageParser {
         case "$facet": return [.facet(try facet(operand, variables, depth, constants.collation))]
         case "$sample": return [.sample(try sample(operand))]
         case "$out": return [.out(try OutStage(operand))]
-        case "$merge": return [.merge(try MergeStage(operand))]
+        case "$merge": return [.merge(try MergeStage(operand, variables: variables))]
         case "$changeStreamSplitLargeEvent":
             throw .illegalOperation("\(name) can only be used in a $changeStream pipeline")
         case _ where name == "$changeStream" || SourceStage(rawValue: name) != nil:
             throw .location(40602, "\(name) is only valid as the first stage in a pipeline.")
         case _ where unsupported.contains(name):
             throw .unavailable(name)
-        case "$search", "$searchBeta", "$searchMeta", "$vectorSearch": throw .searchNotEnabled
+        case "$listSearchIndexes", "$search", "$searchBeta", "$searchMeta", "$vectorSearch": throw .searchNotEnabled
         case "$mergeCursors", "$queue", "$setMetadata", "$setVariableFromSubPipeline":
             throw .location(5_491_300, "\(name)' is not allowed in user requests")
         default: throw .location(40324, "Unrecognized pipeline stage name: '\(name)'")
@@ -48,8 +49,8 @@ enum StageParser {
 
     /// Stages of the server that the sandbox does not support.
     private static let unsupported = [
-        "$densify", "$documents", "$fill", "$geoNear",
-        "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog", "$listSampledQueries", "$listSearchIndexes",
+        "$densify", "$fill", "$geoNear",
+        "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog", "$listSampledQueries",
         "$listSessions", "$operationMetrics", "$planCacheStats", "$querySettings", "$queryStats", "$rankFusion",
         "$redact", "$setWindowFields",
     ]
@@ -132,20 +133,20 @@ enum StageParser {
                 "the $unionWith stage specification must be an object or string, but found \(operand.typeName)")
         }
         if let other = document.keys.first(where: { $0 != "coll" && $0 != "pipeline" }) {
-            throw .location(40415, "BSON field '$unionWith.\(other)' is an unknown field.")
+            throw .unknownField(at: "$unionWith.\(other)")
         }
-        guard let name = document["coll"]?.string else {
-            throw document["coll"] == nil
-                ? .location(40414, "BSON field '$unionWith.coll' is missing but a required field")
-                : .typeMismatch(
-                    "BSON field '$unionWith.coll' is the wrong type '\(document["coll"].typeName)', expected type 'string'"
-                )
+        let name = document["coll"]?.string
+        guard name != nil || document["coll"].isNullish else {
+            throw .typeMismatch(
+                "BSON field '$unionWith.coll' is the wrong type '\(document["coll"].typeName)', expected type 'string'")
         }
         guard let stages = (document["pipeline"] ?? .array([])).array else {
             throw .typeMismatch("A pipeline must be an array of objects")
         }
+        if name == nil { try Pipeline.requireDocuments(in: stages, of: "$unionWith") }
         let pipeline = try Pipeline(
-            stages, variables: variables, depth: depth + 1, constants: .comparing(by: collation))
+            stages, variables: variables, depth: depth + 1, constants: .comparing(by: collation),
+            hasCollection: name != nil)
         if let output = pipeline.outputName {
             throw .location(31441, "\(output) is not allowed within a $unionWith's sub-pipeline")
         }
@@ -172,7 +173,9 @@ enum StageParser {
                 throw error.inside("$facet pipeline names must follow the naming rules of field path expressions.")
             }
             for stage in stages {
-                guard let inner = stage.document?.first?.key, ["$facet", "$out", "$merge"].contains(inner) else {
+                guard let inner = stage.document?.first?.key,
+                    ["$facet", "$out", "$merge", "$documents"].contains(inner)
+                else {
                     continue
                 }
                 throw .location(40600, "\(inner) is not allowed to be used within a $facet stage")

@@ -16,6 +16,29 @@ final class DocumentRun: StageRun {
     func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
 
+/// Runs `$documents`. Like the server, it treats a value that is not an array as an empty one.
+final class LiteralRun: StageRun {
+    private let expression: Expression
+    private let constants: ExpressionConstants
+
+    init(_ expression: Expression, _ constants: ExpressionConstants) {
+        self.expression = expression
+        self.constants = constants
+    }
+
+    func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool { false }
+
+    func finish(to next: StageOutput) throws(CommandError) -> Bool {
+        for element in try expression.evaluate([:], constants)?.array ?? [] {
+            guard let document = element.document else {
+                throw .location(40228, "$documents requires an array of objects, found: \(element.typeName)")
+            }
+            guard try next(document) else { return false }
+        }
+        return true
+    }
+}
+
 final class MatchRun: StageRun {
     private let matcher: Matcher
     private let constants: ExpressionConstants

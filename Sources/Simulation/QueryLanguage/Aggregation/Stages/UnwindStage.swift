@@ -68,7 +68,7 @@ package struct UnwindStage: Sendable {
             guard keepsEmpty else { return true }
             return try next(numbered(Self.setting(document, path.parts[...], nil), nil))
         }
-        // Without the array, which would otherwise be copied for each element.
+        // Drops a long array first, because it would otherwise be copied for each element.
         let rest = elements.count > 16 ? Self.setting(document, path.parts[...], .some(.null)) : document
         for (index, element) in elements.enumerated() {
             let unwound = Self.setting(rest, path.parts[...], element)

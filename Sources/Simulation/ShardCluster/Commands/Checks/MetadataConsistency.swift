@@ -26,7 +26,7 @@ struct MetadataInconsistency: Sendable, Hashable {
 }
 
 extension Cluster {
-    /// checkMetadataConsistency: of a collection, of a database, or, on admin, of the cluster.
+    /// checkMetadataConsistency: checks a collection, a database or, when run on admin, the whole cluster.
     fileprivate mutating func checkMetadataConsistency(_ request: CommandRequest) throws(CommandError) -> CommandOutcome
     {
         let arguments = try CommandArguments(request, fields: ["checkIndexes", "cursor"])

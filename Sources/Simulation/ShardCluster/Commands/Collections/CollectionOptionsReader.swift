@@ -69,7 +69,7 @@ extension CollectionOptions {
         )
     }
 
-    /// Without a positive number there is no limit.
+    /// A count of zero or less means no limit.
     private static func maxDocuments(_ count: Int64) -> Int64 {
         count > 0 ? min(count, Int64(Int32.max)) : Int64(Int32.max)
     }

@@ -5,12 +5,12 @@ package import SimKernel
 /// A command's `writeConcern`.
 package struct WriteConcern: Sendable, Hashable {
     package enum Acknowledgement: Sendable, Hashable {
-        /// This many members, the primary among them; 0 asks for no acknowledgement.
+        /// The number of members that must acknowledge, including the primary; 0 asks for no acknowledgement.
         case nodes(Int)
         case majority
         /// A mode of the set's `settings.getLastErrorModes`.
         case mode(String)
-        /// This many different values of each tag among the members.
+        /// For each tag, the number of distinct values that the acknowledging members must have.
         case tags(BSONDocument)
     }
 

@@ -6,7 +6,7 @@ import SimKernel
 struct IndexUse: Sendable {
     let shard: ShardID
     let index: String
-    /// When the index was built; nil if that was with the collection or by a migration.
+    /// When the index was built; nil if it was created with the collection or by a migration.
     var since: Micros?
     var count: Int64 = 0
 }
@@ -39,7 +39,7 @@ extension Cluster {
         changeUse(ofIndex: index, of: name, on: shard) { $0.count += 1 }
     }
 
-    /// Starts the count of a new index, which may have the name of a dropped one.
+    /// Resets the usage count for a new index, which may reuse the name of a dropped one.
     mutating func resetUse(ofIndex index: String, of name: Namespace, on shard: ShardID) {
         let fresh = IndexUse(shard: shard, index: index, since: now)
         changeUse(ofIndex: index, of: name, on: shard) { $0 = fresh }
@@ -73,6 +73,7 @@ extension Cluster {
             throw .location(28803, "The $indexStats stage specification must be an empty object")
         }
         try requireNoView(name)
+        if let entries = configIndexStatistics(of: name) { return entries }
         return reportingShards(request).flatMap { shard in
             let member = self[shard].replicaSet.members[self[shard].acting]
             return (self[shard].collections[name]?.indexes ?? []).map { spec -> BSONDocument in

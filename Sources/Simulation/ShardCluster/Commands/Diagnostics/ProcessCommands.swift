@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// How a process was started, and what it has logged.
+/// Commands that report a process's command line and log.
 extension CommandTable {
     static let processCommands: [CommandDefinition] = [
         CommandDefinition(
@@ -22,7 +22,7 @@ extension CommandTable {
 }
 
 extension Cluster {
-    /// The line that started a process; in a ready-made cluster, one that would start it.
+    /// The command line that started a process; in a ready-made cluster, an equivalent one.
     fileprivate func commandLine(of node: NodeAddress) throws(CommandError) -> ServerCommandLine {
         if servers.isInUse, let index = server(at: node) { return servers.processes[index].line }
         var text: String

@@ -1,6 +1,6 @@
 import BSON
 
-/// The types of numbers in statistics. They matter in the shell, where `+` joins the digits of a long.
+/// The types of numbers in statistics. They matter in the shell, where `+` on a long concatenates strings.
 extension ClusterRules {
     /// A number that the server sends as an int if it fits.
     func narrowed(_ number: Int64) -> BSONValue { typesNumbersLikeServer ? .integer(number) : .int64(number) }

@@ -5,7 +5,10 @@ import SimKernel
 extension Cluster {
     /// aggregate: the shards apply the leading filter, and the remaining stages run on their results.
     mutating func aggregate(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        if request.document["explain"]?.truthy == true { return try explainAggregate(request) }
+        if let explain = request.document["explain"] {
+            guard let isExplained = explain.bool else { throw .typeMismatch("explain must be a boolean") }
+            if isExplained { return try explainAggregate(request) }
+        }
         let arguments = try Self.aggregateArguments(request)
         let isCollectionless = request.target.int64 == 1
         guard request.target.string != nil || isCollectionless else {
@@ -18,10 +21,19 @@ extension Cluster {
         }
         let constants = try constants(arguments, on: try? request.namespace())
         let stages = try arguments.require(try arguments.array("pipeline"), "pipeline")
-        let size = options["batchSize"]?.int64.map { Int(clamping: max(0, $0)) }
+        let size = try Self.batchSize(in: options)
         if stages.first?.document?.firstKey == ChangeStreamOptions.stage {
             // A change stream does not inherit the collection's collation.
             return try openChangeStream(request, stages, try self.constants(arguments, on: nil), batchSize: size)
+        }
+        if isCollectionless, Pipeline.startsWithDocuments(stages) {
+            let pipeline = try self.pipeline(stages, constants, hasCollection: false)
+            try Self.requireWritableConcern(pipeline.output, request)
+            let results = try pipeline.results(of: [], environment(request.database, constants, StepBudget(), request))
+            return try deliver(
+                results, after: CommandCosts.catalogRead, to: pipeline.output,
+                namespace: "\(request.database).$cmd.aggregate",
+                constants, batchSize: size, request)
         }
         if isCollectionless { return try aggregateWithoutCollection(request, stages, constants, batchSize: size) }
         let name = try request.namespace()
@@ -42,13 +54,38 @@ extension Cluster {
         }
         try requireCollation(constants.collation, ofView: name)
         let view = resolved(name)
-        let pipeline = try Pipeline(
-            view.stages + stages, variables: constants.variables.keys, constants: constants)
+        let pipeline = try self.pipeline(view.stages + stages, constants)
         try Self.requireWritableConcern(pipeline.output, request)
-        var (results, latency) = try results(of: pipeline, on: view.source, Self.hint(arguments), constants, request)
-        if let output = pipeline.output {
+        let (results, latency) = try results(of: pipeline, on: view.source, Self.hint(arguments), constants, request)
+        return try deliver(
+            results, after: latency, to: pipeline.output, namespace: name.text, constants, batchSize: size, request)
+    }
+
+    /// Parses and optimises the pipeline of a command on a collection.
+    func pipeline(_ stages: [BSONValue], _ constants: ExpressionConstants, hasCollection: Bool = true)
+        throws(CommandError) -> Pipeline
+    {
+        let parsed = try Pipeline(
+            stages, variables: constants.variables.keys, constants: constants, hasCollection: hasCollection)
+        return rules.movesFiltersForward ? try parsed.movingFiltersForward() : parsed
+    }
+
+    private static func batchSize(in options: BSONDocument) throws(CommandError) -> Int? {
+        let fields = try CommandArguments(statement: options, at: "cursor", fields: ["batchSize"])
+        guard let size = try fields.integer("batchSize") else { return nil }
+        guard size >= 0 else { throw .badValue("BSON field 'batchSize' value must be >= 0, actual value '\(size)'") }
+        return Int(clamping: size)
+    }
+
+    /// Writes the results if the pipeline has an output stage, and otherwise opens a cursor on them.
+    private mutating func deliver(
+        _ results: [BSONDocument], after latency: Micros, to output: Stage?, namespace: String,
+        _ constants: ExpressionConstants, batchSize size: Int?, _ request: CommandRequest
+    ) throws(CommandError) -> CommandOutcome {
+        var (results, latency) = (results, latency)
+        if let output {
             do throws(CommandError) {
-                latency += try write(results, by: output, from: name, constants, request)
+                latency += try write(results, by: output, constants, request)
             } catch {
                 // Errors that the server finds while it writes the results.
                 let isFromExecutor = [20, 121, 166, 11_000, 13_113, 17_152, 51_132, 51_185].contains(error.code)
@@ -57,7 +94,7 @@ extension Cluster {
             results = []
         }
         let cursor = OpenCursor(
-            id: newCursorID(), namespace: name.text, origin: .results, pending: results[...], readCount: results.count,
+            id: newCursorID(), namespace: namespace, origin: .results, pending: results[...], readCount: results.count,
             isExhausted: true, lastUsed: now, ownBytes: results.reduce(0) { $0 + $1.bytes.count })
         return .reply(success(try firstBatch(cursor, size)), latency: latency)
     }
@@ -69,6 +106,9 @@ extension Cluster {
                 "pipeline", "cursor", "explain", "allowDiskUse", "bypassDocumentValidation", "collation", "hint", "let",
                 "fromMongos", "needsMerge",
             ])
+        if let value = arguments["allowDiskUse"], value.bool == nil {
+            throw .typeMismatch("Field 'allowDiskUse' should be a boolean value, but found: \(value.typeName)")
+        }
         let isFromRouter = try arguments.strictBool("fromMongos") ?? false
         let needsMerge = try arguments.strictBool("needsMerge") ?? false
         if isFromRouter || needsMerge {
@@ -135,7 +175,8 @@ extension Cluster {
         return (results, DocumentCosts.read(statistics))
     }
 
-    /// A pipeline that begins with a count of everything: one document, or none where nothing matches.
+    /// Fast path for a pipeline that begins with a `$group` that only counts; nil for any other pipeline. The document
+    /// is nil if nothing matches.
     private static func counted(
         by pipeline: Pipeline, _ query: FindQuery, _ source: ReadSource, _ budget: StepBudget
     ) throws(CommandError) -> (document: BSONDocument?, latency: Micros)? {
@@ -178,6 +219,6 @@ extension Pipeline {
         return (pattern, count)
     }
 
-    /// Without its first stage.
+    /// The pipeline without its first stage.
     var afterFirst: Pipeline { droppingFirst() }
 }

@@ -31,6 +31,7 @@ extension Cluster {
             }
             return scale
         }
+        if let entry = configStatistics(of: name, fields, scale: scale ?? 1) { return [entry] }
         let found = reportingShards(request).filter { self[$0].collections[name] != nil }
         guard !found.isEmpty || fields["count"] == nil && fields["storageStats"] == nil else {
             throw .namespaceNotFound(

@@ -4,7 +4,7 @@ import SimKernel
 
 /// `$out` and `$merge`: results are written through the router like other documents.
 extension Cluster {
-    /// - Throws: InvalidOptions (72): what is written cannot be confirmed by reading it.
+    /// - Throws: InvalidOptions (72) if a pipeline with `$out` or `$merge` has read concern `linearizable`.
     static func requireWritableConcern(_ output: Stage?, _ request: CommandRequest) throws(CommandError) {
         guard let output, request.readConcern.level == .linearizable else { return }
         let name = if case .out = output { "$out" } else { "$merge" }
@@ -15,14 +15,15 @@ extension Cluster {
 
     /// Returns the time that writing takes.
     mutating func write(
-        _ results: [BSONDocument], by output: Stage, from name: Namespace, _ constants: ExpressionConstants,
+        _ results: [BSONDocument], by output: Stage, _ constants: ExpressionConstants,
         _ request: CommandRequest
     ) throws(CommandError) -> Micros {
         switch output {
         case .out(let stage):
-            return try replace(Namespace(checking: stage.database ?? name.database, stage.collection), results, request)
+            return try replace(
+                Namespace(checking: stage.database ?? request.database, stage.collection), results, request)
         case .merge(let stage):
-            let target = try Namespace(checking: stage.database ?? name.database, stage.collection)
+            let target = try Namespace(checking: stage.database ?? request.database, stage.collection)
             return try merge(results, into: target, stage, constants, request)
         default: return 0
         }

@@ -81,9 +81,7 @@ private struct BulkOperation {
     /// - Throws: IDLUnknownField (40415), IDLFailedToParse (40414), BadValue (2).
     init(_ given: BSONDocument, _ namespaces: [Namespace], command: String) throws(CommandError) {
         guard let name = given.firstKey, let kind = Kind(rawValue: name) else {
-            throw CommandError(
-                code: 40415, codeName: "IDLUnknownField",
-                message: "BSON field '\(command).\(given.firstKey ?? "")' is an unknown field.")
+            throw CommandError.unknownField(at: "\(command).\(given.firstKey ?? "")")
         }
         self.kind = kind
         let fields = try CommandArguments(statement: given, at: "\(command).ops", fields: kind.fields)
@@ -122,7 +120,7 @@ private struct BulkOperations {
 
     /// - Throws: InvalidLength (16), InvalidNamespace (73), IDLFailedToParse (40414), and those of `BulkOperation`.
     init(_ request: CommandRequest) throws(CommandError) {
-        // The name in the errors of routers.
+        // Routers use this name for the command in their errors.
         let name = if case .router = request.node { "clusterBulkWriteParse" } else { request.calledAs }
         let arguments = try CommandArguments(
             request, called: name,

@@ -30,7 +30,7 @@ extension Cluster {
         return .reply(success(reply), latency: counted.latency)
     }
 
-    /// What each shard has counted, up to the limit and what is skipped. A missing collection is counted by the database's
+    /// Each shard's count, capped at `most` (limit plus skip). A missing collection is counted by the database's
     /// primary shard.
     private func shares(
         _ shares: [(shard: ShardID, count: Int)], of name: Namespace, most: Int, total: Int
@@ -51,7 +51,7 @@ extension ReadSource {
 
     /// The number of matching documents on each shard, and the latency of the count.
     struct Counted {
-        /// Generated documents, which no shard has.
+        /// Matching generated documents, which are not stored on any shard.
         var generated = 0
         var shares: [(shard: ShardID, count: Int)]
         var latency: Int64

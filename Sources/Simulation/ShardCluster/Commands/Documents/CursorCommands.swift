@@ -54,7 +54,7 @@ extension Cluster {
         return .reply(success(reply), latency: CommandCosts.local)
     }
 
-    /// A cursor's id must be a long, as the replies have it.
+    /// The error for a cursor id that is not a long, the type that replies use.
     private static func notALong(_ value: BSONValue, _ field: String) -> CommandError {
         .typeMismatch("BSON field '\(field)' is the wrong type '\(value.typeName)', expected type 'long'")
     }

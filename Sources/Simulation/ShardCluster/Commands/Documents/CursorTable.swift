@@ -23,7 +23,7 @@ struct OpenCursor: Sendable {
     var readCount: Int
     var isExhausted: Bool
     var lastUsed: Micros
-    /// Never closed for being idle: noCursorTimeout.
+    /// Set by `noCursorTimeout`: the cursor is never closed for being idle.
     var isTimeless = false
     /// The size of results that only this cursor keeps.
     var ownBytes = 0
@@ -34,7 +34,7 @@ struct OpenCursor: Sendable {
 /// The open cursors; their total size and idle time are limited.
 struct CursorTable: Sendable {
     private var entries: [Int64: (cursor: OpenCursor, use: Int)] = [:]
-    /// Least recently used first. A cursor that was taken or inserted again leaves an outdated element.
+    /// The LRU queue, least recently used first. Taking or reinserting a cursor leaves a stale entry in it.
     private var uses: ArraySlice<(id: Int64, use: Int)> = []
     private var useCount = 0
     private var bytes = 0
@@ -79,8 +79,16 @@ struct CursorTable: Sendable {
 }
 
 extension OpenCursor {
-    /// More than any collection has; a request for everything would otherwise overflow.
+    /// Caps the documents of one request, which could otherwise overflow; more than any collection holds.
     static let maxPerRequest = 1 << 40
+    /// As on the server, a result may be slightly larger than a stored document.
+    private static let maxResultBytes = BSONLimits.documentBytes + 16_384
+
+    static func checkSize(ofResult document: BSONDocument) throws(CommandError) {
+        guard document.bytes.count > maxResultBytes else { return }
+        throw .bsonObjectTooLarge(
+            "BSONObj size: \(document.bytes.count) is invalid. Size must be between 0 and \(maxResultBytes)(16MB)")
+    }
 
     /// The next `count` results that fit into a reply. Each read goes twice as far, which keeps the total cost linear.
     mutating func next(_ count: Int, _ budget: StepBudget) throws(CommandError) -> ([BSONDocument], ReadResult?) {
@@ -101,6 +109,7 @@ extension OpenCursor {
         while batch.count < count, let document = pending.first {
             bytes += document.bytes.count
             if !batch.isEmpty, bytes > CrudLimits.batchBytes { break }
+            try Self.checkSize(ofResult: document)
             batch.append(document)
             pending.removeFirst()
         }

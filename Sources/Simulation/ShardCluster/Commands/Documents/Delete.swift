@@ -50,7 +50,7 @@ extension Cluster {
         remember(StatementResult(matched: Int32(clamping: count)))
     }
 
-    /// A malformed statement refuses the whole command.
+    /// Parses a delete statement. A malformed one fails the whole command.
     private static func deletion(_ statement: BSONDocument) throws(CommandError) -> Deletion {
         let arguments = try CommandArguments(
             statement: statement, at: "delete.deletes", fields: ["q", "limit", "hint", "collation"])

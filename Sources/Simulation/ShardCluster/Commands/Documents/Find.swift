@@ -14,7 +14,7 @@ extension Cluster {
         let size = try Self.batchSize(arguments)
         let isSingle = try arguments.bool("singleBatch") ?? false
         let source = try source(of: name, for: query.matcher, request)
-        // Read to the end at once: a second read would choose other documents.
+        // A random filter is read to the end at once, because a second read would choose other documents.
         let isRandom = query.matcher.root.isRandom
         let count = isRandom ? OpenCursor.maxPerRequest : size ?? CrudLimits.firstBatch
         let budget = StepBudget()

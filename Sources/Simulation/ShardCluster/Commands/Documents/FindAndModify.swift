@@ -2,7 +2,8 @@ import BSON
 import QueryLanguage
 
 extension Cluster {
-    /// findAndModify: updates or removes the first match in sort order, and returns it from before or after.
+    /// findAndModify: updates or removes the first match in sort order, and returns it as it was before or after the
+    /// change.
     mutating func findAndModify(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(
             request,
@@ -99,7 +100,9 @@ extension Cluster {
                 throw error.duringPlan(of: request)
             }
             let value = try shown.document(moment == .after ? changed : found.document)
-            _ = try store(changed, for: found, by: statement.style, in: name, isMulti: false, request, &batch)
+            _ = try store(
+                changed, for: found, by: statement.style, in: name, isMulti: false,
+                isForced: statement.update.alwaysWrites(found.document), request, &batch)
             return ["lastErrorObject": ["n": 1, "updatedExisting": true], "value": value]
         }
         guard statement.isUpsert else {
@@ -118,7 +121,7 @@ extension Cluster {
         return ["lastErrorObject": ["n": 1, "updatedExisting": false, "upserted": id], "value": value]
     }
 
-    /// The returned document.
+    /// Builds the document that findAndModify returns.
     private struct Shown {
         enum Moment { case before, after }
 
@@ -128,7 +131,9 @@ extension Cluster {
 
         func document(_ document: BSONDocument) throws(CommandError) -> BSONValue {
             guard let projection else { return .document(document) }
-            return .document(try projection.apply(to: document, matcher: matcher, constants: constants))
+            let projected = try projection.apply(to: document, matcher: matcher, constants: constants)
+            try OpenCursor.checkSize(ofResult: projected)
+            return .document(projected)
         }
     }
 }

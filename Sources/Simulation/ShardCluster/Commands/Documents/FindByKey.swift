@@ -40,7 +40,7 @@ extension Cluster {
             latency: DocumentCosts.read([statistics]))
     }
 
-    /// Whether a find reads the newest data on any member: no set is disturbed, and it asks for no cluster time.
+    /// Whether a find reads the newest data on any member: no replica set is disturbed, and it names no cluster time.
     private func readsNewest(_ request: CommandRequest) -> Bool {
         let concern = request.readConcern
         if concern == .implicit { return context.node == nil }
@@ -61,7 +61,7 @@ private struct KeyLookup {
         "lsid", "$db", "$clusterTime", "singleBatch", "comment", "maxTimeMS", "readConcern",
     ]
 
-    /// Nil for a command with more than that, or without an equality to a plain value.
+    /// Nil for a command with any other option, or whose filter is not one equality to a plain value.
     init?(_ command: BSONDocument) {
         guard command.withCursor({ read(&$0) }) else { return nil }
     }

@@ -64,7 +64,7 @@ extension Cluster {
         return .reply(success(fields), latency: CommandCosts.metadata)
     }
 
-    /// Each document that is meant for a view fails by itself.
+    /// Rejects inserts into a view, with a write error for each attempted document.
     private func refuseInserts(
         into view: Namespace, _ count: Int, _ isOrdered: Bool
     ) throws(CommandError) -> CommandOutcome {

@@ -120,8 +120,7 @@ extension Cluster {
                 "$merge with whenMatched: fail found an existing document with the same values for the 'on' fields",
                 pattern: ["_id": 1], value: ["_id": old["_id"] ?? .null])
         case .pipeline(let stages):
-            var inner = constants
-            inner.variables["new"] = .document(new)
+            let inner = try stage.constants(for: new, constants)
             return try UpdateExpression(.array(stages), constants: inner).apply(to: old, constants: inner)
         }
     }

@@ -74,7 +74,8 @@ extension Cluster {
             do throws(CommandError) {
                 let changed = try statement.changed(document.document)
                 if try store(
-                    changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti, request, &batch)
+                    changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti,
+                    isForced: statement.update.alwaysWrites(document.document), request, &batch)
                 {
                     batch.modified += 1
                 }
@@ -126,15 +127,15 @@ extension Cluster {
         }
     }
 
-    /// Replaces the document, or moves it to the shard that owns its new key; false if nothing changed.
+    /// Replaces the document, or moves it to the shard that owns its new key; false if nothing was written.
     ///
+    /// - Parameter isForced: Writes a document that is unchanged, too.
     /// - Throws: InvalidOptions (72) when a multi-update changes a shard key.
     mutating func store(
         _ changed: BSONDocument, for found: FoundDocument, by style: UpdateStyle, in name: Namespace, isMulti: Bool,
-        _ request: CommandRequest,
-        _ batch: inout WriteBatch
+        isForced: Bool = false, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> Bool {
-        if changed == found.document { return false }
+        if changed == found.document, !(isForced && rules.writesEqualReplacements) { return false }
         if let pattern = catalog.collections.read(name, { $0.pattern }),
             !pattern.isSame(in: changed, as: found.document)
         {

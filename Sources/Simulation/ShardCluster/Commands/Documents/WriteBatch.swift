@@ -29,7 +29,7 @@ struct WriteBatch: Sendable {
         retried.append(.int32(id.statement))
     }
 
-    /// As in the server, errors lose their text once those before them take a megabyte.
+    /// Records a write error. As on the server, messages are dropped once the earlier errors total 1 MB.
     mutating func fail(_ index: Int, _ error: CommandError) {
         let error = errorBytes < 1 << 20 ? error : CommandError(code: error.code, codeName: error.codeName, message: "")
         var document: BSONDocument = [

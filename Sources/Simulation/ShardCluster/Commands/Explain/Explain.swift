@@ -57,10 +57,15 @@ extension Cluster {
             cluster: self, namespace: name, query: query, shards: shards,
             routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil,
             command: request.document)
-        return .reply(success(report.document(executes: executes, latency: latency)), latency: latency)
+        var reply: BSONDocument = report.document(executes: executes, latency: latency)
+        if isRouted, rules.explainsPipelineSplit, let stages = request.document["pipeline"]?.array {
+            reply.append(fieldsOf: report.split(of: stages, executes: executes, latency: latency))
+        }
+        return .reply(success(reply), latency: latency)
     }
 
-    /// The shard key by which a read drops orphans. A filter that fixes the whole key reaches only the owner.
+    /// The shard key by which a read filters out orphans; nil if the filter fixes the whole key, since it then reaches
+    /// only the owning shard.
     private func filteredKey(of name: Namespace, for matcher: Matcher) -> ShardKeyPattern? {
         guard let entry = catalog.collections[name], !entry.unsplittable else { return nil }
         return entry.pattern.key(fixedBy: matcher) == nil ? entry.pattern : nil
@@ -97,8 +102,7 @@ extension Cluster {
             }
             return query
         case .pipeline:
-            let pipeline = try Pipeline(
-                document["pipeline"]?.array ?? [], variables: constants.variables.keys, constants: constants)
+            let pipeline = try self.pipeline(document["pipeline"]?.array ?? [], constants)
             return pipeline.query(try Matcher(pipeline.leadingFilter, constants: constants), hint: document["hint"])
         case .statements:
             return try FindQuery(

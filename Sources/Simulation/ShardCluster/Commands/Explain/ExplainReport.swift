@@ -36,6 +36,28 @@ struct ExplainReport {
         return report
     }
 
+    /// What a router adds for an aggregation. With several shards, they run only the leading `$match` stages.
+    func split(of stages: [BSONValue], executes: Bool, latency: Micros) -> BSONDocument {
+        var fields: BSONDocument = ["splitPipeline": .null]
+        if shards.count > 1 {
+            let count: Int = stages.prefix { $0.document?.firstKey == "$match" }.count
+            let parts: BSONDocument = [
+                "shardsPart": .array(Array(stages[..<count])), "mergerPart": .array(Array(stages[count...])),
+            ]
+            fields = ["mergeType": "mongos", "splitPipeline": .document(parts)]
+        }
+        let each = shards.map { (shard: ShardExplanation) -> (String, BSONValue) in
+            let own = ExplainReport(
+                cluster: cluster, namespace: namespace, query: query, shards: [shard], routerStage: nil,
+                command: command)
+            var report: BSONDocument = ["host": .string(cluster.host(of: .primary(shard.shard)))]
+            report.append(fieldsOf: own.document(executes: executes, latency: latency))
+            return (cluster[shard.shard].name, .document(report))
+        }
+        fields.append("shards", .document(BSONDocument(each)))
+        return fields
+    }
+
     private var planner: BSONDocument {
         guard let routerStage else { return planner(of: shards.first) }
         let planners = shards.map { shard -> BSONValue in

@@ -38,8 +38,8 @@ struct KeyWalk {
         }
     }
 
-    /// Calls `body` for each examined key until it returns false: with its document, or nil if it is outside the bounds.
-    /// The result is false if `body` was, and nil if the last key ended the scan.
+    /// Calls `body` for each examined key until it returns false: with its document, or nil if it is outside the
+    /// bounds. Returns false if `body` did, and nil if the last key ended the scan.
     ///
     /// - Parameter distinctFields: After each match, skips the keys with the same values in this many fields.
     func visit(

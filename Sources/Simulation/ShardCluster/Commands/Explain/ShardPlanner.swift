@@ -26,7 +26,7 @@ struct ShardPlanner {
         return (completed(winner), [])
     }
 
-    /// With the stage of a count or a write.
+    /// Wraps the plan in the stage of a count or a write, if the command has one.
     func completed(_ plan: PlanStage) -> PlanStage {
         var plan = plan
         if case .count(let skip, let limit) = query.answer { plan.wrap("COUNT", .count(skip: skip, limit: limit)) }
@@ -36,7 +36,7 @@ struct ShardPlanner {
 
     func accessPlan(hint: BSONValue?) throws(CommandError) -> AccessPlan {
         let plan = try AccessPlan(part.stored, query.matcher, sort: query.sort, hint: hint, limits: query.limits)
-        // A scan of a single key has every order, so the server does not reverse it.
+        // A scan of a single key satisfies any sort order, so the server does not reverse it.
         guard let scan = plan.scan, scan.isReverse, scan.ranges.count == 1,
             scan.bounds?.pointFields == scan.index.key.count
         else { return plan }
@@ -52,7 +52,8 @@ struct ShardPlanner {
         }
     }
 
-    /// The indexes that the filter bounds, and unless one of them provides the sort order, the first that does.
+    /// The candidate plans: one for each index that the filter bounds and, unless one of those provides the sort order,
+    /// one for the first index that does.
     private func candidates() throws(CommandError) -> [PlanStage] {
         let chosen = try accessPlan(hint: query.hint)
         guard query.hint == nil else { return [stages(chosen)] }

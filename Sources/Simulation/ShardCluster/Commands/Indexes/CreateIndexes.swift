@@ -46,7 +46,8 @@ extension Cluster {
             latency: CommandCosts.indexBuild(documents: wanted.isEmpty ? 0 : documents))
     }
 
-    /// A reply about indexes as a router gives it: in `raw` by shard, and for an unsharded collection also as it is.
+    /// Shapes an index command's reply as a router does: per shard in `raw`, and for an unsharded collection also at
+    /// the top level.
     func byShard(_ reply: BSONDocument, of name: Namespace, _ request: CommandRequest) -> BSONDocument {
         guard request.isOnRouter else { return reply }
         var raw = BSONDocument()

@@ -2,7 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The commands about indexes.
 extension CommandTable {
     static let indexCommands: [CommandDefinition] = [
         CommandDefinition(
@@ -41,8 +40,9 @@ extension Cluster {
     fileprivate mutating func listIndexes(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["cursor", "includeBuildUUIDs"])
         let name = try request.namespace()
-        let specs =
+        var specs =
             name.database == "config" ? ConfigView(rawValue: name.collection)?.indexes : firstShare(of: name)?.indexes
+        if name == Namespace("admin", "system.version"), rules.describesSystemCollections { specs = [.id] }
         guard let indexes = specs?.map(\.document) else { throw .namespaceNotFound("ns does not exist: \(name)") }
         return try reply(listing: indexes, in: name.text, arguments)
     }

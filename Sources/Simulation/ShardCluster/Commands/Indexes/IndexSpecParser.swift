@@ -23,11 +23,13 @@ struct IndexSpecParser {
                         + "and the 'prepareUnique' option"))
         }
         spec.sparse = try flag("sparse")
+        spec.showsSparse = document["sparse"] != nil
         spec.hidden = try flag("hidden")
         spec.background = document["background"]?.truthy
         spec.partialFilter = try partialFilter()
         spec.expireAfterSeconds = try expiry(key)
         spec.collation = try collation() ?? standard
+        try completeSpecial(&spec)
         if key == ["_id": 1] {
             try spec.requireCollation(ofCollection: standard)
             return .id(standard)
@@ -48,16 +50,30 @@ struct IndexSpecParser {
         return spec
     }
 
-    private static let options = [
-        "v", "key", "name", "ns", "unique", "sparse", "hidden", "background", "expireAfterSeconds",
-        "partialFilterExpression", "collation", "storageEngine", "prepareUnique", "dropDups",
-    ]
+    private func completeSpecial(_ spec: inout IndexSpec) throws(CommandError) {
+        let kind = spec.special
+        guard kind == .text || document["weights"] == nil else {
+            throw wrapped(.cannotCreateIndex("the field 'weights' can only be specified with text indexes"))
+        }
+        guard kind == .wildcard || document["wildcardProjection"] == nil else {
+            throw wrapped(.badValue("The field 'wildcardProjection' is only allowed in 'wildcard' indexes"))
+        }
+        guard let kind else { return }
+        do throws(CommandError) {
+            try SpecialIndexParser(kind: kind, document: document, key: spec.key).complete(&spec)
+        } catch {
+            throw error.code == 115 ? error : wrapped(error, versioned)
+        }
+    }
+
+    private static let options =
+        [
+            "v", "key", "name", "ns", "unique", "sparse", "hidden", "background", "expireAfterSeconds",
+            "partialFilterExpression", "collation", "storageEngine", "prepareUnique", "dropDups",
+        ] + SpecialIndexParser.options
 
     /// Options of unsupported kinds of indexes.
-    private static let otherOptions = [
-        "weights", "default_language", "language_override", "textIndexVersion", "2dsphereIndexVersion", "bits", "min",
-        "max", "bucketSize", "wildcardProjection", "clustered",
-    ]
+    private static let otherOptions = ["bucketSize", "clustered"]
 
     private static let idOptions = ["v", "key", "name", "ns", "collation"]
 
@@ -115,18 +131,16 @@ struct IndexSpecParser {
         guard !parts.contains("") else {
             throw wrapped(.cannotCreateIndex("Index keys cannot contain an empty field."))
         }
-        if parts.contains("$**") {
-            throw .commandNotSupported("wildcard indexes are not available in this cluster")
-        }
-        let names = parts.prefix(1) + parts.dropFirst().filter { !FieldNames.isDBRefField($0) }
+        let special = SpecialIndex(field: field, direction: kind)
+        let path = parts.last == "$**" && (special == .wildcard || special == .text) ? parts.dropLast() : parts[...]
+        let names = path.prefix(1) + path.dropFirst().filter { !FieldNames.isDBRefField($0) }
         guard !names.contains(where: FieldNames.startsWithDollar) else {
             throw wrapped(
                 .cannotCreateIndex("Index key contains an illegal field name: field name starts with '$'."))
         }
         switch kind {
         case .string("hashed"): return
-        case .string("text"), .string("2d"), .string("2dsphere"):
-            throw .commandNotSupported("\(kind.string ?? "") indexes are not available in this cluster")
+        case .string where special != nil: return
         case .string(let plugin): throw wrapped(.cannotCreateIndex("Unknown index plugin '\(plugin)'"))
         default: break
         }

@@ -154,6 +154,7 @@ private struct IndexChange {
     /// - Throws: InvalidOptions (72), BadValue (2).
     private func checkUniqueness(_ shardKey: ShardKeyPattern?) throws(CommandError) {
         if unique == false { throw .badValue("Cannot make index non-unique") }
+        if let kind = spec.special, unique == true || prepareUnique == true { throw kind.uniqueIsUnavailable }
         if unique == true, !spec.prepareUnique {
             throw .invalidOptions("Cannot make index unique with 'prepareUnique=false'. Run collMod to set it first.")
         }

@@ -38,8 +38,8 @@ package struct DefaultMaxTime: Sendable, Hashable {
 }
 
 extension Cluster {
-    /// The limit of a read without a `maxTimeMS`. Clients with the action bypassDefaultMaxTimeMS have none; without
-    /// access control these are all.
+    /// The time limit of a read without a `maxTimeMS`. Clients with the action bypassDefaultMaxTimeMS have none, and
+    /// without access control no client has one.
     func defaultTimeLimit(_ request: CommandRequest) -> Micros? {
         guard let limit = catalog.defaultMaxTime.limit, request.traits.contains(.hasDefaultTimeLimit),
             asksForLogin(request.node), request.client != .trusted, !Self.writes(request),

@@ -49,7 +49,7 @@ extension Cluster {
         return outcome
     }
 
-    /// A router runs it on the primaries of all shards and returns their replies.
+    /// Runs `body` on the addressed process. A router runs it on the primaries of all shards and returns their replies.
     private mutating func onEachProcess(
         _ request: CommandRequest, _ body: (inout Cluster, String) -> BSONDocument
     ) throws(CommandError) -> CommandOutcome {

@@ -41,8 +41,11 @@ extension Cluster {
     }
 
     /// Routers support only the read-only parameters.
-    private static func known(_ name: String, at node: NodeAddress) -> ServerParameter? {
+    private func known(_ name: String, at node: NodeAddress) -> ServerParameter? {
         let parameter = ServerParameter(rawValue: name)
+        if parameter == .notablescan || parameter == .maxTransactionLockRequestTimeoutMillis {
+            guard rules.hasFixtureParameters else { return nil }
+        }
         if case .router = node { return parameter?.isSettable == false ? parameter : nil }
         return parameter
     }
@@ -55,7 +58,7 @@ extension Cluster {
         let host = host(of: request.node)
         var found = BSONDocument()
         for name in names {
-            guard let parameter = Self.known(name, at: request.node), found[name] == nil else { continue }
+            guard let parameter = known(name, at: request.node), found[name] == nil else { continue }
             let value = processes.value(of: parameter, at: host)
             guard options?["showDetails"]?.truthy == true else {
                 found.append(name, value)
@@ -78,7 +81,7 @@ extension Cluster {
     fileprivate mutating func setParameter(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         var changes: [(parameter: ServerParameter, value: BSONValue)] = []
         for (name, value) in Self.named(in: request) {
-            guard let parameter = Self.known(name, at: request.node) else {
+            guard let parameter = known(name, at: request.node) else {
                 throw .invalidOptions(
                     "attempted to set unrecognized parameter [\(name)], use help:true to see options ")
             }

@@ -1,6 +1,6 @@
 import BSON
 
-/// Parameters and locks that setParameter and fsync set on single processes, until they end.
+/// Parameters and locks that setParameter and fsync set on single processes, until the process exits.
 struct ProcessSettings: Sendable {
     private struct Process: Sendable {
         let host: String
@@ -8,7 +8,7 @@ struct ProcessSettings: Sendable {
         var locks: Int64 = 0
     }
 
-    /// The processes with settings, in the order of their first one.
+    /// The processes that have settings, in the order in which they were first changed.
     private var processes: [Process] = []
 
     var isEmpty: Bool { processes.isEmpty }

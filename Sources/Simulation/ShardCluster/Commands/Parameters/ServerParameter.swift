@@ -10,7 +10,9 @@ enum ServerParameter: String, CaseIterable, Sendable {
     case chunkMigrationConcurrency
     case enableTestCommands
     case featureCompatibilityVersion
+    case maxTransactionLockRequestTimeoutMillis
     case minSnapshotHistoryWindowInSeconds
+    case notablescan
     case orphanCleanupDelaySecs
     case receiveChunkWaitForRangeDeleterTimeoutMS
     case remainingReshardingOperationTimeThresholdMillis
@@ -27,7 +29,9 @@ enum ServerParameter: String, CaseIterable, Sendable {
         case .chunkMigrationConcurrency: 1
         case .enableTestCommands: true
         case .featureCompatibilityVersion: ["version": "8.0"]
+        case .maxTransactionLockRequestTimeoutMillis: 5
         case .minSnapshotHistoryWindowInSeconds: 300
+        case .notablescan: false
         case .orphanCleanupDelaySecs: 900
         case .receiveChunkWaitForRangeDeleterTimeoutMS: 10_000
         case .remainingReshardingOperationTimeThresholdMillis: 2000
@@ -40,8 +44,9 @@ enum ServerParameter: String, CaseIterable, Sendable {
     /// The minimum; nil for a parameter that is not a number.
     private var least: Int64? {
         switch self {
-        case .featureCompatibilityVersion, .ttlMonitorEnabled: nil
+        case .featureCompatibilityVersion, .notablescan, .ttlMonitorEnabled: nil
         case .autoMergerIntervalSecs, .transactionLifetimeLimitSeconds, .chunkMigrationConcurrency: 1
+        case .maxTransactionLockRequestTimeoutMillis: -1
         default: 0
         }
     }

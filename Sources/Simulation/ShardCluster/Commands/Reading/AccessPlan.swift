@@ -109,7 +109,7 @@ extension AccessPlan {
         var best: (place: Int, bounds: KeyBounds?, order: SortFit, score: (Int, Int, Int))?
         for place in candidates {
             let definition = stored.storedIndexes[place].definition
-            // An index with no more fields than the best one has fixed can only be better by its order.
+            // An index with no more fields than the best one has fixed can win only by providing the sort order.
             if sort == nil, let best, definition.shape.fields.count <= best.score.0 { continue }
             var bounds = stored.storedIndexes[place].bounds(of: matcher)
             if definition.spec.sparse, !definition.spec.key.keys.contains(where: matcher.root.isSparseSafe(on:)) {
@@ -151,7 +151,10 @@ extension AccessPlan {
             for place in stored.storedIndexes.indices {
                 let definition = stored.storedIndexes[place].definition
                 if definition.spec.hidden { continue }
-                if let filter = definition.filter, !matcher.root.implies(filter.root) { continue }
+                if let filter = definition.filter, !matcher.root.implies(filter.root) || definition.spec.special != nil
+                {
+                    continue
+                }
                 places.append(place)
             }
             return places
@@ -164,6 +167,9 @@ extension AccessPlan {
             throw .badValue(
                 "error processing query: ns=\(stored.namespace): planner returned error :: caused by :: hint provided "
                     + "does not correspond to an existing index")
+        }
+        if let kind = stored.storedIndexes[place].spec.special {
+            throw .unavailable("a hint of a \(kind.rawValue) index")
         }
         return [place]
     }

@@ -30,7 +30,7 @@ extension GroupStage {
 }
 
 extension Pipeline {
-    /// The same for a leading `$group`, or one after a leading `$sort`.
+    /// The distinct group of a leading `$group`, or of one that follows a leading `$sort`.
     fileprivate var distinctGroup: DistinctGroup? {
         let front = stages.drop { if case .sort = $0 { true } else { false } }
         guard stages.count - front.count <= 1, case .group(let group)? = front.first else { return nil }

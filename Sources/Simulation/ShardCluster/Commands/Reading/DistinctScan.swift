@@ -31,7 +31,7 @@ struct DistinctScan: Sendable {
         fields = best.shape.fields[...best.place].map { (FieldPath($0.name).parts, $0.isDescending) }
     }
 
-    /// Whether the fields before one are fixed to single values, and no field after it is bounded.
+    /// Whether the fields before `place` are fixed to single values, and no field after it is bounded.
     private static func isInterval(_ bounds: KeyBounds?, at place: Int) -> Bool {
         guard let bounds else { return place == 0 }
         return bounds.boundFields <= place + 1 && bounds.rangedFields == bounds.boundFields

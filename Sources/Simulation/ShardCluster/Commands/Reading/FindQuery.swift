@@ -51,7 +51,7 @@ struct FindQuery: Sendable {
 
     /// Turns a sort by `$natural` into the equivalent hint.
     ///
-    /// - Throws: BadValue (2) for a hint at an index.
+    /// - Throws: BadValue (2) for an index hint.
     mutating func followScan(as order: BSONDocument?) throws(CommandError) {
         guard let order, sort?.isNatural == true else { return }
         guard hint == nil || isNatural else {
@@ -77,7 +77,7 @@ struct ReadStatistics: Sendable {
     var keysExamined = 0
     var documentsExamined = 0
     var returned = 0
-    /// Of an `$or` that scans several indexes, one for each scan.
+    /// For an `$or` that scans several indexes, the statistics of each scan.
     var branches: [ReadStatistics] = []
 }
 

@@ -13,7 +13,7 @@ final class IndexScan: Sendable {
     let isExact: Bool
     /// The rest of the filter, if the keys can decide it before documents are fetched.
     let keyFilter: Matcher?
-    /// Only these keys, whatever the bounds are.
+    /// Restricts the scan to this key range, in addition to the bounds.
     private let limits: KeyRange?
 
     init(_ stored: StoredIndex, _ bounds: KeyBounds?, _ matcher: Matcher, isReverse: Bool) {
@@ -85,8 +85,8 @@ final class IndexScan: Sendable {
             && bounds.fields.allSatisfy { $0.map { $0.intervals.count == 1 } ?? true }
     }
 
-    /// Whether a hashed field behind the ranges has bounds. They are hashes, which a document's values never match, and
-    /// the filter is applied anyway.
+    /// Whether a hashed field after the ranged fields has bounds. They are hashes, which a document's values never
+    /// match, and the filter is applied anyway.
     private var hasLaterHashedBounds: Bool {
         guard let bounds else { return false }
         return zip(definition.shape.fields, bounds.fields).dropFirst(bounds.rangedFields).contains {

@@ -66,14 +66,17 @@ extension Cluster {
                 return ReadSource(documents: viewDocuments(of: name.database))
             }
         }
+        let source: ReadSource
         switch request.node {
-        case .router(let router): return try routedSource(of: name, for: matcher, router: router, request)
+        case .router(let router): source = try routedSource(of: name, for: matcher, router: router, request)
         case .primary(let shard), .member(let shard, _):
             try enter(shard, for: name)
             try requireUnprepared(name, matcher, on: [shard], request)
-            return try directSource(of: name, on: shard, request.node)
+            source = try directSource(of: name, on: shard, request.node)
         case .config, .configMember, .server, .nowhere: return .empty
         }
+        try refuseTableScans(of: name, in: source, for: matcher, request)
+        return source
     }
 
     private mutating func routedSource(
@@ -90,7 +93,8 @@ extension Cluster {
         let pattern = catalog.collections.read(name) { $0.pattern }
         let time = readTime(of: targets)
         if let time, time < clock.latest, let late = catalog.collections[name]?.arrival(after: time, on: targets) {
-            // The donor of that time is not asked: the read gets a newer time, or fails if it names its own.
+            // The shard that owned the range at that time is not queried: the read gets a newer time, or fails if it
+            // specified `atClusterTime`.
             guard context.concern.atClusterTime == nil else { throw .staleChunkHistory(name, time) }
             context.block(on: .behind(slowest(of: targets) ?? late))
         }

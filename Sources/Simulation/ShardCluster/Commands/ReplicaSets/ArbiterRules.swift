@@ -1,6 +1,6 @@
 import QueryLanguage
 
-/// What a server refuses because an arbiter votes but stores no data.
+/// Operations that a server rejects because an arbiter votes but stores no data.
 extension Cluster {
     /// Checks the arbiters of a new configuration on the member that receives it.
     ///
@@ -43,7 +43,8 @@ extension Cluster {
                 + (isShard ? " on the cluster" : "") + " and try the reconfig again.")
     }
 
-    /// - Throws: OperationFailed (96) if a new shard would acknowledge writes by `w: 1` without anyone having chosen that.
+    /// - Throws: OperationFailed (96) if a new shard's implicit default write concern is `w: 1` and no cluster-wide
+    ///   default is set.
     func requireMajorityDefault(ofNewShard shard: ShardID, _ seeds: String) throws(CommandError) {
         guard rules.restrictsArbiters, self[shard].replicaSet.defaultAcknowledgement != .majority,
             catalog.settings.concerns?.write == nil

@@ -92,7 +92,7 @@ struct ConfigurationDocument {
         return text
     }
 
-    /// Other hosts cannot use a localhost reference.
+    /// Rejects a mix of localhost and remote host names, since other hosts cannot use a localhost reference.
     private static func requireOneKindOfNames(_ names: [String], on host: String?) throws(CommandError) {
         let others = names.filter { !HostNames.isLocal($0) }
         guard others.count < names.count, others.contains(where: { HostNames.host(of: $0) != host }) else { return }

@@ -132,7 +132,8 @@ extension Cluster {
         return before.symmetricDifference(after)
     }
 
-    /// New members with data do not count: a server lets each of them vote only after its initial sync.
+    /// Allows at most one voter to be added or removed. New data-bearing members do not count: a server lets each of
+    /// them vote only after its initial sync.
     private func checkVoters(_ new: ConfigurationDocument, over old: SetConfiguration) throws(CommandError) {
         let added = new.entries.filter { entry in
             !entry.settings.arbiterOnly && !old.entries.contains { $0.id == entry.id }

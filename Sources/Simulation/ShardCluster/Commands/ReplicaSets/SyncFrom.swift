@@ -3,7 +3,7 @@ import QueryLanguage
 import SimKernel
 
 extension Cluster {
-    /// The lag of a new sync source from which the reply has a warning: 10 s.
+    /// The reply has a warning if the new sync source is more than this many seconds behind.
     private static let staleSeconds: UInt32 = 10
 
     /// replSetSyncFrom: a member uses the given sync source until that is no longer suitable, or until it restarts.

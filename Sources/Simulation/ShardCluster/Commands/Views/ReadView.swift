@@ -3,7 +3,8 @@ import QueryLanguage
 import SimKernel
 
 extension Cluster {
-    /// The collection behind a view, and the stages that lead to the view's documents. A collection leads to itself.
+    /// Resolves a view to its underlying collection and the stages that produce its documents. A collection resolves to
+    /// itself.
     func resolved(_ name: Namespace) -> (source: Namespace, stages: [BSONValue]) {
         var (source, stages) = (name, [BSONValue]())
         while !catalog.views.isEmpty, let view = catalog.views[source] {
@@ -13,8 +14,8 @@ extension Cluster {
         return (source, stages)
     }
 
-    /// A view's documents that match a filter, which its collection's indexes and shard key serve where the view begins
-    /// with filters itself.
+    /// A view's documents that match a filter. The underlying collection's indexes and shard key are used if the view's
+    /// pipeline begins with filters.
     mutating func source(
         ofView name: Namespace, for matcher: Matcher, _ request: CommandRequest
     ) throws(CommandError) -> ReadSource {
@@ -24,7 +25,7 @@ extension Cluster {
         constants.collation = matcher.collation
         constants.variables = matcher.constants.variables
         let filter: [BSONValue] = matcher.filter.isEmpty ? [] : [["$match": .document(matcher.filter)]]
-        let pipeline = try Pipeline(stages + filter, variables: constants.variables.keys, constants: constants)
+        let pipeline = try self.pipeline(stages + filter, constants)
         return ReadSource(documents: try results(of: pipeline, on: source, nil, constants, request).0)
     }
 
@@ -37,7 +38,7 @@ extension Cluster {
             code: 167, codeName: "OptionNotSupportedOnView", message: "Cannot override a view's default collation")
     }
 
-    /// The aggregation on the collection behind a view that answers a read of the view; for `explain`.
+    /// Rewrites a read of a view as an aggregation on the underlying collection, for `explain`.
     func aggregation(behind request: CommandRequest) throws(CommandError) -> CommandRequest {
         guard !catalog.views.isEmpty, let name = try? request.namespace(), catalog.views.contains(name) else {
             return request

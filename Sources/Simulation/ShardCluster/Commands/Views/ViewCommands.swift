@@ -4,7 +4,7 @@ import SimKernel
 
 /// Views are part of the catalog: they are made, changed and dropped by the commands for collections.
 extension Cluster {
-    /// A view may lead through this many others to its collection.
+    /// The maximum nesting depth of views.
     private static let depthLimit = 20
 
     /// create with `viewOn`. Repeating the same call succeeds.
@@ -88,7 +88,7 @@ extension Cluster {
         try follow(view, from: name, path: [name])
     }
 
-    /// Follows a view to everything that it reads.
+    /// Checks the view's sources recursively for cycles, excessive depth and conflicting collations.
     private func follow(_ view: ViewDefinition, from name: Namespace, path: [Namespace]) throws(CommandError) {
         guard path.count <= Self.depthLimit else {
             throw CommandError(
@@ -113,7 +113,7 @@ extension Cluster {
 }
 
 extension Cluster {
-    /// A command that works on collections only.
+    /// Rejects a view, for commands that work on collections only.
     ///
     /// - Throws: CommandNotSupportedOnView (166).
     func requireNoView(_ name: Namespace) throws(CommandError) {

@@ -13,7 +13,7 @@ struct ReshardedData {
     let donors: [Donor]
     let pattern: ShardKeyPattern
 
-    /// The most generated documents that are stored individually because there is no closed form for the new key.
+    /// The maximum number of generated documents to store individually when the new key has no closed form.
     private static let materialiseLimit = 100_000
 
     var totals: DocumentTotals {

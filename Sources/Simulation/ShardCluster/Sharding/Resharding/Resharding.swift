@@ -36,9 +36,9 @@ package struct Resharding: Sendable {
     /// If the collection has another generation at the end, the operation is aborted.
     let generation: CollectionGeneration?
     package let pattern: ShardKeyPattern
-    /// The new chunks.
+    /// The chunks of the collection after resharding.
     package let chunks: ChunkMap
-    /// The new zones.
+    /// The zones of the collection after resharding.
     let zones: [ZoneRange]
     let uuid: BSONBinary
     let command: BSONDocument
@@ -46,7 +46,7 @@ package struct Resharding: Sendable {
     package let startedAt: Micros
     package var phase: Phase = .initializing
     package var phaseBegan: Micros
-    /// Further commands that wait for its end.
+    /// Other commands that wait for this operation to end.
     var waiting: [OperationID] = []
     /// Set by commitReshardCollection: writes are blocked directly after cloning, however many remain to be applied.
     var commitsSoon = false

@@ -5,9 +5,9 @@ extension Cluster {
     /// The default of `numInitialChunks`.
     private static let defaultChunks: Int64 = 90
 
-    /// The bounds of the new chunks: those of the shard distribution, or those of the zones filled up with sampled keys.
+    /// The bounds of the new chunks: those of the shard distribution, or the zone bounds plus sampled keys.
     ///
-    /// - Throws: Location4952606 if the samples have too few different keys.
+    /// - Throws: Location4952606 if the samples have too few distinct keys.
     func reshardingPoints(
         _ data: ReshardedData, _ arguments: CommandArguments, zones: [ZoneRange], _ distribution: ShardDistribution
     ) throws(CommandError) -> [KeyBound] {
@@ -40,7 +40,7 @@ extension Cluster {
         }
     }
 
-    /// - Throws: ShardKeyNotFound (61), which the server's first recipient meets while it clones.
+    /// - Throws: ShardKeyNotFound (61), which on a server the first recipient reports while cloning.
     func requireNoArrays(in data: ReshardedData, for chunks: ChunkMap) throws(CommandError) {
         guard rules.reshardsLikeServer, try data.hasArrayInKey else { return }
         throw ShardKeyPattern.arrayInKey.inside("Executor error during getMore")

@@ -4,7 +4,7 @@ import QueryLanguage
 extension ReshardedData {
     private static let samplesPerChunk = 10
 
-    /// The most split points that the documents allow, however many different keys they have.
+    /// The maximum number of split points for this many documents, regardless of how many distinct keys they have.
     var maxSplitPoints: Int { (totals.count + Self.samplesPerChunk - 1) / Self.samplesPerChunk }
 
     /// Adds split points until there are enough for `chunks`. Samples ten keys per chunk; uses every tenth and the
@@ -19,7 +19,7 @@ extension ReshardedData {
         }
     }
 
-    /// Sorted keys of documents at even intervals, where the server draws them at random.
+    /// The sorted keys of evenly spaced documents. The server samples at random instead.
     private func samples(_ count: Int) -> [KeyBound] {
         let all = max(1, totals.count)
         let range = pattern.keyRange(pattern.keySpace)
@@ -71,7 +71,7 @@ extension ReshardedData {
         return points
     }
 
-    /// The sample is an index key, whose hashed field already contains the hash.
+    /// Converts a sampled index key to a bound. Its hashed field already contains the hash.
     private func routed(_ key: BSONDocument) throws(CommandError) -> KeyBound {
         try pattern.bound(pattern.restricting(key))
     }

@@ -128,7 +128,7 @@ extension Cluster {
         conclude(resharding, success())
     }
 
-    /// An unsharded collection on its database's primary shard has no entry.
+    /// Writes the collection's new catalog entry. An unsharded collection on its database's primary shard has none.
     private mutating func updateCatalog(_ resharding: Resharding) {
         let name = resharding.namespace
         let since = clock.tick(at: now)

@@ -64,7 +64,7 @@ struct BulkIndexing: Sendable {
         return low
     }
 
-    /// The same for a document's key, without a search.
+    /// Like `first(atLeast:)` for the index key of a generated document, but without a search.
     func first(atLeastKeyOf number: Int64) -> Int64 { order == .number && nulls != nil ? 0 : number }
 }
 

@@ -1,6 +1,7 @@
 import BSON
 
-/// Batches of one shape, restricted to the same ranks, whose numbers increase in equal steps. They cost as much as one batch.
+/// Batches of one shape, restricted to the same ranks, whose numbers increase in equal steps. A run needs as much
+/// memory as a single batch.
 struct BulkRun: Sendable, Hashable {
     let shape: BulkShape
     /// The part of each batch that the run contains.
@@ -12,7 +13,7 @@ struct BulkRun: Sendable, Hashable {
     let repeats: Int64
 
     let totals: DocumentTotals
-    /// From the first rank's key to the one after the last rank's.
+    /// The half-open range of keys from the first rank's key through the last rank's.
     let keys: Range<Int64>
 
     init(shape: BulkShape, ranks: Range<Int64>, firstNumber: Int64, stride: Int64 = 0, repeats: Int64 = 1) {
@@ -51,7 +52,7 @@ struct BulkRun: Sendable, Hashable {
         return (low..<max(low, high)).clamped(to: ranks)
     }
 
-    /// Documents whose keys are in a range; O(1).
+    /// The number and size of the documents whose keys are in a range; O(1).
     func totals(withKeys range: Range<Int64>) -> DocumentTotals {
         let part = ranks(withKeys: range)
         if part == ranks { return totals }
@@ -59,7 +60,7 @@ struct BulkRun: Sendable, Hashable {
         return DocumentTotals(count: part.count &* Int(repeats), bytes: shape.bytes(ofRanks: part) &* repeats)
     }
 
-    /// Documents with smaller numbers; O(1).
+    /// The number and size of the documents numbered below `number`; O(1).
     func totals(before number: Int64) -> DocumentTotals {
         let start = firstNumber &+ ranks.lowerBound
         guard number > start else { return DocumentTotals() }

@@ -41,14 +41,14 @@ extension BulkRun {
         return !overflows && step == offset
     }
 
-    /// Requires `isFollowed(by:)`.
+    /// Appends one batch to the run. `isFollowed(by:)` must be true for its first number.
     mutating func repeatOnce(firstNumber number: Int64) {
         self = BulkRun(
             self, stride: repeats > 1 ? stride : number &- firstNumber, repeats: repeats + 1,
             totals: totals + batchTotals)
     }
 
-    /// Replaces the number of repetitions.
+    /// Copies a run with a new stride, repeat count and totals.
     private init(_ run: BulkRun, stride: Int64, repeats: Int64, totals: DocumentTotals) {
         shape = run.shape
         ranks = run.ranks

@@ -3,7 +3,7 @@ struct BulkWalk {
     private let run: BulkRun
     private let index: Int
     private let isReverse: Bool
-    /// In key order the ranks that share a key, in number order the ranks of the whole run.
+    /// The ranks being visited: in key order those that share a key, in number order those of the whole run.
     private var group: Range<Int64>
     private let allowed: Range<Int64>
     private let order: BulkIndexing.Order

@@ -25,7 +25,7 @@ extension IndexBlock {
         used += 1
     }
 
-    /// Removes the column at `index`.
+    /// Removes the entry or child at `index`.
     func remove(at index: Int) {
         let moved = used - index - 1
         for number in 0..<columnCount {
@@ -43,17 +43,17 @@ extension IndexBlock {
         used -= 1
     }
 
-    /// Moves the columns from `index` to the end into a new block.
+    /// Moves the slots from `index` to the end into a new block.
     func split(at index: Int) -> IndexNode {
         let right = IndexNode(.allocate(level: level))
         move(from: index, to: right.block)
         return right
     }
 
-    /// Moves all columns of `right` to the end of this block, which must have room for them.
+    /// Moves all slots of `right` to the end of this block, which must have room for them.
     func absorb(_ right: IndexBlock) { right.move(from: 0, to: self) }
 
-    /// Appends copies of another block's columns, whose children are then shared.
+    /// Appends copies of another block's slots, whose children are then shared.
     func append(copyOf other: IndexBlock) {
         copyNumbers(of: other, from: 0)
         if !isLeaf {
@@ -74,7 +74,7 @@ extension IndexBlock {
         bytes[index] = UInt64(bitPattern: totals.bytes)
     }
 
-    /// Writes a column's key.
+    /// Sets the key and record of a slot.
     func setKey(_ key: IndexKey, _ record: Int64, at index: Int) {
         high[index] = key.high
         low[index] = key.low

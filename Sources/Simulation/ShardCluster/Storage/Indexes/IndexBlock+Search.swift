@@ -1,5 +1,5 @@
 extension IndexBlock {
-    /// The number of columns before (key, record).
+    /// The number of slots before (key, record).
     @inline(__always)
     func lowerBound(_ key: IndexKey, _ record: Int64) -> Int {
         var low = 0

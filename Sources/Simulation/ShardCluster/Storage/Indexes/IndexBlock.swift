@@ -1,11 +1,11 @@
 /// The memory of one block of an index's B+tree: up to 64 entries, or children with their smallest keys.
 ///
-/// Branches directly above the leaves have up to 16 children, higher ones up to 64: copying a branch increments a reference
-/// count per child, and after a snapshot scattered writes copy most of the lowest branches.
+/// Branches directly above the leaves have up to 16 children, higher ones up to 64: copying a branch increments a
+/// reference count per child, and after a snapshot scattered writes copy most of the lowest branches.
 ///
-/// Each column is contiguous, and a branch stores the addresses of its children's memory as well as references, so that a
-/// search touches few cache lines and no reference counts. In a branch the key of column i is at most the smallest key below
-/// child i; that of child 0 is never read. Valid as long as its `IndexNode` exists.
+/// Each column is contiguous, and a branch stores the addresses of its children's memory as well as references, so that
+/// a search touches few cache lines and no reference counts. In a branch the key of slot i is at most the smallest key
+/// below child i; that of child 0 is never read. Valid as long as its `IndexNode` exists.
 struct IndexBlock {
     private static let headerWords = 8
 
@@ -40,7 +40,7 @@ struct IndexBlock {
         nonmutating set { words[0] = UInt64(truncatingIfNeeded: newValue) }
     }
 
-    /// Levels of blocks below.
+    /// The number of levels below this block; 0 for a leaf.
     @inline(__always) var level: Int { Int(truncatingIfNeeded: words[1]) }
 
     @inline(__always) var isLeaf: Bool { words[1] == 0 }
@@ -54,7 +54,7 @@ struct IndexBlock {
         nonmutating set { words[2] = UInt64(UInt(bitPattern: newValue)) }
     }
 
-    /// The number of columns with plain numbers; the references to a branch's children are another one.
+    /// The number of columns of plain integers. A branch has one more column, for the references to its children.
     @inline(__always) var columnCount: Int { isLeaf ? 4 : 6 }
 
     @inline(__always)
@@ -63,7 +63,7 @@ struct IndexBlock {
     @inline(__always) var high: UnsafeMutablePointer<UInt64> { column(0) }
     @inline(__always) var low: UnsafeMutablePointer<UInt64> { column(1) }
     @inline(__always) var record: UnsafeMutablePointer<UInt64> { column(2) }
-    /// In a leaf the size of a document, in a branch the sum of a child.
+    /// In a leaf, the size of each document; in a branch, the total size below each child.
     @inline(__always) var bytes: UnsafeMutablePointer<UInt64> { column(3) }
     /// Entries below each child. This column and the following ones exist only in branches.
     @inline(__always) var counts: UnsafeMutablePointer<UInt64> { column(4) }
@@ -104,7 +104,7 @@ struct IndexBlock {
     /// Entries and bytes in the whole block.
     var totals: DocumentTotals { totals(upTo: used) }
 
-    /// Entries and bytes of the first `end` columns.
+    /// Entries and bytes of the first `end` slots.
     func totals(upTo end: Int) -> DocumentTotals {
         var sizes: UInt64 = 0
         for index in 0..<end { sizes &+= bytes[index] }

@@ -29,10 +29,10 @@ struct IndexFields: Sendable {
     let ascendingName: [UInt8]?
     /// Set if that name also has no dots: keys are created without decoding the document.
     private let plainName: [UInt8]?
-    /// The same for a hashed index on one field.
+    /// The field's name in a hashed single-field index, if it has no dots. Enables another fast path.
     private let hashedName: String?
 
-    /// Throws `CannotCreateIndex` unless the pattern consists of 1, -1 and at most one "hashed".
+    /// Throws `CannotCreateIndex` unless the pattern consists of 1, -1, special kinds and at most one "hashed".
     init(_ pattern: BSONDocument, _ collation: Collation = .simple, hash: @escaping HashedKeyFunction)
         throws(CommandError)
     {
@@ -40,7 +40,9 @@ struct IndexFields: Sendable {
         for (name, direction) in pattern {
             let path = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
             let isHashed = direction.string == "hashed"
-            guard !path.contains(""), isHashed || direction.double.map({ $0 != 0 && !$0.isNaN }) ?? false else {
+            let isSpecial = SpecialIndex(field: name, direction: direction) != nil
+            guard !path.contains(""), isHashed || isSpecial || direction.double.map({ $0 != 0 && !$0.isNaN }) ?? false
+            else {
                 throw .cannotCreateIndex(
                     "Values in v:2 index key pattern must be numbers other than 0 or \"hashed\", and names not empty. "
                         + "Found { \(name): \(direction.serverText) }")
@@ -58,7 +60,7 @@ struct IndexFields: Sendable {
         self.collation = collation
         // The fast paths below ignore the collation.
         let isSingle = fields.count == 1 && collation.isSimple
-        let isAscending = isSingle && !fields[0].isDescending && !fields[0].isHashed
+        let isAscending = isSingle && !fields[0].isDescending && pattern.first?.value.isNumber == true
         ascendingName = isAscending ? Array(fields[0].name.utf8) : nil
         plainName = fields[0].path.count == 1 ? ascendingName : nil
         hashedName = isSingle && fields[0].isHashed && fields[0].path.count == 1 ? fields[0].name : nil
@@ -74,7 +76,7 @@ struct IndexFields: Sendable {
         ).bytes
     }
 
-    /// Missing fields count as null.
+    /// A document's keys. Missing fields count as null.
     ///
     /// Throws for arrays in two fields of a compound index and in a hashed field, as the server does.
     func keys(of document: BSONDocument) throws(CommandError) -> DocumentKeys {
@@ -129,7 +131,7 @@ struct IndexFields: Sendable {
             })
     }
 
-    /// The same for one key of a multikey index: array elements instead of arrays.
+    /// Like `keyDocument(of:)` for one key of a multikey index, with array elements instead of arrays.
     func keyDocument(of document: BSONDocument, with key: IndexKey) -> BSONDocument {
         let found = try? KeyRows(paths, of: document)
         let row = found?.rows.first { IndexKey(KeyString(hashed(collation.keys($0)), directions: directions)) == key }

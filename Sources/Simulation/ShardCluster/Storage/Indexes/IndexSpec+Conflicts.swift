@@ -4,7 +4,7 @@ import QueryLanguage
 extension IndexSpec {
     /// Whether the same index already exists.
     ///
-    /// - Throws: IndexOptionsConflict (85), IndexKeySpecsConflict (86).
+    /// - Throws: IndexOptionsConflict (85), IndexKeySpecsConflict (86), CannotCreateIndex (67).
     func exists(among existing: [IndexSpec]) throws(CommandError) -> Bool {
         if let same = existing.first(where: { $0.name == name }) {
             guard isSameIndex(as: same) else {
@@ -28,6 +28,10 @@ extension IndexSpec {
                 "An equivalent index already exists with a different name and options. Requested index: "
                     + "\(serverText), existing index: \(same.serverText)")
         }
+        if special == .text, let other = existing.first(where: { $0.special == .text }) {
+            throw .cannotCreateIndex(
+                "only one text index per collection allowed, found existing text index \"\(other.name)\"")
+        }
         return false
     }
 
@@ -39,19 +43,21 @@ extension IndexSpec {
                 + "\(collation.option.serverText), collection collation: \(standard.option.serverText)")
     }
 
-    /// Indexes are distinguished by key, `unique`, `sparse`, the partial filter and the collation.
+    /// Indexes are distinguished by key, `unique`, `sparse`, the partial filter, the collation and the projection.
     private func isSameIndex(as other: IndexSpec) -> Bool {
         guard BSONValue.compare(.document(key), .document(other.key)) == 0 else { return false }
         if other.name == Self.id.name { return true }
         return unique == other.unique && sparse == other.sparse && partialFilter == other.partialFilter
             && collation == other.collation
+            && specialOptions["wildcardProjection"] == other.specialOptions["wildcardProjection"]
     }
 
     private func hasSameOptions(as other: IndexSpec) -> Bool {
         expireAfterSeconds == other.expireAfterSeconds && hidden == other.hidden
+            && specialOptions == other.specialOptions
     }
 
-    /// As in listIndexes.
+    /// The index's document in listIndexes.
     package var document: BSONDocument {
         var document: BSONDocument = ["v": 2, "key": .document(key), "name": .string(name)]
         for (key, value) in options { document.append(key, value) }
@@ -65,14 +71,15 @@ extension IndexSpec {
         if let background { options.append("background", .bool(background)) }
         if unique { options.append("unique", true) }
         if prepareUnique { options.append("prepareUnique", true) }
-        if sparse { options.append("sparse", true) }
+        if sparse || showsSparse { options.append("sparse", .bool(sparse)) }
         if let partialFilter { options.append("partialFilterExpression", .document(partialFilter)) }
         if let expireAfterSeconds { options.append("expireAfterSeconds", .integer(Int(expireAfterSeconds))) }
         if hidden { options.append("hidden", true) }
+        options.append(fieldsOf: specialOptions)
         return options
     }
 
-    /// As in the server's messages.
+    /// The index as printed in the server's error messages.
     var serverText: String {
         var document: BSONDocument = ["v": 2]
         for (key, value) in options { document.append(key, value) }

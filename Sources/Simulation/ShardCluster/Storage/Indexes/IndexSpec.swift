@@ -4,13 +4,15 @@ import QueryLanguage
 /// An index's specification, as createIndexes takes it.
 package struct IndexSpec: Sendable, Hashable {
     package let name: String
-    /// Fields with 1, -1 or "hashed".
-    package let key: BSONDocument
+    /// Fields with 1, -1, "hashed" or the name of a `SpecialIndex`.
+    package internal(set) var key: BSONDocument
     package var unique: Bool
     /// Refuses new duplicates and keeps those that exist, until `collMod` makes the index unique.
     package var prepareUnique = false
     /// Skips documents that have none of the fields.
     package var sparse = false
+    /// Whether listIndexes shows `sparse` although it is false.
+    var showsSparse = false
     /// Skips documents that don't match.
     package var partialFilter: BSONDocument?
     /// Documents are deleted this long after the date in the field.
@@ -19,8 +21,12 @@ package struct IndexSpec: Sendable, Hashable {
     package var hidden = false
     /// Has no effect, but listIndexes shows it.
     var background: Bool?
-    /// Its keys have the collation's sort keys instead of strings.
+    /// With a collation, keys contain sort keys instead of strings.
     var collation = Collation.simple
+    /// The options of a `SpecialIndex`.
+    var specialOptions = BSONDocument()
+
+    var special: SpecialIndex? { SpecialIndex(key: key) }
 
     package init(name: String, key: BSONDocument, unique: Bool = false) {
         self.name = name

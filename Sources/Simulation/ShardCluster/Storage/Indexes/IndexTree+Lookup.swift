@@ -13,7 +13,7 @@ extension IndexTree {
         }
     }
 
-    /// O(log n).
+    /// The number and size of the entries before a key; O(log n).
     func totals(before bound: IndexKey) -> DocumentTotals {
         withExtendedLifetime(root) {
             var sum = DocumentTotals()
@@ -27,7 +27,7 @@ extension IndexTree {
         }
     }
 
-    /// The range is half-open. O(log n).
+    /// The number and size of the entries in a half-open range; O(log n).
     func totals(from low: IndexKey, to high: IndexKey) -> DocumentTotals {
         guard low < high else { return DocumentTotals() }
         return totals(before: high) - totals(before: low)
@@ -51,7 +51,7 @@ extension IndexTree {
         }
     }
 
-    /// Also finds a key that is the first of the next block.
+    /// Whether the tree contains a key, even as the first entry of the next block.
     func containsAcrossBlocks(_ key: IndexKey) -> Bool {
         IndexCursor(self, from: key, to: nil).first?.key == key
     }

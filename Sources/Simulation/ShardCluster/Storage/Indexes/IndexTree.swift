@@ -112,7 +112,7 @@ extension IndexTree {
         }
     }
 
-    /// Inserts a column. A full block is split: at its end if keys arrive in order, otherwise in the middle.
+    /// Inserts an entry or a child. A full block is split: at its end if keys arrive in order, otherwise in the middle.
     private static func place(
         _ entry: IndexEntry, at index: Int, in block: IndexBlock, child: IndexNode? = nil
     ) -> Outcome {
@@ -152,7 +152,7 @@ extension IndexTree {
         guard block.child(left).used + block.child(left + 1).used <= room else { return }
         let target = block.ownedChild(left)
         let source = block.ownedChild(left + 1)
-        // The key of a branch's child 0 may be stale; as a later column it must bound its child again.
+        // The key of a branch's child 0 may be stale. It moves to a later slot, where it must be a valid lower bound.
         if !source.isLeaf {
             source.setKey(block.key(at: left + 1), Int64(bitPattern: block.record[left + 1]), at: 0)
         }

@@ -6,7 +6,7 @@ final class IndexDefinition: Sendable {
     let spec: IndexSpec
     let fields: IndexFields
     let shape: KeyShape
-    /// The filter of a partial index.
+    /// The filter of a partial index. That of a special index matches nothing.
     let filter: Matcher?
     let isUnique: Bool
     /// Whether it contains every document: neither sparse nor partial.
@@ -34,9 +34,10 @@ struct StoredIndex: Sendable {
 
     init(_ spec: IndexSpec, hash: @escaping HashedKeyFunction) throws(CommandError) {
         let fields = try IndexFields(spec.key, spec.collation, hash: hash)
-        let filter: Matcher? =
-            if let partial = spec.partialFilter { try Matcher(partial, constants: .comparing(by: spec.collation)) } else
-            { nil }
+        var filter: Matcher? = spec.special == nil ? nil : Matcher(root: .never)
+        if filter == nil, let partial = spec.partialFilter {
+            filter = try Matcher(partial, constants: .comparing(by: spec.collation))
+        }
         arrays = Array(repeating: 0, count: fields.fields.count)
         definition = IndexDefinition(spec, fields, filter)
     }

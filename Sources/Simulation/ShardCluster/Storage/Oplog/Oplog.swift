@@ -6,7 +6,7 @@ package struct Oplog: Sendable {
     private static let blockCount = 64
     /// The default size.
     package static let bytesLimit: Int64 = 32 << 20
-    /// The size divided by this is the limit on the number of entries.
+    /// The size limit divided by this gives the limit on the number of entries.
     private static let minEntryBytes: Int64 = 512
 
     /// Full blocks and the one being filled, the oldest first.
@@ -15,7 +15,7 @@ package struct Oplog: Sendable {
     private var missing = 0
     package private(set) var count = 0
     package private(set) var bytes: Int64 = 0
-    /// The limit. Whole blocks are dropped, so that there may be up to 64 entries more.
+    /// The limit on the number of entries. Whole blocks are dropped, so there may be up to 64 more.
     package private(set) var maximumCount: Int
     /// Beyond this size the oldest entries are dropped.
     package private(set) var maximumBytes = Oplog.bytesLimit
@@ -65,7 +65,7 @@ package struct Oplog: Sendable {
         maximumCount = Int(size / Self.minEntryBytes)
     }
 
-    /// The part of `maximumBytes` that entries use, by whichever of the two limits is nearer.
+    /// How much of `maximumBytes` these entries use, measured by size or by count, whichever is closer to its limit.
     func usedBytes(of entries: [OplogEntry]) -> Int64 {
         min(maximumBytes, max(entries.reduce(0) { $0 + $1.bytes }, Int64(entries.count) * Self.minEntryBytes))
     }
@@ -76,7 +76,7 @@ package struct Oplog: Sendable {
         return blocks[block][offset - (block == 0 ? missing : 0)]
     }
 
-    /// Nil at `count`.
+    /// The timestamp of the entry at an index; nil at or past the end.
     func time(at index: Int) -> BSONTimestamp? { index < count ? self[index].optime.timestamp : nil }
 
     /// The index of the first entry at or after a cluster time; O(log n).

@@ -88,7 +88,7 @@ package struct OpTime: Sendable, Hashable, Comparable {
         self.term = term
     }
 
-    /// Before any entry, as the server prints it.
+    /// The point before any entry, with the values that the server prints for it.
     package static let none = OpTime(timestamp: BSONTimestamp(seconds: 0, increment: 0), term: -1)
 
     package static func < (a: OpTime, b: OpTime) -> Bool { (a.term, a.timestamp) < (b.term, b.timestamp) }

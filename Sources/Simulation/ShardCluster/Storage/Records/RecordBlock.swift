@@ -46,7 +46,7 @@ struct RecordBlock {
         UnsafeMutableRawPointer(words + Self.headerWords).assumingMemoryBound(to: BSONDocument?.self)
     }
 
-    /// A branch's children; written only together with `noteChild`.
+    /// A branch's children. Write them with `setChild`, which also stores the child's address.
     @inline(__always)
     var children: UnsafeMutablePointer<RecordNode?> {
         UnsafeMutableRawPointer(words + Self.headerWords).assumingMemoryBound(to: RecordNode?.self)
