@@ -39,7 +39,7 @@ package struct LabFolderFiles {
         return (loose + inTopics).sorted()
     }
 
-    /// A folder in `labs`, or one whose own Markdown files are all there is.
+    /// Whether a folder is a topic: it is inside `labs`, or it has Markdown files but no topic folders.
     private static func isTopic(_ path: String) -> Bool {
         let url = URL(filePath: path).standardizedFileURL
         if url.lastPathComponent == "labs" || holdsTopics(joined(path, "labs")) { return false }

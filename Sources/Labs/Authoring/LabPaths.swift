@@ -8,7 +8,7 @@ package enum LabPaths {
     /// A lab with its texts, or with the reason why they cannot be read.
     package typealias Found = (path: String, texts: Result<LogicTexts, PlainError>)
 
-    /// Without duplicates, in the order of the arguments.
+    /// The labs that the arguments name, in order and without duplicates.
     ///
     /// - Throws: an error for an argument that names no lab.
     package static func labs(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Found] {

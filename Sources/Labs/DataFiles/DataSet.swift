@@ -4,7 +4,7 @@ package import BSON
 package struct DataSet: Sendable {
     /// Also the limit for all files of a lab together.
     package static let maxDocuments = 250_000
-    /// As BSON, which repeats the field names in every document.
+    /// The size limit as BSON, which repeats the field names in every document.
     static let maxBytes = 128 << 20
 
     package internal(set) var documents: [BSONDocument] = []

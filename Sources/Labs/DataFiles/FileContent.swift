@@ -14,7 +14,7 @@ package final class FileContent: Sendable {
     package let hash: String
     private let parsed = Mutex<[DataOptions: Result<DataSet, DataProblem>]>([:])
 
-    /// The preview reads a file with other options after each edit.
+    /// Limits the parse cache, because the preview may read a file with other options after each edit.
     private static let maxParsed = 8
     private static let instances = Mutex<[String: Weak]>([:])
 

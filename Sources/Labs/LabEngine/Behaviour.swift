@@ -10,7 +10,8 @@ package enum Behaviour {
     package static let current = 14
 }
 
-/// What inputs mean under a behaviour. A recorded input keeps the meaning that it had when the learner typed it.
+/// How inputs are interpreted under a behaviour version. A recorded input keeps the meaning that it had when the
+/// learner typed it.
 struct InputRules: Sendable {
     var behaviour = Behaviour.current
 
@@ -22,12 +23,15 @@ struct InputRules: Sendable {
     var refusesUnreadable: Bool { behaviour >= 9 }
     /// Whether the answer 21,400 is a number.
     var readsGroupedDigits: Bool { behaviour >= 9 }
-    /// Whether only solutions that pass their step set the value that a goal asks for.
+    /// Whether only solutions that pass their step set the target value (par) of a goal.
     var parNeedsPassing: Bool { behaviour >= 9 }
     /// Whether `:reveal` also fills the blank.
     var revealFills: Bool { behaviour >= 9 }
     /// Whether answers are compared by value instead of by spelling, and may have a unit.
     var comparesAnswersByValue: Bool { behaviour >= 14 }
+
+    /// Whether a prediction waits for its experiment, and a wrong one is kept instead of being asked again.
+    var settlesPredictions: Bool { behaviour >= 14 }
     var shell: ShellRules {
         var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)
         rules.reportsMissingCompensation = behaviour >= 11
@@ -35,6 +39,7 @@ struct InputRules: Sendable {
         rules.isExtended = behaviour >= 14
         rules.discountsDocumentCommands = behaviour >= 14
         rules.undoesAtObjectLimit = behaviour >= 14
+        rules.metersNormalization = behaviour >= 14
         return rules
     }
 
@@ -47,6 +52,7 @@ struct InputRules: Sendable {
         rules.roundsFigures = behaviour >= 11
         rules.removesMembersByShortName = behaviour >= 11
         rules.largerDiskEndsFullDisk = behaviour >= 11
+        rules.reconfiguresTraffic = behaviour >= 14
         rules.excludesWaitingFromCPU = behaviour >= 14
         rules.sharesDatabaseConnections = behaviour >= 14
         rules.chargesReadsOfMissingDatabase = behaviour >= 14

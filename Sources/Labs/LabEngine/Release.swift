@@ -20,7 +20,7 @@ package struct Release: Sendable, Hashable {
     /// Oldest first.
     package static let all = earlier + [current]
 
-    /// The program that has a behaviour, for messages: "shardlab 0.2.0".
+    /// The name of the release with this behaviour, for messages: "shardlab 0.2.0".
     package static func name(withBehaviour behaviour: Int) -> String {
         if let release = all.last(where: { $0.behaviour == behaviour }) { return "shardlab \(release.version)" }
         return "\(behaviour > Behaviour.current ? "a newer" : "an older") shardlab (behaviour \(behaviour))"

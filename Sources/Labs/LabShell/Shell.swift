@@ -123,15 +123,15 @@ package struct Shell: Sendable {
 
 /// The result of an input.
 package struct ShellResult: Sendable {
-    /// What it printed, and at the end its value.
+    /// Everything that the input printed, followed by its value.
     package var outputs: [Output] = []
-    /// Its value, if BSON can express it.
+    /// The input's value, if it can be converted to BSON.
     package var value: BSONValue?
     package var error: ShellError?
 
     package var text: String { outputs.map(\.text).joined(separator: "\n") }
 
-    /// What a person reads instead of the text; empty if they are the same.
+    /// The shortened outputs for display; empty if they do not differ from the text.
     package var brief: [Brief] {
         guard outputs.contains(where: { $0.brief != nil }) else { return [] }
         return outputs.map { $0.brief ?? .text($0.text, hasCut: false) }
@@ -139,7 +139,7 @@ package struct ShellResult: Sendable {
 }
 
 extension Shell {
-    /// Bytes that an earlier value of this shell holds alone: what was copied since to be changed.
+    /// The bytes that only an earlier snapshot of this shell still holds, because of copy-on-write since then.
     package func copiedBytes(since earlier: Shell) -> Int {
         isUnchanged(since: earlier)
             ? 0 : state.heap.copiedBytes - earlier.state.heap.copiedBytes + earlier.state.heap.cellBytes

@@ -3,10 +3,10 @@ package import LabViews
 import ShellSyntax
 
 extension Markup {
-    /// An input. Colon commands are not JavaScript, and get no colours.
+    /// A highlighted input. Colon commands are not JavaScript, so they are not highlighted.
     package static func typed(_ text: String) -> Markup { text.first == ":" ? .text(text) : .highlighted(text) }
 
-    /// A command or a printed value in colours.
+    /// A command or a printed value with syntax highlighting.
     package static func highlighted(_ text: String) -> Markup { coloured(CodePiece.all(in: text, language: "mongosh")) }
 
     static func coloured(_ pieces: [CodePiece]) -> Markup {

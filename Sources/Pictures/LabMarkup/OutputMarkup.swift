@@ -2,24 +2,26 @@ package import LabShell
 package import LabViews
 import Wording
 
-/// What a command printed: values are coloured and, if they are long, folded; lists are tables.
+/// Renders a command's output: values are highlighted and folded if they are long, and lists become tables.
 package struct OutputMarkup {
-    /// Where the whole output can be fetched; nil on paper, where nothing is folded either.
+    /// The URL of the full output; nil for print, where nothing is folded either.
     private let fullOutputPath: String?
 
-    /// Lines and characters of an output that are shown.
+    /// The maximum number of lines shown.
     private let maxLines: Int
     private static let maxPrintedRows = 8
     private let maxCharacters: Int
-    /// A value with more lines than the first number is folded after the second.
+    /// A value with more than `maxUnfoldedLines` lines is folded after `linesBeforeFold`.
     private static let maxUnfoldedLines = 12
     private static let linesBeforeFold = 7
+    /// A single document has a higher limit, because any field may matter, as in the reply to `removeShard`.
+    private static let maxUnfoldedDocumentLines = 30
 
     package init(fullOutputPath: String) {
         (self.fullOutputPath, maxLines, maxCharacters) = (fullOutputPath, 200, 16_000)
     }
 
-    /// For printing the beginning of an output.
+    /// For print: shows only the beginning of an output.
     package init(maxLines: Int) {
         (fullOutputPath, self.maxLines, maxCharacters) = (nil, maxLines, 80 * maxLines)
     }
@@ -43,7 +45,8 @@ package struct OutputMarkup {
         let link: Markup = isLong || isCut ? "<p>\(fullOutputLink ?? "...")</p>" : ""
         guard Self.isValue(text) else { return "<pre class=\"output\" translate=\"no\">\(text)</pre>\(link)" }
         let breaks = text.utf8.indices.filter { text.utf8[$0] == UInt8(ascii: "\n") }
-        guard fullOutputPath != nil, breaks.count >= Self.maxUnfoldedLines else { return "\(value(text[...]))\(link)" }
+        let limit: Int = text.hasPrefix("{\n") ? Self.maxUnfoldedDocumentLines : Self.maxUnfoldedLines
+        guard fullOutputPath != nil, breaks.count >= limit else { return "\(value(text[...]))\(link)" }
         let fold = breaks[Self.linesBeforeFold - 1]
         return """
             \(value(Substring(text.utf8[..<fold])))
@@ -55,7 +58,7 @@ package struct OutputMarkup {
             """
     }
 
-    /// Saves paper: the fields of a document follow each other, and each document of a list starts a line.
+    /// Compacts a value for print: a document's fields go on one line, and each document of a list starts a new line.
     private static func joined(_ text: String) -> String {
         var result = ""
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -100,7 +103,8 @@ package struct OutputMarkup {
 extension String {
     /// The beginning of a long output.
     package func excerpt(maxLines: Int, maxCharacters: Int) -> String {
-        prefix(maxCharacters).split(separator: "\n", maxSplits: maxLines, omittingEmptySubsequences: false)
+        abridged(maxBytes: 4 * maxCharacters).prefix(maxCharacters)
+            .split(separator: "\n", maxSplits: maxLines, omittingEmptySubsequences: false)
             .prefix(maxLines).joined(separator: "\n")
     }
 }

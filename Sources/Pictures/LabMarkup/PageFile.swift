@@ -2,12 +2,12 @@ import CEmbeddedAssets
 import LabViews
 import Scenes
 
-/// A style sheet, a script or the icon, which are part of the program.
+/// A style sheet, script or icon that is embedded in the program.
 package struct PageFile: Sendable {
     package let type: String
     package let text: String
 
-    /// By their names.
+    /// All embedded files by name.
     package static let all: [String: PageFile] = {
         var files: [String: PageFile] = [:]
         for index in 0..<page_file_count() {
@@ -19,6 +19,6 @@ package struct PageFile: Sendable {
         return files
     }()
 
-    /// The style sheets that a page starts with.
+    /// The style sheets to which the theme is prepended.
     private static let themed: Set = ["site.css", "handout.css"]
 }

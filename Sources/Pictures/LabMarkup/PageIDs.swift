@@ -1,4 +1,4 @@
-/// The ids that the texts on one page have taken for their headings and footnotes.
+/// The heading and footnote ids already used on one page.
 package final class PageIDs {
     /// For each id, the last number that was appended to it.
     private var taken: [String: Int] = [:]

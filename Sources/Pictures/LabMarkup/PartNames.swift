@@ -7,13 +7,15 @@ package struct PartNames {
 
     package init(_ parts: [Part] = []) {
         for part in parts {
-            // Other inks stand for a state, which changes while the text stays.
+            // Only owner colours are used. The other inks show a state, which changes while the text does not.
             guard let ink = part.ink, case .owner = ink, classes[part.name[...]] == nil else { continue }
             classes[part.name[...]] = ink.className
         }
     }
 
-    /// Nil unless the whole text is a name.
+    func className(of name: String) -> String? { classes[name[...]] }
+
+    /// The coloured name; nil unless the whole text is a part's name.
     func name(_ text: Substring) -> Markup? {
         classes[text].map { "<b class=\"name \($0)\" translate=\"no\">\(String(text))</b>" }
     }

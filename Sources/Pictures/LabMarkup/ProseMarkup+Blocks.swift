@@ -19,7 +19,7 @@ extension ProseMarkup {
         }
     }
 
-    /// The levels above 3 belong to the page.
+    /// `h1` and `h2` are reserved for the page.
     private func heading(_ level: Int, _ texts: [ProseText]) -> Markup {
         let level = min(max(level - 3 + headingLevel, 3), 6)
         let id = ids.unique(idPrefix + Self.id(ofHeading: texts.plainText))
@@ -52,7 +52,7 @@ extension ProseMarkup {
         return "<li class=\"checklist-item\">\(parts)</li>"
     }
 
-    /// The link back ends the note's last paragraph.
+    /// The back link goes at the end of the note's last paragraph.
     private func footnote(_ note: ProseFootnote) -> Markup {
         let id = footnoteIDs[note.number] ?? ""
         let back: Markup = """
@@ -91,7 +91,7 @@ extension ProseMarkup {
 }
 
 extension ProseAlert {
-    /// An outline in a square of 16 units.
+    /// The icon as an SVG path in a 16 by 16 box.
     fileprivate var icon: String {
         switch self {
         case .note: "M8 1.5a6.5 6.5 0 1 0 0 13a6.5 6.5 0 1 0 0-13M8 7.5V11M8 5v.01"

@@ -2,12 +2,12 @@ package import LabEngine
 package import LabFormat
 
 extension ProseMarkup {
-    /// For a lab as one learner plays it.
+    /// Renders a lab's texts with one learner's variable values.
     package init(_ plan: LabPlan) {
         self.init(file: plan.lab.id, values: plan.values, language: plan.lab.language)
     }
 
-    /// For a lab that nobody is playing: its variables appear as "…".
+    /// Renders a lab's texts without a learner: its variables appear as "…".
     package init(_ lab: Lab) {
         self.init(file: lab.id, values: lab.valuesLeftOut, language: lab.language)
     }

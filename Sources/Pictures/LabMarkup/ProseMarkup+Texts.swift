@@ -6,7 +6,7 @@ extension ProseMarkup {
 
     private func element(_ text: ProseText) -> Markup {
         switch text {
-        case .text(let literal): names.markup(literal)
+        case .text(let literal): keepingUnits(literal)
         case .code(let literal): names.name(literal[...]) ?? "<code>\(Markup.code(literal))</code>"
         case .softBreak: " "
         case .lineBreak: "<br>"
@@ -19,6 +19,25 @@ extension ProseMarkup {
         case .link(let inner, let destination): link(inner, to: LinkTarget(destination, in: file))
         case .image(let inner, let destination, let width): picture(inner, destination: destination, width: width)
         }
+    }
+
+    private static let units: Set<Substring> = ["%", "ms", "s", "min", "h", "kB", "KB", "MB", "GB", "TB", "MiB", "GiB"]
+
+    /// Keeps a number and its unit on one line.
+    private func keepingUnits(_ text: String) -> Markup {
+        let isDigit = { (byte: UInt8) in (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) }
+        guard text.utf8.contains(where: isDigit) else { return names.markup(text) }
+        var (markup, start): (Markup, String.Index) = ("", text.startIndex)
+        let words = text.utf8.split(separator: UInt8(ascii: " "))
+        for (number, next) in zip(words, words.dropFirst()) where number.last.map(isDigit) == true {
+            guard number.startIndex >= start, Self.units.contains(Substring(next).prefix { !".,;:?)".contains($0) })
+            else { continue }
+            let before = String(Substring(text.utf8[start..<number.startIndex]))
+            let amount = String(Substring(text.utf8[number.startIndex..<next.endIndex]))
+            markup += "\(names.markup(before))<span class=\"amount\">\(amount)</span>"
+            start = next.endIndex
+        }
+        return "\(markup)\(names.markup(String(Substring(text.utf8[start...]))))"
     }
 
     /// Not a form control: nobody can tick it.
@@ -41,6 +60,10 @@ extension ProseMarkup {
     private func referenceID(_ footnoteID: String) -> Markup { " id=\"\(ids.unique("\(footnoteID)-ref"))\"" }
 
     private func link(_ inner: [ProseText], to target: LinkTarget) -> Markup {
+        if hasSpotlight, case .scene(let parts) = target, let first = parts.first {
+            let style: String = names.className(of: first).map { "term " + $0 } ?? "term"
+            return "<span class=\"\(style)\" data-spotlight=\"\(parts.joined(separator: " "))\">\(markup(inner))</span>"
+        }
         guard allowsLinks, let attributes = attributes(of: target, text: inner.plainText) else { return markup(inner) }
         var prose = self
         prose.allowsLinks = false
@@ -57,7 +80,7 @@ extension ProseMarkup {
         case .web(let url): return "\(external(url)) rel=\"noreferrer\" target=\"_blank\""
         case .mail(let url): return external(url)
         case .lab, .enhancements, .course: return address(target).map { "href=\"\($0)\"" }
-        case .unsupported: return nil
+        case .scene, .unsupported: return nil
         }
     }
 }

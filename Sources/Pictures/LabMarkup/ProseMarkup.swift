@@ -1,9 +1,9 @@
 package import LabFormat
 package import LabViews
 
-/// The Markdown of a lab, enhancement or course as HTML. prose.css has its styles.
+/// Renders the Markdown of a lab, enhancement or course as HTML. prose.css has its styles.
 ///
-/// Texts are passed as they are written: it replaces their variables, and the values stay text.
+/// Pass texts as they are written. Their variables are replaced here, and the values are inserted as plain text.
 package struct ProseMarkup {
     /// The file that contains the texts, as `topic/name`. Links and images are relative to it.
     package var file: String
@@ -11,15 +11,17 @@ package struct ProseMarkup {
     /// A BCP 47 tag.
     package var language: String?
     package var names = PartNames()
+    /// Whether the page has a scene for `scene:` links to point into. Otherwise they are plain text.
+    package var hasSpotlight: Bool = false
     /// The URL of a lab, an enhancement or a course. A link without one stays text.
     package var address: (LinkTarget) -> String? = { _ in nil }
     /// The URL and size of an image. Without them its description is shown.
     package var image: (_ destination: String) -> (address: String, info: ImageInfo)? = { _ in nil }
     /// The level of the element for `###`.
     package var headingLevel = 3
-    /// All texts of a page must share them.
+    /// The ids in use. All texts of a page must share this instance.
     package var ids = PageIDs()
-    /// Put before the ids of headings and footnotes.
+    /// The prefix for the ids of headings and footnotes.
     package var idPrefix = ""
     /// For pages that are printed or have no scripts: everything is unfolded, and code has no copy button.
     package var isStatic = false
@@ -37,7 +39,7 @@ package struct ProseMarkup {
         self.language = language
     }
 
-    /// For the texts of an enhancement. One from another topic may be in another language.
+    /// A copy for rendering an enhancement. The language is reset if the enhancement is from another topic.
     package func reading(_ enhancement: Enhancement) -> ProseMarkup {
         var prose = self
         prose.file = enhancement.file
@@ -51,7 +53,11 @@ package struct ProseMarkup {
         return container(blocks.withoutFootnotes)
     }
 
-    /// For texts that are read as one, with code between them: `blocks` leaves their notes to `footnotes`.
+    /// Renders parsed blocks of a text whose footnotes were gathered.
+    package func blocks(_ blocks: [ProseBlock]) -> Markup { container(blocks) }
+
+    /// A copy for texts that form one passage with code between them: `blocks` omits their footnotes, and `footnotes`
+    /// renders them together.
     package func gatheringFootnotes(of texts: [Prose]) -> ProseMarkup {
         let notes = values.footnotes(of: texts)
         var prose = numberingFootnotes(in: [.footnotes(notes)])
@@ -61,7 +67,7 @@ package struct ProseMarkup {
 
     package var footnotes: Markup { gathered.notes.isEmpty ? "" : container([.footnotes(gathered.notes)]) }
 
-    /// A short text, such as an option.
+    /// Renders a short text, such as a quiz option, inline.
     package func inline(_ markdown: String) -> Markup { inline(values.texts(of: markdown)) }
 
     /// Texts in which the variables have been replaced.
@@ -87,7 +93,7 @@ package struct ProseMarkup {
         return (lead.isEmpty ? "Question" : prose.inline(lead), prose.container(body))
     }
 
-    /// Code that is only shown. Its copy button is hidden unless scripts run.
+    /// A read-only code block. Its copy button is hidden unless scripts run.
     package static func code(_ text: String, language: String, isStatic: Bool = false) -> Markup {
         let pieces = CodePiece.all(in: text, language: language)
         let code: Markup = pieces.contains { $0.kind != nil } ? .coloured(pieces) : .code(text)

@@ -6,9 +6,9 @@ import SimKernel
 
 /// An input that let time pass or ran a `fork`. It holds no frames: `playback` runs the input again and records them.
 package struct Playable: Sendable {
-    /// A stretch of virtual time in one sandbox.
+    /// An interval of virtual time in one sandbox.
     package struct Run: Sendable, Hashable {
-        /// Which of the input's forks it is, from 0; nil for the learner's own sandbox.
+        /// The index of the fork within the input; nil for the learner's own sandbox.
         package let fork: Int?
         package let seconds: Double
     }
@@ -20,13 +20,17 @@ package struct Playable: Sendable {
 
     private let before: Session
     private let input: Input
+    /// The numbers of the predictions that the input has settled.
+    package let settled: [Int]
 
     private static let maxForks = 6
     package static let minSeconds = 2.0
-    /// Checks can be slow. After this much time, the remaining frames show their goals without a value.
-    private static let maxGoalTime = Duration.milliseconds(800)
+    /// The time budget for evaluating checks, which can be slow. Half is available at the start, and the rest accrues
+    /// as the playback proceeds. While it is over budget, frames repeat the last values. The last frame is always
+    /// measured.
+    private static let maxGoalTime = Duration.milliseconds(1_000)
 
-    /// Handles an input, and returns its effects and how to play it.
+    /// Handles an input. Returns its effects, and a `Playable` if there is anything to play back.
     package static func handle(
         _ input: Input, in session: inout Session, clock: Int64? = nil
     ) -> (effects: [Effect], playable: Playable?) {
@@ -40,24 +44,32 @@ package struct Playable: Sendable {
             }
         }
         let effects = session.handle(input, clock: clock, spectator: spectator)
-        let seconds = session.state.now.inSeconds - before.state.now.inSeconds
+        let seconds = session.state.now.inSeconds - before.startState(of: input).now.inSeconds
         let runs = (seconds >= minSeconds ? [Run(fork: nil, seconds: seconds)] : []) + forks
         // A refused input may have run and been undone. Playing it would give away the result of a prediction.
         guard input.runsCode, !runs.isEmpty, session.journal.lines.last?.record.refused != true else {
             return (effects, nil)
         }
-        return (effects, Playable(number: session.journal.lines.count, runs: runs, before: before, input: input))
+        let settled: [Int] = effects.compactMap { if case .settled(let result) = $0 { result.quiz } else { nil } }
+        let number: Int = session.journal.lines.count
+        return (effects, Playable(number: number, runs: runs, before: before, input: input, settled: settled))
     }
 
     package func run(at index: Int) -> Run? { runs.indices.contains(index) ? runs[index] : nil }
 
-    /// Costs about as much as the input itself.
+    /// Runs the input again and records its frames, which costs about as much as the input itself.
     package func playback(of run: Run, on stage: Stage) -> Playback {
-        let recorder = PlaybackRecorder(
-            type(of: stage.scene), focus: stage.focus, span: run.seconds, goals: goals(of: run, on: stage))
+        let goals = goals(of: run, on: stage)
+        var decidingTimes: [Int: Double] = [:]
+        let recorder = PlaybackRecorder(type(of: stage.scene), focus: stage.focus, span: run.seconds) { sandbox in
+            for quiz in settled where decidingTimes[quiz] == nil && before.isDecided(quiz: quiz, in: sandbox) {
+                decidingTimes[quiz] = sandbox.now.inSeconds
+            }
+            return goals(sandbox)
+        }
         var forksEnded = 0
         var result: Playback?
-        if run.fork == nil { recorder.note(before.state.sandbox) }
+        if run.fork == nil { recorder.note(before.startState(of: input).sandbox) }
         let spectator = Spectator(seesTime: true) { moment, sandbox in
             switch moment {
             case .second: if run.fork == nil { recorder.note(sandbox) }
@@ -69,22 +81,27 @@ package struct Playable: Sendable {
         }
         var session = before
         _ = session.handle(input, spectator: spectator)
-        return result ?? recorder.finish(session.state.sandbox)
+        var playback: Playback = result ?? recorder.finish(session.state.sandbox)
+        playback.decidingTimes = decidingTimes
+        return playback
     }
 
     private func goals(of run: Run, on stage: Stage) -> (Sandbox) -> [SceneGoal] {
-        let withoutValues = stage.goals.map { goal -> SceneGoal in
-            var goal = goal
-            (goal.figure, goal.isMet) = (nil, false)
-            return goal
-        }
         var spent = Duration.zero
+        var firstTime: Double?
+        var latest: [SceneGoal] = []
         return { [before] sandbox in
-            guard !withoutValues.isEmpty, spent < Self.maxGoalTime else { return run.fork == nil ? withoutValues : [] }
+            let elapsed: Double = sandbox.now.inSeconds - (firstTime ?? sandbox.now.inSeconds)
+            firstTime = firstTime ?? sandbox.now.inSeconds
+            let progress: Double = elapsed < run.seconds ? elapsed / run.seconds : 1
+            guard !stage.goals.isEmpty, progress == 1 || spent < Self.maxGoalTime * ((1 + progress) / 2) else {
+                return latest
+            }
             let start = ContinuousClock.now
             defer { spent += ContinuousClock.now - start }
-            // A check often has no value on a copy, and the scene's own figures then say more.
-            return before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
+            // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
+            latest = before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
+            return latest
         }
     }
 }
@@ -92,7 +109,7 @@ package struct Playable: Sendable {
 extension Input {
     fileprivate var runsCode: Bool {
         switch self {
-        case .command, .runShown, .solution(run: true): true
+        case .command, .runShown, .runTry, .solution(run: true): true
         default: false
         }
     }

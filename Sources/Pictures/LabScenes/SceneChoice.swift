@@ -5,15 +5,19 @@ import Scenes
 /// Chooses the scene and its subjects. What the step does not declare follows from its code and from the sandbox.
 enum SceneChoice {
     private static let maxRecentInputs = 20
+    /// Every page render searches the recent inputs again, so only the start of each is searched.
+    private static let maxSearchedBytes = 500
 
     static func scene(of session: Session) -> any Scene.Type {
         if let named = session.step.scene.flatMap(SceneRegistry.scene) { return named }
         let available = SceneRegistry.available(in: session.state.sandbox)
         let code = session.step.code
         if let scene = bestMatch(code, among: available) ?? bestMatch(code, among: SceneRegistry.all) { return scene }
-        // A step without telling code, such as the free sandbox, follows what the learner types.
+        // If the step's code matches no scene, as in the free sandbox, use the learner's recent inputs.
         for line in session.journal.lines.suffix(maxRecentInputs).reversed() {
-            if case .command(let text) = line.input, let scene = bestMatch(text, among: available) { return scene }
+            guard case .command(let text) = line.input else { continue }
+            let start = String(decoding: text.utf8.prefix(maxSearchedBytes), as: UTF8.self)
+            if let scene = bestMatch(start, among: available) { return scene }
         }
         return available.first ?? SceneRegistry.scene(named: "shards") ?? SceneRegistry.all[0]
     }

@@ -19,7 +19,9 @@ package struct Stage: Sendable {
         let own = SceneChoice.scene(of: session)
         let type = kind.flatMap(SceneRegistry.scene) ?? own
         let isStepScene = type.kind == own.kind
-        focus = isStepScene ? SceneChoice.focus(of: session, in: type) : .everything
+        var focus: Focus = isStepScene ? SceneChoice.focus(of: session, in: type) : .everything
+        focus.since = session.secondsBeforeStep
+        self.focus = focus
         scene = type.init(session.state.sandbox, focus: focus)
         goals = isStepScene ? quantities.map(SceneGoal.init) : []
         hiddenMethods = session.hiddenMethods
@@ -33,7 +35,9 @@ package struct Stage: Sendable {
     }
 
     package func rendered(_ frame: Playback.Frame, _ options: RenderOptions) -> RenderedScene {
-        RenderedScene(frame.scene, options: completing(options, goals: frame.goals))
+        var options = completing(options, goals: frame.goals)
+        options.extents = frame.extents
+        return RenderedScene(frame.scene, options: options)
     }
 
     private func completing(_ options: RenderOptions, goals: [SceneGoal]) -> RenderOptions {
@@ -49,5 +53,6 @@ extension SceneGoal {
         self.init(
             figure: quantity.figure, label: quantity.label, limitText: quantity.limitText, limit: quantity.limit,
             isMet: quantity.isMet, measure: quantity.measure)
+        (taskText, progress) = (quantity.sentence, quantity.progress)
     }
 }

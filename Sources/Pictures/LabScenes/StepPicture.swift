@@ -8,7 +8,7 @@ package enum StepPicture: Sendable {
     case chart(ChartData)
     /// The samples of a metric as a table.
     case samples(ChartData)
-    /// `note` says why the table is empty, or that it is cut off.
+    /// `note` says why the table is empty, or that it is truncated.
     case rows(title: String, TextTable, note: String?)
 
     /// Nil for other kinds of blocks.
@@ -56,7 +56,7 @@ package enum StepPicture: Sendable {
         case .maxKey: return "MaxKey"
         case .objectID(let id): return id.hex
         case .date:
-            // Only the value of Extended JSON's {"$date": "…"}.
+            // Extract the date string from Extended JSON's {"$date": "…"}.
             let parts = ExtendedJSON.relaxed(value).split(separator: "\"")
             return parts.count == 5 ? String(parts[3]) : ExtendedJSON.relaxed(value)
         default: return ValueText.of(value)

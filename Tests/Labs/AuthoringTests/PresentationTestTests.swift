@@ -80,6 +80,16 @@ struct PresentationTestTests {
                 == [])
     }
 
+    @Test(arguments: [
+        ("db.items.countDocuments({ _id: { $lt: 7 } })", true), ("db.items.countDocuments()", false), ("7", false),
+        ("${count}", false),
+    ])
+    func warnsOfAComputedAnswerThatIgnoresTheSeed(answer: String, isWarned: Bool) throws {
+        let found = try results(check() + quiz("answer: '\(answer)'")).filter { $0.kind == .value }
+        #expect(
+            found.map { $0.passed && $0.warning?.hasPrefix("The answer is 7 ") == true } == (isWarned ? [true] : []))
+    }
+
     @Test func theSceneLeaksAFigure() throws {
         let blocks = "```shell setup\nsh.shardCollection('test.items', { _id: 1 })\n```\n\n" + check()
         let found = try findings(.leak, step: "scene: shards", blocks + quiz("answer: db.items.countDocuments()"))
@@ -110,6 +120,13 @@ struct PresentationTestTests {
         let blocks = "```shell\natlas.createProject({ name: 'shop' })\n```\n\n" + check()
         let found = try findings(.scene, step: "scene: cloud\nparts: [\(parts)]", blocks)
         #expect(found.count == unknown && found.allSatisfy { $0.contains("never has this part") }, "\(found)")
+    }
+
+    @Test(arguments: [("router,shard-02", 0), ("trial", 0), ("router,logs", 1)])
+    func aSpotlightMustNameSomethingInTheScene(names: String, unknown: Int) throws {
+        let blocks = "See [this](scene:\(names)).\n\n```shell\nfork(() => sh.addShard('trial'))\n```\n\n" + check()
+        let found = try findings(.scene, step: "scene: shards", blocks)
+        #expect(found.count == unknown && found.allSatisfy { $0.contains("never has this name") }, "\(found)")
     }
 
     @Test func theTemplatePassesStrictTests() throws {

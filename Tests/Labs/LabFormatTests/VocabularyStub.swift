@@ -26,10 +26,13 @@ extension Vocabulary {
                     ],
                     others: "collection"),
                 "cursor": table(["toArray": method]),
+                "traffic": table([
+                    "service": method, "start": method, "scale": method, "success": method, "servers": method,
+                ]),
             ],
             globals: [
                 "sh": Member(type: "sh"), "load": Member(type: "load"), "cluster": Member(type: "cluster"),
-                "db": Member(type: "db"), "wait": method, "print": method,
+                "db": Member(type: "db"), "wait": method, "print": method, "traffic": Member(type: "traffic"),
             ])
     }()
 }

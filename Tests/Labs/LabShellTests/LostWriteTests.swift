@@ -56,9 +56,9 @@ import Testing
     @Test func onlyAReplicaThatWasDownIsUpAgain() {
         var bench = oneSet()
         _ = bench.run("databases.create({ name: 'reports', engine: 'postgres' }); databases.scale('reports', 2)")
-        #expect(bench.run("wait('2m')") == "2 m passed; reports-3 is ready")
+        #expect(bench.run("wait('2m')") == "2 min passed; reports-3 is ready")
         _ = bench.run("databases.kill('reports', 'reports-3', '30s')")
-        #expect(bench.run("wait('2m')") == "2 m passed; reports-3 is up again")
+        #expect(bench.run("wait('2m')") == "2 min passed; reports-3 is up again")
     }
 
     @Test(arguments: [true, false]) func removeAcceptsAShortHostName(isCurrent: Bool) {

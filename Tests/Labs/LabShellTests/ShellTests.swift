@@ -146,12 +146,12 @@ import Testing
         _ = bench.run("db.getSiblingDB('config').settings.insertOne({ _id: 'chunksize', value: 1 })")
         _ = bench.run("db.c.insertMany(Array.from({ length: 1000 }, () => ({ c: 7, pad: 'x'.repeat(4000) })))")
         #expect(
-            bench.run("wait('2m')").hasPrefix("0 ranges moved, 1 move failed: Cannot move chunk: the maximum number"))
+            bench.run("wait('2m')").hasPrefix("0 chunks moved, 1 move failed: Cannot move chunk: the maximum number"))
     }
 
     @Test func waitingSaysWhatHappened() {
         var bench = Bench()
-        #expect(bench.run("wait('20m')") == "20 m passed.")
+        #expect(bench.run("wait('20m')") == "20 min passed.")
         _ = bench.run(
             "traffic.service('web', { servers: 2, time: '10ms' }); traffic.start('c', { to: 'web', rate: 5 })")
         let requests = bench.run("wait('2m')")
@@ -160,7 +160,7 @@ import Testing
         let refused = bench.run("wait('1m')")
         #expect(refused.hasPrefix("0 requests answered, ") && !refused.hasSuffix(", 0 failed"))
         _ = bench.run("traffic.stop('c'); wait('1m')")
-        #expect(bench.run("wait('1m')") == "1 m passed; web-1 and web-2 are down")
+        #expect(bench.run("wait('1m')") == "1 min passed; web-1 and web-2 are down")
         _ = bench.run("sh.shardCollection('test.c', { key: 1 })")
         #expect(
             bench.run("load.start({ namespace: 'test.c', batch: 1000, thinkTime: '1s' })")
@@ -168,7 +168,7 @@ import Testing
         let text = bench.run("wait('1m'); wait('1m')")
         #expect(
             text.contains(" batches, ") && text.contains(" 0 failed, p95 ")
-                && text.hasSuffix("; 0 ranges moved; web-1 and web-2 are down"),
+                && text.hasSuffix("; 0 chunks moved; web-1 and web-2 are down"),
             "\(text)")
         #expect(bench.run("waitUntil(() => load.batches > 1000000, { timeout: '5s' })") == "false")
         #expect(bench.run("typeof load.running") == "boolean")
@@ -186,12 +186,12 @@ import Testing
         _ = bench.run("faults.restart('shard-01-a')")
         #expect(bench.run("wait('3s'); wait('10s')").contains("shard-01-a is up again"))
         #expect(bench.run("faults.clear(); wait('1s')") == "1 s passed.")
-        #expect(bench.run("wait('1m')") == "1 m passed.")
+        #expect(bench.run("wait('1m')") == "1 min passed.")
         _ = bench.run(
             "for (let i = 1; i <= 6; i++) nodes.add('n' + i); for (let i = 1; i <= 5; i++) nodes.kill('n' + i)")
-        #expect(bench.run("wait('1m')") == "1 m passed; n1, n2, n3, n4 and 1 more are down")
+        #expect(bench.run("wait('1m')") == "1 min passed; n1, n2, n3, n4 and 1 more are down")
         _ = bench.run("nodes.restart('n1')")
-        #expect(bench.run("wait('1m')") == "1 m passed; n2, n3, n4 and n5 are down; n1 is up again")
+        #expect(bench.run("wait('1m')") == "1 min passed; n2, n3, n4 and n5 are down; n1 is up again")
     }
 
     @Test func unreachableObjectsGo() {

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabScenes
+import LabViews
 import Scenes
 import TestSupport
 import Testing
@@ -43,6 +44,31 @@ import Testing
         #expect(session.stage.goals.first?.figure == "2")
     }
 
+    @Test func aGrowingChunkNeverGetsShorter() throws {
+        var session = try session(step: "scene: shards", "Look.")
+        let playback = try play(
+            "sh.stopBalancer(); sh.shardCollection('a.b', { key: 1 }); load.start({ namespace: 'a.b' }); wait('2m')",
+            in: &session)
+        let stage: Stage = session.stage
+        let widths: [Double] = playback.frames.evenSample(12).compactMap { frame in
+            let source: String = stage.rendered(frame, .init()).markup.source
+            return source.firstMatch(of: /-r" class="solid[^>]*width="([\d.]+)"/).flatMap { Double($0.1) }
+        }
+        #expect(Set(widths).count > 5 && widths == widths.sorted())
+    }
+
+    @Test func logCellsKeepTheirSize() throws {
+        var session = try session(sandbox: "{ shards: 1 }", step: "scene: replicas", "Look.")
+        let playback = try play(
+            """
+            regions.probe({ name: 'app', from: 'eu-west-2', collection: 'a.b', inserts: 5, writeConcern: { w: 1 } })
+            wait('5s'); faults.partition(['shard-01-a'], ['shard-01-b', 'shard-01-c'], '30s'); wait('50s')
+            """, in: &session)
+        let stage: Stage = session.stage
+        let texts: [String] = playback.frames.flatMap { stage.rendered($0, .init()).texts.map(\.text) }
+        #expect(Set(texts.filter { $0.hasPrefix("one cell") }).count == 1)
+    }
+
     @Test func manyEventsDoNotMakeManyFrames() throws {
         var session = try session(sandbox: "{ shards: 1 }", step: "scene: replicas", "Look.")
         let playback = try play(
@@ -74,8 +100,12 @@ import Testing
                 else { continue }
                 let stage = session.stage
                 let playback = playable.playback(of: playable.runs[0], on: stage)
-                let problems = playback.frames.evenSample(12).flatMap { stage.rendered($0, .init()).layoutProblems }
-                #expect(problems == [], "step \(step.number)")
+                for layout in SceneLayout.allCases {
+                    let problems = playback.frames.evenSample(12).flatMap {
+                        stage.rendered($0, RenderOptions(layout: layout)).layoutProblems
+                    }
+                    #expect(problems == [], "step \(step.number), \(layout)")
+                }
                 if playable.runs[0].fork == nil {
                     #expect(playback.frames.last?.scene.isEqual(to: stage.scene) == true, "step \(step.number)")
                 }

@@ -97,7 +97,7 @@ import Testing
             #expect(try playground.run(#"traffic.figures("shoppers").failed"#).int64 == Int64(scene.heap.total))
             let p95 = try playground.run(#"traffic.percentile("shoppers", 95, { last: "10s" })"#)
             #expect(p95.double == scene.mainClient?.latencyMs)
-            #expect(RenderedScene(scene).layoutProblems == [])
+            #expect(layoutProblems(of: scene) == [])
         }
     }
 
@@ -190,6 +190,28 @@ import Testing
         #expect(try events(after: "0", seconds: 60, in: &playground) == [])
     }
 
+    @Test func retriesAreShownBesideRequests() throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            traffic.service("web", { servers: 2, workers: 2, time: "50ms" })
+            traffic.balancer("lb", { to: "web" })
+            traffic.start("app", { to: "lb", rate: 20, timeout: "1s", retries: { attempts: 4, backoff: "10ms" } })
+            wait("20s")
+            """)
+        #expect(!texts(playground.scene(BalancersScene.self)).contains { $0.hasSuffix("attempts/s") })
+        try playground.run(#"traffic.slow("web-1", 100); traffic.slow("web-2", 100); wait("30s")"#)
+        let scene = playground.scene(BalancersScene.self)
+        let sent = try playground.run(#"(f => f.issued + f.retries)(traffic.figures("app", { last: "10s" }))"#).double
+        let attempts: Double = try #require(sent) / 10
+        #expect(attempts > 60)
+        for layout in SceneLayout.allCases {
+            let shown: [String] = RenderedScene(scene, options: RenderOptions(layout: layout)).texts.map(\.text)
+            #expect(Set(shown).isSuperset(of: ["20 req/s", "\(Figure.decimal(attempts, places: 0)) attempts/s"]))
+        }
+        playground.expectUsable(scene)
+    }
+
     @Test func theGoalOutlinesMissingServers() throws {
         let playground = try shop()
         var solved = playground
@@ -198,7 +220,7 @@ import Testing
         options.target = solved.scene(BalancersScene.self)
         let rendered = RenderedScene(playground.scene(BalancersScene.self), options: options)
         #expect(Set(rendered.texts.map(\.text)).isSuperset(of: ["web-5", "goal: two choices"]))
-        #expect(rendered.layoutProblems == [])
+        #expect(layoutProblems(of: playground.scene(BalancersScene.self), options: options) == [])
     }
 
     @Test func manyServersAreGroupedWithoutHidingFailures() throws {

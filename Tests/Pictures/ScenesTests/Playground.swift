@@ -28,7 +28,7 @@ struct Playground {
     /// Checks the size and the layout of a scene, and that the shell understands each command in its menus.
     func expectUsable(_ scene: any Scene, sourceLocation: SourceLocation = #_sourceLocation) {
         let rendered = RenderedScene(scene)
-        #expect(rendered.layoutProblems == [], sourceLocation: sourceLocation)
+        #expect(layoutProblems(of: scene) == [], sourceLocation: sourceLocation)
         #expect(rendered.markup.utf8.count < 40_000, sourceLocation: sourceLocation)
         #expect(rendered.parts.count <= 64, sourceLocation: sourceLocation)
         for command in Set(rendered.parts.flatMap(\.commands)) {
@@ -40,8 +40,18 @@ struct Playground {
     }
 }
 
-/// Compares a scene with `Golden/NAME.svg` and `Golden/NAME.txt`.
+/// The overlapping and clipped texts of a scene in all layouts.
+func layoutProblems(of scene: any Scene, options: RenderOptions = RenderOptions()) -> [String] {
+    SceneLayout.allCases.flatMap { layout in
+        var options = options
+        options.layout = layout
+        return RenderedScene(scene, options: options).layoutProblems.map { "\(layout): \($0)" }
+    }
+}
+
+/// Compares a scene with `Golden/NAME.svg` and `Golden/NAME.txt`, and checks its layouts.
 func expectGolden(_ scene: any Scene, _ name: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
+    #expect(layoutProblems(of: scene) == [], sourceLocation: sourceLocation)
     let files = [
         "svg": RenderedScene(scene).markup.source.replacing("><", with: ">\n<") + "\n",
         "txt": scene.lines(on: Surface(width: 120)).joined(separator: "\n") + "\n",

@@ -58,7 +58,7 @@ import Testing
                 #expect(figures["failed"]?.int64 == Int64(load.failed))
                 #expect(abs((figures["throughput"]?.double ?? 0) - load.throughput) < 0.001)
             }
-            #expect(RenderedScene(scene).layoutProblems == [])
+            #expect(layoutProblems(of: scene) == [])
         }
     }
 

@@ -42,7 +42,7 @@ import Testing
         return try (0..<seconds).flatMap { _ in
             try playground.run("wait('1s')")
             let scene = playground.scene(ReplicasScene.self)
-            #expect(RenderedScene(scene).layoutProblems == [])
+            #expect(layoutProblems(of: scene) == [])
             defer { previous = scene }
             return scene.events(since: previous).map(\.sentence)
         }

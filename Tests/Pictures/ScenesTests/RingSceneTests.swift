@@ -87,6 +87,27 @@ import Testing
         #expect(playground.scene(RingScene.self).ring?.moves == nil)
     }
 
+    @Test func aNewPointTakesOverOneArc() throws {
+        var playground = try store(nodes: 3, points: 1)
+        playground.expectUsable(playground.scene(RingScene.self))
+        try playground.run("rebalancer.insert({ keys: 20000, bytes: 100000 }); nodes.add('east')")
+        try expectGolden(playground.scene(RingScene.self), "ring-one-point")
+        try playground.run("rebalancer.plan({ strategy: 'CONSISTENT_HASHING' })")
+        let scene = playground.scene(RingScene.self)
+        #expect(scene.ring?.moves?.leaving.count == 1)
+        #expect(RenderedScene(scene).texts.count { $0.text == "east" } == 2)
+        playground.expectUsable(scene)
+    }
+
+    @Test func onlyTheDefaultStrategyLooksSelected() throws {
+        var playground = try store(keys: 100)
+        try playground.run("rebalancer.configure({ strategy: 'ROUND_ROBIN' }); nodes.add('east')")
+        try playground.run("rebalancer.plan({ strategy: 'CONSISTENT_HASHING' })")
+        let source: String = RenderedScene(playground.scene(RingScene.self)).markup.source
+        let selected = source.split(separator: "<g ").filter { $0.contains("tinted k-accent") }
+        #expect(selected.count == 1 && selected[0].contains(">default: round robin<"))
+    }
+
     @Test func readingLeavesTheHashAlone() throws {
         var playground = try store(keys: 100)
         let before = playground.sandbox.contentsHash()
@@ -94,7 +115,7 @@ import Testing
         #expect(playground.sandbox.contentsHash() == before)
     }
 
-    /// The limit of elastic/rebalancing's first step must not reject a number that is better than one it accepts.
+    /// The 0.4.0 edition of elastic/rebalancing allows 115 % in its first step, and expects these numbers to pass.
     @Test(arguments: [3, 4]) func allUsualLargeNumbersOfPointsAreEvenEnough(nodes: Int) throws {
         for points in [100, 128, 150, 200, 250, 256, 300, 400, 500, 512, 600, 750, 800, 1_000] {
             #expect(try store(nodes: nodes, points: points).scene(RingScene.self).largest <= 115, "\(points)")

@@ -85,7 +85,8 @@ import Testing
         var playground = try app(rate: 64)
         try playground.run("wait('1m'); scaler.create('hpa', { target: 'service/api', \(Self.hpa) }); wait('3m')")
         let scene = playground.scene(ScalersScene.self)
-        let shapes = LaneShapes(try #require(scene.lanes.first), DemandChart(scene))
+        let shapes = LaneShapes(
+            try #require(scene.lanes.first), DemandChart(scene, target: nil, minTop: 0, layout: .wide))
         let marks = shapes.startingBoxes + shapes.demand.map { Rect(centre: $0, 1, 1) }
         let texts = RenderedScene(scene).texts
         #expect(texts.map(\.text).contains("demand") && texts.map(\.text).contains("3 servers"))

@@ -90,13 +90,13 @@ import Testing
         let scenes = try film(&playground, seconds: 240)
         for (before, after) in zip(scenes, scenes.dropFirst())
         where !after.data.moves.isEmpty || before.data.shards.map(\.chunks) != after.data.shards.map(\.chunks) {
-            #expect(after.caption.hasPrefix("A range"))
+            #expect(after.caption.hasPrefix("A chunk"))
         }
         let events = zip(scenes, scenes.dropFirst()).flatMap { $1.events(since: $0) }.map(\.sentence)
         try #require(events.count >= 3)
-        #expect(events[0].hasPrefix("A range moves to shard-02, because shard-01 holds "))
-        #expect(events[1] == "While the range is being copied, shard-01 still serves it.")
-        #expect(events[2] == "shard-02 now owns its first range, and the router sends those keys there.")
+        #expect(events[0].hasPrefix("A chunk moves to shard-02, because shard-01 holds "))
+        #expect(events[1] == "While the chunk is being copied, shard-01 still serves it.")
+        #expect(events[2] == "shard-02 now owns its first chunk, and the router sends those keys there.")
         let arrived = try #require(scenes.first { $0.data.shards[1].chunks > 0 })
         #expect(RenderedScene(arrived).markup.source.contains("lane-shard-02-dots"))
         let moving = try #require(scenes.first { $0.data.moves.first?.progress ?? 0 > 0.5 })

@@ -6,7 +6,7 @@ package import LabLibrary
 package struct PackDraft {
     /// Nil if lint found errors.
     package private(set) var pack: Pack?
-    /// Only for the files that the pack uses. Other files in the folder may be unfinished.
+    /// The diagnostics of only the files that the pack uses. Other files in the folder may be unfinished.
     package private(set) var diagnostics: [Diagnostic]
     /// The bundled labs that it refers to, sorted.
     package let bundledLabs: [String]

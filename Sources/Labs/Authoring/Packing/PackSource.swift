@@ -17,7 +17,8 @@ struct PackSource {
             self.init(own, roots: Self.documents(of: own), in: library)
             return
         }
-        // A course is often named like a topic or like the project's folder, and wins unless the name ends in a slash.
+        // A course is often named like a topic or like the project's folder, and takes precedence unless the name ends
+        // in a slash.
         let named = library.file(named: argument)
         if let (folder, file) = named, folder.origin == .own {
             self.init(folder, roots: [file], in: library)

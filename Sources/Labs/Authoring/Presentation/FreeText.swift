@@ -4,7 +4,7 @@ import LabScenes
 import LabViews
 import Scenes
 
-/// A text that a learner can read without paying for it.
+/// A text that a learner can read without losing points.
 struct FreeText {
     /// Where it appears, for messages: "the scene's caption".
     let source: String
@@ -36,7 +36,7 @@ extension StepWalk.View {
         var texts = [FreeText(source: "the scene's caption", text: scene.caption)]
         texts += scene.headlines.map { FreeText(source: "a headline of the scene", text: "\($0.figure) \($0.label)") }
         // The headlines are drawn outside of these bounds.
-        let labels = stage.rendered().texts.filter { $0.box.x < Canvas.bounds.maxX }
+        let labels = stage.rendered().texts.filter { $0.box.x < SceneLayout.wide.bounds.maxX }
         texts += labels.map { FreeText(source: "the scene", text: $0.text, isSentence: false) }
         for table in scene.tables {
             for row in table.table.rows {

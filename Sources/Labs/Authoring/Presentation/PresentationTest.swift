@@ -1,16 +1,16 @@
 import LabEngine
 import LabFormat
 
-/// The part of `test --strict` that looks at what learners see: scenes, quantities and advice.
+/// The part of `test --strict` that looks at what learners see: scenes, quantities, advice and answers.
 struct PresentationTest: Sendable {
     let test: LabTest
 
-    /// An answer must show up at the same place for this many learners to count as a leak.
+    /// A finding about an answer must hold for this many learners.
     private static let learners = 4
 
     private var lab: Lab { test.source.lab }
 
-    /// Ends at a solution that does not pass, which the other parts report.
+    /// Stops at a solution that does not pass, which the other parts report.
     func results() -> [ProofResult] {
         var results: [ProofResult] = []
         var others = (2...Self.learners).map { OtherLearner(number: $0) }
@@ -19,13 +19,15 @@ struct PresentationTest: Sendable {
             let walk = StepWalk(entering: session)
             next = walk.next
             guard test.options.step.map({ lab.steps[$0 - 1].line == walk.step.line }) ?? true else { continue }
-            results += walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
+            let found = walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
+            results += lab.usesNewerKeys ? found : found.map(\.asWarning)
+            results += walk.typedQuestions.compactMap { constantAnswer(to: $0, in: walk, &others) }
             if test.options.step != nil { break }
         }
-        return lab.usesNewerKeys ? results : results.map(\.asWarning)
+        return results
     }
 
-    /// Only played as far as there is a sighting to confirm.
+    /// Another seed, which is played only as far as needed to confirm a finding.
     private struct OtherLearner {
         let number: Int
         var walk: StepWalk?
@@ -45,9 +47,30 @@ struct PresentationTest: Sendable {
             return "The answer \(first.answer) appears in \(place.source) \(place.when): \"\(first.text)\". "
                 + "Ask for a prediction or a reason instead, or do not show it."
         }
+        return result(.leak, on: quiz, in: walk, failure: failure)
+    }
+
+    /// Warns about a computed answer that earns points and that learners can copy from each other.
+    private func constantAnswer(to quiz: QuizPlan, in walk: StepWalk, _ others: inout [OtherLearner]) -> ProofResult? {
+        guard quiz.hasComputedAnswer, quiz.points > 0, let answer = walk.solved.rightAnswers(to: quiz).first else {
+            return nil
+        }
+        for index in others.indices {
+            guard let other = advance(&others[index], to: walk.step.number),
+                other.solved.rightAnswers(to: other.step.quizzes[quiz.number - 1]) == [answer]
+            else { return nil }
+        }
+        let message =
+            "The answer is \(answer) for all \(Self.learners) seeds that were tried, so learners can copy it. "
+            + "Make it depend on a variable."
+        return result(.value, on: quiz, in: walk, failure: message).asWarning
+    }
+
+    private func result(_ kind: ProofResult.Kind, on quiz: QuizPlan, in walk: StepWalk, failure: String?) -> ProofResult
+    {
         let line = lab.steps.first { $0.line == walk.step.line }?.quizzes[quiz.number - 1].line
         return ProofResult(
-            .leak, "question \(quiz.number)", in: walk.entry.session, line: line ?? walk.step.line, failure: failure)
+            kind, "question \(quiz.number)", in: walk.entry.session, line: line ?? walk.step.line, failure: failure)
     }
 
     /// Nil if the learner's solutions do not lead to the step.

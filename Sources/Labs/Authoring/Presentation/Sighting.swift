@@ -5,7 +5,7 @@ import Scenes
 
 /// A free text that contains the right answer to a question, for one learner. It may be a coincidence.
 struct Sighting {
-    /// The same for all learners.
+    /// Where a sighting occurs, in terms that are the same for all learners.
     struct Place: Hashable {
         let when: String
         let source: String
@@ -23,8 +23,8 @@ struct Sighting {
     /// Whether other texts have the same place, as the cells of a column do.
     var hasSiblings = false
 
-    /// Decides on the sightings of several learners at one place. Small counts and round numbers are everywhere, so they
-    /// must be about the question or follow its answer from learner to learner.
+    /// Whether the sightings of several learners at one place are a leak. Small counts and round numbers occur
+    /// everywhere, so they count only if they are about the question or vary with its answer from learner to learner.
     static func isLeak(_ sightings: [Sighting]) -> Bool {
         let numbers = sightings.compactMap(\.number)
         if numbers.isEmpty || sightings.allSatisfy(\.isOnTopic) { return true }
@@ -51,7 +51,7 @@ extension StepWalk {
 }
 
 extension StepWalk.View {
-    fileprivate func rightAnswers(to quiz: QuizPlan) -> [String] {
+    func rightAnswers(to quiz: QuizPlan) -> [String] {
         if case .text(let spellings) = quiz.response { return spellings }
         guard case .answer(_, let text)? = session.input(for: .answer(quiz)) else { return [] }
         return [text]
@@ -108,7 +108,7 @@ private struct AnswerSearch {
         return found
     }
 
-    /// An answer that the question itself offers, or one as short as "no", turns up anywhere.
+    /// Ignores an answer that the question itself contains, or one as short as "no", because it could appear anywhere.
     private func sightings(ofText answer: String) -> [Sighting] {
         let wanted = TextTokens(answer)
         guard answer.count > 3 || answer.contains(where: \.isNumber), !question.contains(wanted) else { return [] }

@@ -7,7 +7,7 @@ import Wording
 
 /// Tests that a step's scene, goal and quantities show what the lab declares.
 extension StepWalk {
-    var sceneResults: [ProofResult] { [layout] + parts + goal + quantities }
+    var sceneResults: [ProofResult] { [layout] + parts + spotlights + goal + quantities }
 
     private var layout: ProofResult {
         let problem = views.lazy.compactMap { view in
@@ -25,6 +25,27 @@ extension StepWalk {
             let known = listed(names.sorted().prefix(12).map { "\"\($0)\"" })
             let problem = "The scene `\(entry.stage.scene.kind)` never has this part. It has \(known)."
             return result("part \(name)", failure: names.contains(name) ? nil : problem)
+        }
+    }
+
+    private var spotlights: [ProofResult] {
+        let plan: LabPlan = entry.session.plan
+        let links = plan.lab.spotlights(ofStep: step.id, withIntro: step.number == 1, values: plan.values)
+        guard !links.isEmpty else { return [] }
+        var names: Set<String> = Set(views.flatMap { $0.stage.rendered().names })
+        // Some parts exist only while time passes, or on a copy.
+        for (before, input) in inputs where !links.allSatisfy({ names.contains($0.name) }) {
+            var session: Session = before
+            guard let playable = Playable.handle(input, in: &session).playable else { continue }
+            for run in playable.runs {
+                let frames: [Playback.Frame] = playable.playback(of: run, on: solved.stage).frames
+                for frame in frames { names.formUnion(RenderedScene(frame.scene).names) }
+            }
+        }
+        let known: String = listed(names.sorted().prefix(30).map { "\"\($0)\"" })
+        let problem: String = "The scene `\(entry.stage.scene.kind)` never has this name. It has \(known)."
+        return links.map {
+            result("link to scene:\($0.name)", line: $0.line, failure: names.contains($0.name) ? nil : problem)
         }
     }
 

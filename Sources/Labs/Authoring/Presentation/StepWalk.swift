@@ -7,7 +7,7 @@ import Scenes
 /// What a learner sees of a step: on entry, after each shown command, and after the first solution.
 struct StepWalk {
     struct View {
-        /// Completes "the scene shows it …".
+        /// When the view was taken, for messages: "after the solution".
         let when: String
         let session: Session
         let verdicts: [Verdict]
@@ -16,7 +16,7 @@ struct StepWalk {
         init(_ session: Session, _ when: String) {
             self.when = when
             self.session = session
-            verdicts = session.currentVerdicts
+            verdicts = session.verdictsWithAdvice
             stage = Stage(session, verdicts: verdicts)
         }
     }
@@ -26,6 +26,8 @@ struct StepWalk {
     let solved: View
     /// The scene's subjects at any time, also inside a `fork`.
     private(set) var subjects: Set<String> = []
+    /// Each input of the walk, with the session that handled it.
+    private(set) var inputs: [(before: Session, input: Input)] = []
 
     var step: StepPlan { entry.session.step }
     var views: [View] { [entry] + afterShownCommands + [solved] }
@@ -36,6 +38,7 @@ struct StepWalk {
         for move in session.demonstration { player.play(move) }
         solved = View(player.session, "after the solution")
         subjects = player.subjects
+        inputs = player.inputs
         runShownCommands()
     }
 
@@ -48,6 +51,7 @@ struct StepWalk {
             afterShownCommands.append(View(player.session, "after shown command \(command.number)"))
         }
         subjects.formUnion(player.subjects)
+        inputs += player.inputs
     }
 
     /// The session at the start of the next step; nil after the last one, or if the solution does not pass.
@@ -59,10 +63,11 @@ struct StepWalk {
     }
 }
 
-/// Handles inputs, and collects the subjects that a scene has meanwhile.
+/// Handles inputs, and collects the subjects that the scene has along the way.
 private struct Player {
     private(set) var session: Session
     private(set) var subjects: Set<String>
+    private(set) var inputs: [(before: Session, input: Input)] = []
     private let scene: any Scene.Type
 
     init(_ session: Session, scene: any Scene.Type) {
@@ -76,6 +81,7 @@ private struct Player {
     }
 
     mutating func handle(_ input: Input) {
+        inputs.append((session, input))
         var inForks: [String] = []
         let spectator = Spectator(seesTime: false) { [scene] _, sandbox in inForks += scene.subjects(in: copy sandbox) }
         _ = session.handle(input, spectator: spectator)

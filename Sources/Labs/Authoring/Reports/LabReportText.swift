@@ -14,7 +14,7 @@ package enum LabReportText {
         return lines + [summary(report)]
     }
 
-    /// The same for GitHub Actions, with an annotation for each failure or warning.
+    /// The report for GitHub Actions, with an annotation for each failure or warning.
     package static func annotations(_ report: LabReport, in library: LabSearchPath, paths: ReportPaths) -> [String] {
         let annotations = TestFinding.all(of: report, in: library, paths: paths).map { finding in
             GitHubAnnotation(

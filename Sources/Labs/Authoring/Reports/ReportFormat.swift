@@ -36,7 +36,7 @@ package enum ReportFormat: String, CaseIterable, Sendable {
         }
     }
 
-    /// Says what is checked or skipped where that may be a surprise.
+    /// Prints notices about what is checked or skipped, where that may be unexpected.
     package func printScope(_ arguments: [String], in library: LabSearchPath) {
         if arguments.isEmpty, library.own == nil {
             Console.printError("There is no labs folder here or above, so the bundled labs are checked.")
@@ -48,7 +48,7 @@ package enum ReportFormat: String, CaseIterable, Sendable {
         }
     }
 
-    /// Runs a command, and cleans the message of the error that ends it.
+    /// Runs a command, and sanitizes the message of any error that it throws.
     package func cleaningErrors(_ body: () throws -> Void) throws {
         do {
             try body()

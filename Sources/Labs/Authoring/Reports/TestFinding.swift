@@ -61,6 +61,7 @@ struct TestFinding {
         switch result.kind {
         case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"
+        case .controls: return "\(call), then \(result.subject)"
         case .solution, .picture, .value: return "\(call), then :solution run"
         case .blanks, .output, .leak, .scene: return call
         case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil

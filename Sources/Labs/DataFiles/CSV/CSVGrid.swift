@@ -39,7 +39,7 @@ struct CSVGrid {
         bytes.withUnsafeBufferPointer { body(ValueBytes(rebasing: $0[Int(cell.start)..<Int(cell.end)])) }
     }
 
-    /// Up to the last cell that is not empty.
+    /// The texts of a row, up to the last cell that is not empty.
     func texts(of row: Row) -> [String] {
         var texts: [String] = []
         for cell in cells[row.cells] {

@@ -3,13 +3,13 @@ import Wording
 
 /// Turns the rows of a CSV file into documents.
 struct CSVImport {
-    /// Rows times columns.
+    /// The limit on rows times columns.
     static let maxCells = 5_000_000
 
     private let grid: CSVGrid
     private let header: CSVGrid.Row
     private let rows: [CSVGrid.Row]
-    /// By column; empty for an unused one.
+    /// The column names; empty for an unused column.
     private let names: [String]
     private let options: DataOptions
     private let missing: MissingValues

@@ -11,10 +11,10 @@ package enum CSVText {
         text.unicodeScalars.first.map(formulaStarts.contains) ?? false
     }
 
-    /// A cell that people have written, as text even where it looks like a formula.
+    /// Escapes a user-entered cell, so that a spreadsheet does not run it as a formula.
     package static func plain(_ text: String) -> String { isFormula(text) ? "'" + text : text }
 
-    /// Quotes a cell if it needs that.
+    /// Quotes a cell if necessary.
     package static func cell(_ text: String) -> String {
         let isSpecial = text.unicodeScalars.contains { [",", ";", "\"", "\n", "\r", "\t"].contains($0) }
         return isSpecial ? "\"" + text.replacing("\"", with: "\"\"") + "\"" : text

@@ -12,7 +12,7 @@ struct FieldTree {
 
     static let maxDepth = 20
 
-    /// The first one is the whole document.
+    /// The first field is the root: the whole document.
     private var fields = [Field(name: "", column: nil)]
     private var idField: Int?
 

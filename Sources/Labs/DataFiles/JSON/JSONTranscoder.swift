@@ -106,7 +106,7 @@ struct JSONTranscoder {
         return append(Self.number(text) ?? (try? ExtendedJSON.parse(text.text)))
     }
 
-    /// Nil also for valid numbers of unusual forms.
+    /// Fast path for numbers. Also returns nil for valid numbers in unusual forms.
     private static func number(_ text: ValueBytes) -> BSONValue? {
         let first = text.first == UInt8(ascii: "-") ? 1 : 0
         guard first < text.count, ASCII.isDigit(text[first]), ASCII.isDigit(text[text.count - 1]),
@@ -135,7 +135,7 @@ struct JSONTranscoder {
 
     private mutating func parsed(from start: Int) -> BSONType? { append(parsedValue(from: start)) }
 
-    /// The string or object that starts at an offset, by the general parser.
+    /// Parses the string or object that starts at an offset with the general parser.
     private mutating func parsedValue(from start: Int) -> BSONValue? {
         cursor.position = start
         cursor.skipJSONValue()

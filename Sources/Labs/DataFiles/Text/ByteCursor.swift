@@ -30,7 +30,7 @@ struct ByteCursor {
 
     var isAtEnd: Bool { position == bytes.count }
 
-    /// Zero at the end.
+    /// The next byte; zero at the end.
     var next: UInt8 { position < bytes.count ? bytes[position] : 0 }
 
     mutating func take(_ byte: UInt8) -> Bool {

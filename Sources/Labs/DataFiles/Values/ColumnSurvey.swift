@@ -25,7 +25,7 @@ struct ColumnSurvey {
     private let name: String
     private let declared: DataOptions.FieldType?
     private let decimal: DataOptions.DecimalMark?
-    /// By kind.
+    /// The number of values of each kind.
     private var counts = [Int](repeating: 0, count: Kind.allCases.count)
     private var firsts = [Example?](repeating: nil, count: Kind.allCases.count)
     private var marks = Convention<DataOptions.DecimalMark>()
@@ -33,7 +33,7 @@ struct ColumnSurvey {
     private var widths = (point: Width.int, comma: Width.int)
     private var numbersNeedingContext = 0
     private var shortYear: Example?
-    /// Whether a date with a two-digit year can only end with it.
+    /// Whether a date with a two-digit year proves that the year comes last.
     private var provesYearLast = false
 
     init(name: String, _ options: DataOptions) {
@@ -87,7 +87,7 @@ struct ColumnSurvey {
         }
     }
 
-    /// For a column that is text because of a minority of its values.
+    /// A warning if the column is loaded as text because of a minority of its values.
     var warning: DataProblem? {
         let plurals: [(Kind, String)] = [
             (.number, "numbers"), (.date, "dates"), (.bool, "booleans"), (.objectID, "ids"),

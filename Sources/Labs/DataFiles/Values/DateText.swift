@@ -39,7 +39,8 @@ struct DateText {
 
     var dependsOnOrder: Bool { form == .open && day != month }
 
-    /// Since 1970; nil if there is no such day. The default order is day first, and the default time zone UTC.
+    /// Milliseconds since 1970; nil if there is no such day. The default order is day first, and the default time zone
+    /// UTC.
     func milliseconds(_ order: DataOptions.DateOrder?) -> Int64? {
         let (day, month) = form != .fixed && order == .monthFirst ? (month, day) : (day, month)
         guard (1...12).contains(month), (1...31).contains(day) else { return nil }
@@ -70,7 +71,7 @@ struct DateText {
         guard first.count <= 2, let yearDigits = readYear(&cursor) else { return false }
         (form, day, hasShortYear) = (separator == ASCII.point ? .dotted : .open, first.value, yearDigits == 2)
         mayStartWithYear = hasShortYear && first.count == 2 && month <= 12 && (1...31).contains(year % 100)
-        // So is 1.2.24.
+        // 1.2.24 is a version too.
         return !hasShortYear || separator == UInt8(ascii: "/") || first.count + second.count == 4
     }
 
@@ -127,7 +128,7 @@ struct DateText {
         cursor.takeDigits().flatMap { $0.count == 2 && $0.value < 60 ? $0.value : nil }
     }
 
-    /// East of UTC.
+    /// Reads the time zone's offset, in minutes east of UTC.
     private static func zoneMinutes(_ cursor: inout ByteCursor) -> Int64? {
         _ = cursor.take("z") || cursor.take("utc") || cursor.take("gmt")
         if cursor.isAtEnd { return 0 }

@@ -103,7 +103,7 @@ struct NumberText {
         return Int64(exactly: isNegative ? -Int128(magnitude) : Int128(magnitude))
     }
 
-    /// The nearest double; nil if it is out of range. The arguments are those that it was read from.
+    /// The nearest double; nil if it is out of range. The arguments must be those passed to `init`.
     func double(of bytes: ValueBytes, mark: UInt8) -> Double? {
         guard significantDigits <= Self.maxSafeDigits, abs(exponent) < Self.powersOfTen.count else {
             return Double(plainText(of: bytes, mark: mark)).flatMap { $0.isFinite ? $0 : nil }
@@ -114,7 +114,7 @@ struct NumberText {
         return isNegative ? -magnitude : magnitude
     }
 
-    /// With a decimal point and without groups.
+    /// The number with a decimal point and without thousands separators.
     func plainText(of bytes: ValueBytes, mark: UInt8) -> String {
         let unsigned = bytes.dropLast(bytes.last.map(ASCII.isDigit) == true ? 0 : 1).drop {
             !ASCII.isDigit($0) && $0 != mark

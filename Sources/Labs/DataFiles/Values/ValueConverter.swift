@@ -26,7 +26,7 @@ struct ValueConverter {
         }
     }
 
-    /// Excel writes these words in its own language.
+    /// Reads `true` or `false`, including the localized words that Excel writes.
     static func bool(_ bytes: ValueBytes) -> Bool? {
         if bytes.matches("true") { return true }
         if bytes.matches("false") { return false }

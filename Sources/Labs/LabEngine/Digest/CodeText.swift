@@ -1,7 +1,7 @@
 import LabFormat
 import ShellSyntax
 
-/// Shell code without what changes nothing: comments, empty lines, and white space around lines.
+/// Strips comments, empty lines and leading and trailing white space from shell code.
 enum CodeText {
     static func significant(_ code: String) -> String {
         var bytes = Array(code.utf8)

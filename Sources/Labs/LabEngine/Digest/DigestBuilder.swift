@@ -23,7 +23,7 @@ struct DigestBuilder {
         bytes += Array(text.lengthPrefixed.utf8)
     }
 
-    /// In lower-case hexadecimal.
+    /// The SHA-256 hash in lower-case hexadecimal.
     var hash: String { Hexadecimal.text(HashFunction.sha256.hash(bytes).bytes) }
 }
 
@@ -33,6 +33,6 @@ package enum SHA256Text {
 }
 
 extension String {
-    /// The text after its length in bytes, so that different texts stay different when they are joined.
+    /// The text prefixed with its length in bytes, so that joined texts are unambiguous.
     var lengthPrefixed: String { "\(utf8.count):\(self)" }
 }

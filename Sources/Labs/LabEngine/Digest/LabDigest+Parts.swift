@@ -38,13 +38,13 @@ extension LabDigest {
         digest.add("step", String(step.points))
         digest.add("step modes", step.modes.map(\.rawValue))
         add(step.setup, step.data, to: &digest)
-        // Only where it is set, so that the hash of labs without it stays.
+        // Added only if set, so that labs without it keep their hash.
         if let help = step.help { digest.add("help", help.rawValue) }
         for node in step.nodes { add(node, to: &digest) }
         for solution in step.solutions { digest.add("solution", CodeText.significant(solution.source.text)) }
     }
 
-    /// What a node decides; prose, pictures and code decide nothing, and neither do titles.
+    /// Adds the parts of a node that affect grading. Prose, pictures, displayed code and titles do not.
     static func add(_ node: LabNode, to digest: inout DigestBuilder) {
         switch node {
         case .shell(let block):
@@ -64,6 +64,11 @@ extension LabDigest {
         case .goal(let block):
             digest.add("goal", String(block.points), CodeText.significant(block.value.text), block.better.rawValue)
         case .quiz(let block): add(block, to: &digest)
+        case .controls(let block):
+            digest.add("controls", CodeText.significant(block.run.text))
+            for control in block.controls {
+                digest.add("control", [control.name, control.initial.value] + control.options.map(\.value))
+            }
         case .prose, .view, .code: break
         }
     }
@@ -71,6 +76,8 @@ extension LabDigest {
     private static func texts(_ blank: Blank) -> [String] { ["\(blank.level.rawValue) \(blank.kind)", blank.answer] }
 
     private static func add(_ quiz: QuizBlock, to digest: inout DigestBuilder) {
+        if let when = quiz.experiment.when { digest.add("quiz when", CodeText.significant(when.text)) }
+        if let after = quiz.experiment.after { digest.add("quiz after", CodeText.significant(after)) }
         switch quiz.response {
         case .options(let options):
             digest.add(
@@ -94,9 +101,11 @@ extension LabDigest {
             case .goal(let goal): digest.add("goal", goal.title)
             case .quiz(let quiz):
                 digest.add("ask", quiz.ask)
+                for text in quiz.experiment.texts { digest.add("result", text) }
                 if case .options(let options) = quiz.response {
                     digest.add("options", options.flatMap { [$0.text, $0.why] })
                 }
+            case .controls(let block): digest.add("controls", [block.button] + block.controls.map(\.label))
             case .shell, .given, .fill: break
             }
         }

@@ -1,6 +1,6 @@
 package import LabFormat
 
-/// The two hashes of a lab: what decides verdicts and points, and what is only read.
+/// The two hashes of a lab: one over the logic that decides verdicts and points, and one over the displayed text.
 package enum LabDigest {
     /// SHA-256 over what decides points: sandbox, variables, set-up, commands, checks, goals, questions and files.
     ///
@@ -8,11 +8,11 @@ package enum LabDigest {
     /// with another result for every lab.
     package static func logic(_ lab: Lab) -> String { logic(lab, steps: lab.steps.count) }
 
-    /// The same over the first steps only: how the step behind them begins depends on nothing else of the lab.
+    /// The logic hash of the first `count` steps, which determine the state in which the next step begins.
     static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {
         var digest = DigestBuilder("logic 2")
         digest.add("lab", id ?? lab.id, lab.database)
-        // Only where it changes how answers are read, so that the hash of other labs stays the same.
+        // Added only for a non-default number style, so that other labs keep their hash.
         if lab.numberStyle != .point { digest.add("decimal separator", String(lab.numberStyle.decimalSeparator)) }
         digest.add("modes", lab.modes.map(\.rawValue))
         for parameter in lab.sandbox {
@@ -30,7 +30,7 @@ package enum LabDigest {
         return digest.hash
     }
 
-    /// The numbers of the steps that decide points in another way than those of `other`, from 1.
+    /// The numbers, from 1, of the steps whose logic differs from that in `other`.
     package static func changedSteps(of lab: Lab, since other: Lab) -> [Int] {
         let (hashes, others) = (steps(lab), steps(other))
         return (0..<max(hashes.count, others.count)).filter { index in
@@ -51,6 +51,8 @@ package enum LabDigest {
         var digest = DigestBuilder("text 2")
         digest.add("lab", lab.title, lab.difficulty.rawValue)
         for concept in lab.concepts { digest.add("concept", concept.term, concept.means) }
+        for rule in lab.summary.rules { digest.add("rule", rule) }
+        for command in lab.summary.commands { digest.add("command", command.text, command.means) }
         addProse(lab.intro, to: &digest)
         for step in lab.steps {
             digest.add("step", step.title, String(step.minutes))
@@ -70,7 +72,7 @@ package enum LabDigest {
         return digest.hash
     }
 
-    /// In the order in which steps name them, each once.
+    /// The enhancements that the steps name, in order of first use.
     private static func used(by lab: Lab, of enhancements: [Enhancement]) -> [Enhancement] {
         var names: [String] = []
         for step in lab.steps {

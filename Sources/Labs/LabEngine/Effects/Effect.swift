@@ -2,16 +2,16 @@ package import LabShell
 
 /// The effects of an input, in the order in which a front end shows them.
 package enum Effect: Sendable, Hashable {
-    /// What the shell printed. `brief` is what a person reads instead; empty if it is the same.
+    /// The shell's output. `brief` is a short form to show instead; empty if there is none.
     case output(String, brief: [Brief] = [])
     /// The shell's error, and the input that it points into.
     indirect case error(ShellError, source: String)
     /// The lab itself failed; the text says where.
     case failed(String)
     case refused(Refusal)
-    /// A shown command as it is run.
+    /// Echoes a command that is run for the learner.
     case echo(String)
-    /// A `:check`: every part of the step, and whether the step has passed by it.
+    /// The result of a `:check`: a verdict for every part of the step.
     case verdicts([Verdict])
     case points(StepPoints)
     case hint(number: Int, of: Int, text: String, cost: Int)
@@ -20,18 +20,31 @@ package enum Effect: Sendable, Hashable {
     /// A blank has been filled; `file` names the file that this completed.
     case filled(blank: Int, text: String, file: String?)
     case revealed(blank: Int, answer: String, cost: Int)
-    /// `right` is nil while a prediction waits for the `:check` that settles it.
+    /// `right` is nil while a prediction waits for its experiment.
     case answered(quiz: Int, right: Bool?, why: [String])
+    case settled(PredictionResult)
+    /// A try has run. `verdicts` are what a check would find now; they award nothing.
+    indirect case tried(TryResult, verdicts: [Verdict])
     /// A `keep` has just become false.
     case broken(title: String, reasons: [Reason])
-    /// The inputs that were taken back, the last one first.
+    /// The inputs that were undone, most recent first.
     case undone(inputs: [String])
-    /// The step has passed; its closing words.
+    /// The step has passed. `words` are its closing messages.
     case passed(step: Int, words: [String])
     case gaveUp(step: Int)
     case entered(step: Int)
     /// Every step of the lab has passed or was given up.
     case finished(points: Int, of: Int)
+}
+
+/// A prediction and the actual outcome. Its texts are Markdown.
+package struct PredictionResult: Sendable, Hashable {
+    package let quiz: Int
+    /// Nil if the learner skipped the prediction.
+    package let predicted: String?
+    package let actual: String
+    package let isRight: Bool
+    package let explanations: [String]
 }
 
 /// A reference solution as a learner sees it.

@@ -8,7 +8,7 @@ enum QuantityText {
         return size >= 100 ? 0 : size >= 10 ? 1 : size >= 0.1 ? 2 : 4
     }
 
-    /// With grouped thousands and without trailing zeros: 12,400 and 0.5.
+    /// Formats with grouped thousands and without trailing zeros: 12,400 and 0.5.
     static func number(_ number: Double, places: Int) -> String {
         let scale: Int64 = (0..<places).reduce(1) { power, _ in power * 10 }
         guard let scaled = Int64(exactly: (number.magnitude * Double(scale)).rounded()) else { return "\(number)" }

@@ -26,6 +26,8 @@ package struct Verdict: Sendable, Hashable {
     package var reasons: [Reason]
     /// Nil unless the check declares one and its limit has a value.
     package var quantity: Quantity?
+    /// True for a prediction without points, which always holds.
+    package var isOptional = false
 
     /// The title as Markdown, which the name of a file is not.
     package var markdown: String { part == .fill ? ProseLiteral.quoted(title) : title }

@@ -16,11 +16,11 @@ struct ExternalBatch {
 
     private(set) var state: SessionState
     private(set) var run: ExternalRun
-    /// The answer to every command that may write; nil if they are allowed.
+    /// The error returned for every command that may write; nil if writes are allowed.
     var writeRefusal: CommandError?
 
     private let stepStart: SessionState
-    /// For all commands and events together.
+    /// One work budget shared by all commands and events of the batch.
     private let meter = WorkMeter(limit: Limits.clientWork)
 
     init(state: consuming SessionState, stepStart: SessionState, run: ExternalRun) {

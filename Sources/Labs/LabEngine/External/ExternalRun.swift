@@ -6,15 +6,15 @@ struct ExternalRun: Sendable {
     private static let maxNames = 8
     private static let maxTextLength = 300
 
-    /// Whether the undo history has the state from before its first write.
+    /// Whether the undo history holds the state from before this run's first write.
     var isUndoable = false
-    /// The invariants that it has broken.
+    /// The invariants that this run has broken.
     var broken: [Effect] = []
     /// The replies to the last input only.
     var replies: [ExternalReply] = []
 
     private var applications: [String] = []
-    /// In the order of their first use.
+    /// The count per command name, in order of first use.
     private var commands: [(name: String, count: Int)] = []
     private var total = 0
     private var failures = 0

@@ -8,14 +8,14 @@ package struct SessionIdentity: Sendable, Hashable {
     package var course: String
     package var lab: String
     package var learner: String
-    /// A chosen seed: practice, which is not graded.
+    /// A seed chosen for practice, which is not graded.
     package var practiceSeed: UInt64?
-    /// From 1; a learner who begins the lab again gets other variables and another order of options.
+    /// Counts from 1. Each new attempt gets other variables and another order of options.
     package var attempt: Int
     package var optionOrder: OptionOrder
-    /// From the secret of a class, so that the seed cannot be derived from the name.
+    /// Derived from the secret of a class, so that the seed cannot be computed from the name.
     package var salt: String?
-    /// The learner who has the attempt now, if it was merged into another. The seed does not depend on it.
+    /// The attempt's current owner, if its learner was merged into another. The seed does not depend on it.
     package var owner: String?
 
     package init(
@@ -43,7 +43,7 @@ package struct SessionIdentity: Sendable, Hashable {
         return Self.seed(of: [course, lab, learner] + number + (salt.map { [$0] } ?? []))
     }
 
-    /// Practice with values that are unrelated to this identity's, and the same each time.
+    /// A practice identity with a deterministic seed that is unrelated to this identity's.
     package var unrelatedPractice: SessionIdentity {
         var practice = self
         practice.practiceSeed = Self.seed(of: ["practice", "\(seed)"])
@@ -55,6 +55,6 @@ package struct SessionIdentity: Sendable, Hashable {
         return HashFunction.sha256.hash(text.utf8).bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// What the options of questions are shuffled with; nil if they keep the file's order.
+    /// The seed for shuffling the options of questions; nil if they keep the file's order.
     var optionSeed: UInt64? { optionOrder == .drawn ? seed : nil }
 }

@@ -7,6 +7,8 @@ extension Input: Codable {
 
     private enum Word: String, Codable {
         case command, runShown, check, next, giveUp, hint, solution, fill, reveal, answer, undo, replay, external
+        case runTry = "try"
+        case restart
     }
 
     package init(from decoder: any Decoder) throws {
@@ -25,6 +27,8 @@ extension Input: Codable {
         case .reveal: self = .reveal(try number())
         case .answer: self = .answer(try number(), try text())
         case .undo: self = .undo(try number())
+        case .runTry: self = .runTry(try text())
+        case .restart: self = .restart
         case .replay: self = .replay(behaviour: try number())
         case .external: self = .external(try fields.decode([ExternalEvent].self, forKey: .events))
         }
@@ -50,6 +54,8 @@ extension Input: Codable {
         case .reveal(let number): try put(.reveal, number: number)
         case .answer(let number, let text): try put(.answer, number: number, text: text)
         case .undo(let number): try put(.undo, number: number)
+        case .runTry(let text): try put(.runTry, text: text)
+        case .restart: try put(.restart)
         case .replay(let behaviour): try put(.replay, number: behaviour)
         case .external(let events):
             try put(.external)

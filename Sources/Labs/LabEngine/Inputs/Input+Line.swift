@@ -17,6 +17,8 @@ extension Input {
         case .answer(let number, let text): ":answer \(number) \(text)"
         case .undo(1): ":undo"
         case .undo(let count): ":undo \(count)"
+        case .runTry(let text): text.isEmpty ? ":try" : ":try \(text)"
+        case .restart: ":restart"
         case .replay(let behaviour): "(replayed with behaviour \(behaviour))"
         case .external: "(external commands)"
         }

@@ -10,9 +10,9 @@ package enum Input: Sendable, Hashable {
     /// Ends the step without passing it. The next one starts from the reference state.
     case giveUp
     case hint
-    /// Shows the reference solution; with `run`, also does what it says.
+    /// Shows the reference solution; with `run`, also runs it.
     case solution(run: Bool)
-    /// Gives the step's k-th open blank, from 1, a text.
+    /// Fills the step's k-th open blank, from 1, with a text.
     case fill(Int, String)
     /// Shows the answer of the step's k-th open blank, from 1.
     case reveal(Int)
@@ -20,11 +20,15 @@ package enum Input: Sendable, Hashable {
     case answer(Int, String)
     /// Undoes the last k inputs that changed the sandbox.
     case undo(Int)
+    /// Runs the step's controls from the state before the first try, with settings such as `servers=6 cache=true`.
+    case runTry(String)
+    /// Returns to the state in which the step began.
+    case restart
     /// Everything before this line was recorded under another behaviour of the engine and replayed under this one.
     ///
     /// Learners do not type it: it is added when an attempt is resumed.
     case replay(behaviour: Int)
-    /// What arrived together on the driver port.
+    /// A batch of events from the driver port.
     case external([ExternalEvent])
 
     package var isExternal: Bool { if case .external = self { true } else { false } }

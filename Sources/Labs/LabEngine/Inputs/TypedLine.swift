@@ -4,25 +4,26 @@ import Wording
 
 /// The meaning of a line that a learner typed or a script contains.
 ///
-/// The session's own words begin with a colon (`:check`, `:fill 2 M40`, `:1`); everything else is a command of the shell.
+/// The session's own commands begin with a colon (`:check`, `:fill 2 M40`, `:1`); everything else is a command of the
+/// shell.
 package enum TypedLine: Sendable, Hashable {
     case input(Input)
     /// A word that only shows something (`:status`, `:chart Batch time`): the front end answers it, and it is not in the journal.
     case view(word: String, argument: String)
     case empty
-    /// Not understood; the message ends with what to do.
+    /// The line is invalid. The message says what to do.
     case problem(String)
 
-    /// Words that a front end answers; `:wrong` is another one, for authors.
+    /// Colon commands that the front end handles. `:wrong`, for authors, is one too but is not listed.
     package static let viewWords = [
         "text", "status", "scene", "chart", "topology", "replication", "timeline", "explain", "svg", "submit", "help",
         "quit",
     ]
-    /// Those of them that take no argument.
+    /// The view commands that take no argument.
     private static let wordsWithoutArguments = ["status", "topology", "replication", "submit", "quit"]
-    /// Words that are inputs of the session.
+    /// Colon commands that are inputs of the session.
     package static let inputWords = [
-        "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up",
+        "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up", "try", "restart",
     ]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
@@ -63,6 +64,8 @@ package enum TypedLine: Sendable, Hashable {
         case ("undo", ""): return .input(.undo(1))
         case ("undo", _): return numbered(rest, "Usage: :undo [N]") { .undo($0) }
         case ("reveal", _): return numbered(rest, "Usage: :reveal N, where N is the number of a blank.") { .reveal($0) }
+        case ("try", _): return .input(.runTry(rest))
+        case ("restart", ""): return .input(.restart)
         case ("fill", _): return fill(rest)
         case ("answer", _): return answer(rest, quizzes: quizzes, openQuiz: openQuiz)
         case ("wrong", _): return .view(word: word, argument: rest)
@@ -76,14 +79,14 @@ package enum TypedLine: Sendable, Hashable {
         return .problem("Unknown command \":\(word)\". \(near ?? "Type :help for a list.")")
     }
 
-    /// The commands that exit mongosh: `exit`, `quit()`, `exit(0);`. The shell evaluates one with another code.
+    /// Whether the line exits mongosh: `exit`, `quit()`, `exit(0);`. A non-zero exit code is left to the shell.
     private static func isExit(_ line: String) -> Bool {
         var words = line.split { $0 == "(" || $0 == ")" || $0 == ";" || $0 == " " }
         if words.count == 2, Int(words[1]) == 0, line.contains("(") { words.removeLast() }
         return words == ["exit"] || words == ["quit"]
     }
 
-    /// Whether a line is a word of the session, which can't belong to a command.
+    /// Whether a line is a session command such as `:check`, and so cannot be part of a shell command.
     package static func isWord(_ line: String) -> Bool {
         switch TypedLine(line) {
         case .view: true

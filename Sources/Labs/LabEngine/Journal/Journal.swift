@@ -2,14 +2,14 @@ import SimKernel
 
 /// All inputs of a session in order, from which it can be replayed.
 package struct Journal: Sendable, Hashable {
-    /// Bytes of JSON that a journal may hold.
+    /// The maximum size of a journal as JSON.
     package static let limitBytes = 64 << 20
-    /// Bytes of one input's text.
+    /// The maximum size of one input's text.
     package static let inputLimitBytes = 64 << 10
 
     package let header: JournalHeader
     package private(set) var lines: [JournalLine] = []
-    /// Bytes of the lines as JSON, a line feed each.
+    /// The size of the lines as JSON, including one line feed per line.
     package private(set) var bytes = 0
     /// The last line as JSON, so that storing it need not encode it again.
     package private(set) var lastLineJSON: String?
@@ -52,11 +52,11 @@ package struct JournalHeader: Sendable, Hashable, Codable {
     package var behaviour: Int
     /// SHA-256 of what decides verdicts and points, in hexadecimal.
     package var logic: String
-    /// SHA-256 of what is only read.
+    /// SHA-256 of the displayed text.
     package var text: String
-    /// From 2 where the learner began the lab again; nil for the first attempt.
+    /// The attempt's number, from 2; nil for the first attempt.
     package var attempt: Int?
-    /// Nil for attempts that began before orders were drawn.
+    /// Nil for attempts that began before options were shuffled.
     package var options: OptionOrder?
     /// Set if the seed depends on the secret of a class.
     package var salt: String?

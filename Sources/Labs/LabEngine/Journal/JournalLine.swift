@@ -73,7 +73,7 @@ package struct RecordedVerdict: Sendable, Hashable, Codable {
         points = verdict.points
     }
 
-    /// What a replay compares: titles are texts of the lab, which may be reworded.
+    /// The fields that a replay compares. The title is left out because it may be reworded.
     var outcome: Outcome { Outcome(part: part, holds: holds, points: points) }
 
     struct Outcome: Hashable {

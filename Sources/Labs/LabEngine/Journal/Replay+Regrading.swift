@@ -34,7 +34,7 @@ extension Session {
         }
         if let effects = skipIfUndone(line) { return effects }
         guard line.input == .next, line.record.step == stepNumber else { return handle(line.input, clock: line.clock) }
-        // It did not leave the step when it was typed, so the inputs after it are still meant for this step.
+        // This `:next` did not leave the step when it was typed, so the inputs after it are still meant for this step.
         var trial: Session = self
         let effects: [Effect] = trial.handle(line.input, clock: line.clock)
         guard trial.stepNumber == stepNumber else { return nil }

@@ -13,8 +13,8 @@ package enum Replay {
     /// Rebuilds the session that a journal records.
     ///
     /// Lines that an earlier behaviour recorded are run again; only the steps that they pass and their points are
-    /// compared, which `Session.unreplayedSteps` tells. Lines of the current behaviour must reproduce their record.
-    /// `watch` sees the session as it begins and after every line.
+    /// compared, and `Session.unreplayedSteps` reports the differences. Lines of the current behaviour must reproduce
+    /// their record. `watch` sees the session as it begins and after every line.
     ///
     /// The lab may have changed since, as long as every line still reproduces its record: correcting a typo does not invalidate work.
     package static func session(

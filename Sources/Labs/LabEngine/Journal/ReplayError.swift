@@ -4,7 +4,7 @@ import Wording
 package enum ReplayError: Error, Sendable, Hashable, CustomStringConvertible {
     /// A newer engine recorded it.
     case laterBehaviour(journal: Int, engine: Int)
-    /// The lines up to a replay under another behaviour hold; those after it need that one.
+    /// The lines up to a switch to another behaviour replay correctly; the rest need that behaviour.
     case continuesElsewhere(lines: Int, passed: Int, points: Int, journal: Int, engine: Int)
     /// An input of another behaviour's journal cannot be repeated under this one.
     case notCarriedOver(line: Int, what: String)

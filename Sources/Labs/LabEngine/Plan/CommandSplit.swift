@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// A block of shell lines as the commands that a learner would type one after the other.
+/// Splits a block of shell code into the commands that a learner would type one after the other.
 enum CommandSplit {
     /// UTF-8 ranges of whole lines: each covers the statements that share a line, with their comments.
     static func ranges(_ text: String) throws(SyntaxDiagnostic) -> [Range<Int>] {

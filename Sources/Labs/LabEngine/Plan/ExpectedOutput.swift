@@ -1,6 +1,6 @@
-/// What an `output` block says that the commands above it print; `...` matches anything.
+/// The expected output of the commands above an `output` block; `...` matches anything.
 package struct ExpectedOutput: Sendable, Hashable {
-    /// With variables replaced.
+    /// The expected text, with variables replaced.
     let text: String
     /// The line of the `shell` block.
     let line: Int

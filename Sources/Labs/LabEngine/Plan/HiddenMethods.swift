@@ -19,11 +19,12 @@ enum HiddenMethods {
         case .prose(let prose): [prose.markdown]
         case .code(let block): [block.text]
         case .shell(let plan): plan.commands.map { $0.text(entered: [:]) }
+        case .controls(let block): [block.run.text]
         default: []
         }
     }
 
-    /// `sh.addShardToZone` is no mention of `sh.addShard`.
+    /// Matches whole names: `sh.addShardToZone` does not count as `sh.addShard`.
     private static func mentions(_ text: [UInt8], _ name: [UInt8]) -> Bool {
         text.indices.contains { start in
             guard text[start] == name.first, text[start...].starts(with: name) else { return false }

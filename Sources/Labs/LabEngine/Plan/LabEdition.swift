@@ -20,6 +20,6 @@ package struct LabEdition: Sendable {
     /// The hash of what decides verdicts and points.
     package var logic: String { LabDigest.logic(lab) }
 
-    /// What people compare editions by: the beginning of the hash.
+    /// The short hash that identifies the edition to users.
     package var name: String { String(logic.prefix(12)) }
 }

@@ -3,17 +3,17 @@ import LabSandbox
 import QueryLanguage
 import SimKernel
 
-/// Why a lab without mistakes in its format cannot begin.
+/// Why a well-formed lab cannot start.
 package struct LabObstacle: Sendable, Hashable {
     package let line: Int
     package let column: Int
     package let message: String
-    /// Whether it lies in the front matter's `sandbox`, and not in a block of commands.
+    /// Whether the problem is in the front matter's `sandbox` rather than in a block of commands.
     package let isInSandbox: Bool
 }
 
 extension Lab {
-    /// What `run` would refuse: a sandbox that cannot be made, and blocks that are too long once variables are replaced.
+    /// The problems that make `run` fail: an invalid sandbox, and blocks that are too long once variables are replaced.
     package var obstacles: [LabObstacle] {
         var found: [LabObstacle] = []
         do throws(CommandError) {

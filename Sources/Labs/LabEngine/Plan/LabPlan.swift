@@ -93,7 +93,7 @@ extension Enhancement {
         var enhancement = self
         enhancement.nodes.removeAll { node in
             switch node {
-            case .code, .shell, .given, .fill: true
+            case .code, .shell, .given, .fill, .controls: true
             case .prose, .quiz, .check, .goal, .view: false
             }
         }

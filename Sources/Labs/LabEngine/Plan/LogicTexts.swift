@@ -38,7 +38,7 @@ package struct LogicTexts: Sendable, Hashable, Codable {
 }
 
 extension LogicTexts {
-    /// With paths such as `labs/topic/name.md`, which tell nothing of the learner's machine.
+    /// A copy with paths such as `labs/topic/name.md`, which reveal nothing about the learner's machine.
     var portable: LogicTexts {
         let shortened = { (path: String) in path.split(separator: "/").suffix(3).joined(separator: "/") }
         return LogicTexts(

@@ -8,7 +8,7 @@ package struct OpenBlank: Sendable, Hashable {
         case fill(Int)
     }
 
-    /// From 1, through all blocks of the step in file order.
+    /// Counts from 1 across all blocks of the step, in file order.
     package let number: Int
     package let place: Place
     package let kind: Blank.Kind

@@ -5,15 +5,18 @@ import ShellSyntax
 ///
 /// A front end shows a step by switching over these in order; checks and solutions are computed from them too.
 package enum PlannedNode: Sendable {
-    /// Markdown in which the front end replaces variables once it is parsed: a value such as `a_b_c` is no markup.
+    /// Markdown in which the front end replaces variables once it is parsed: a value such as `a_b_c` must not be read
+    /// as markup.
     case prose(Prose)
     /// Code that is only shown.
     case code(CodeBlock)
     case shell(ShellPlan)
-    /// Functions and data that learners can use; they are there when the step begins.
-    /// With a `summary`, front ends show that sentence and fold the source away.
+    /// Functions and data that learners can use; they are defined when the step begins. With a `summary`, front ends
+    /// show that sentence and fold the source away.
     case given(String, summary: String?)
     case fill(FillPlan)
+    /// Its variables are replaced when it is shown or run.
+    case controls(ControlsBlock)
     case quiz(QuizPlan)
     case check(CheckPlan)
     case goal(GoalPlan)
@@ -31,16 +34,38 @@ extension StepPlan {
     package var goals: [GoalPlan] { nodes.compactMap { if case .goal(let plan) = $0 { plan } else { nil } } }
     package var pictures: [ViewBlock] { nodes.compactMap { if case .picture(let block) = $0 { block } else { nil } } }
 
-    /// In file order, except that predictions come before the first commands.
+    package var controls: ControlsBlock? {
+        for case .controls(let block) in nodes { return block }
+        return nil
+    }
+
+    /// The nodes in file order, except that predictions with points come before the first commands or checks.
     package var shownNodes: [PlannedNode] {
-        guard let first = nodes.firstIndex(where: { if case .shell = $0 { true } else { false } }) else { return nodes }
-        let isPrediction = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.predict } else { false } }
+        let first: Int? = nodes.firstIndex { node in
+            switch node {
+            case .shell, .controls, .check: true
+            default: false
+            }
+        }
+        guard let first else { return nodes }
+        let isPrediction = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.locksShell } else { false } }
         let rest = nodes[first...]
         return nodes[..<first] + rest.filter(isPrediction) + rest.filter { !isPrediction($0) }
     }
 
     /// The shown commands; command k is `commands[k - 1]`.
     package var commands: [ShownCommand] { shells.flatMap(\.commands) }
+
+    /// The number of the shown command that a prediction names as its experiment: the first one below it.
+    package func experimentLine(of quiz: QuizPlan) -> Int? {
+        guard let text = quiz.experiment.after else { return nil }
+        let below = shownNodes.drop { if case .quiz(let other) = $0 { other.number != quiz.number } else { true } }
+        let spelling = CommandSpelling(text)
+        for case .shell(let shell) in below {
+            if let command = shell.commands.first(where: spelling.matches) { return command.number }
+        }
+        return nil
+    }
 
     /// The open blanks; blank k is `blanks[k - 1]`.
     package var blanks: [OpenBlank] {

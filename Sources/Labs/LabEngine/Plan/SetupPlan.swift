@@ -1,6 +1,6 @@
 import LabFormat
 
-/// Commands that run before the learner's first, with their line in the lab.
+/// Commands that run before the learner's first input, with their line in the lab.
 struct SetupBlock: Sendable, Hashable {
     let source: String
     let line: Int
@@ -18,7 +18,7 @@ enum SetupAction: Sendable, Hashable {
     /// `namespace` has its variables replaced.
     case load(DataEntry, namespace: String)
 
-    /// In the order in which they run: the blocks marked `before-data`, the data files, the other blocks.
+    /// Orders the actions as they run: the blocks marked `before-data`, the data files, the other blocks.
     static func plan(_ blocks: [ShellBlock], _ data: [DataEntry], words: Substitution) -> [SetupAction] {
         var actions: [SetupAction] = blocks.map { .run(SetupBlock($0, words: words)) }
         let loads: [SetupAction] = data.map { .load($0, namespace: words.text($0.into)) }

@@ -50,7 +50,7 @@ package struct QuizPlan: Sendable, Hashable {
         case text([String])
     }
 
-    /// From 1.
+    /// The question's number in its step, from 1.
     package let number: Int
     /// The question without its tables.
     package let ask: String
@@ -59,6 +59,29 @@ package struct QuizPlan: Sendable, Hashable {
     package let points: Int
     package let predict: Bool
     package let response: Response
+    let experiment: Experiment
+
+    /// See `QuizBlock.Experiment`.
+    struct Experiment: Sendable, Hashable {
+        let when: String?
+        let after: String?
+        let result: String?
+        let explanation: String?
+
+        /// Whether the author specified what settles the prediction.
+        var isNamed: Bool { when != nil || after != nil }
+    }
+
+    /// Whether the right answer is an expression other than a literal.
+    package var hasComputedAnswer: Bool {
+        if case .expression(let source, _) = response { AnswerLiteral.value(of: source) == nil } else { false }
+    }
+
+    /// A prediction without points can be skipped.
+    package var isOptional: Bool { predict && points == 0 }
+
+    /// A prediction with points must be made before any command changes the sandbox.
+    package var locksShell: Bool { predict && points > 0 }
 
     /// The numbers of the right options, from 1.
     var rightOptions: [Int] {
@@ -66,11 +89,10 @@ package struct QuizPlan: Sendable, Hashable {
         return options.indices.filter { options[$0].right }.map { $0 + 1 }
     }
 
-    /// The outcomes of a prediction exclude each other. Other questions do not reveal how many options are correct.
-    package var isSingleChoice: Bool { predict && rightOptions.count == 1 }
+    /// Options often exclude each other, so several can only be selected if several are correct.
+    package var isSingleChoice: Bool { rightOptions.count == 1 }
 
-    /// Whether the answer is a prediction of a value, which a later `:check` grades.
-    var isGradedAtCheck: Bool {
+    var predictsValue: Bool {
         if case .expression = response { predict } else { false }
     }
 }

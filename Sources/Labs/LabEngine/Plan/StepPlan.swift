@@ -7,9 +7,9 @@ package struct StepPlan: Sendable {
     package let title: String
     /// The title as Markdown.
     package let heading: String
-    /// From 1, among the steps played in this mode.
+    /// The step's number, from 1, among the steps played in this mode.
     package let number: Int
-    /// A learner's minutes.
+    /// The estimated time that a learner needs.
     package let minutes: Int
     package let points: Int
     /// The id of the enhancement that the step names.
@@ -27,11 +27,11 @@ package struct StepPlan: Sendable {
     /// See `Session.hiddenMethods`.
     let hiddenMethods: [String]
     let setup: [SetupAction]
-    /// What the learner's shell gets when the step begins.
+    /// The `given` blocks, which run in the learner's shell when the step begins.
     let given: [SetupBlock]
     /// The functions and methods that a solution uses; empty unless the step shows them in this mode.
     package let words: [MethodHelp]
-    /// Everything that a learner meets, in file order.
+    /// The step's contents, in file order.
     package let nodes: [PlannedNode]
     /// Markdown, like `passed`, in which the front end replaces variables.
     package let hints: [String]
@@ -40,7 +40,7 @@ package struct StepPlan: Sendable {
     package let wrongs: [Route]
 }
 
-/// Commands that pass a step, or fail at named checks.
+/// A solution, whose commands pass a step, or a wrong answer, whose commands fail the named checks.
 package struct Route: Sendable, Hashable {
     package let name: String
     /// True for the commands that the step itself shows.

@@ -6,7 +6,7 @@ import ShellSyntax
 struct StepPlanner {
     let lab: String
     let step: Step
-    /// The lab's default.
+    /// The lab's default scene.
     let scene: String?
     let number: Int
     let mode: Mode
@@ -53,7 +53,7 @@ struct StepPlanner {
         return sources.map(words.shell).joined(separator: "\n")
     }
 
-    /// The harder modes leave finding them to the learner.
+    /// The methods that `help: words` lists. Empty in challenge and expert mode, where the learner must find them.
     private func shownWords(of solution: Route?) -> [MethodHelp] {
         guard step.help == .words, mode == .lab || mode == .demo, let solution else { return [] }
         return MethodHelp.words(in: solution.text)
@@ -63,6 +63,7 @@ struct StepPlanner {
         switch node {
         case .prose(let prose): .prose(prose)
         case .code(let block): .code(block)
+        case .controls(let block): .controls(block)
         case .view(let block): .picture(block)
         case .shell(let block): .shell(try shell(block))
         case .given(let block): .given(words.shell(block.fragment.filled), summary: block.summary.map(words.text))
@@ -139,9 +140,12 @@ struct StepPlanner {
             case .text(let spellings): .text(spellings.map(words.text))
             }
         let text = QuestionText(block.ask)
+        let experiment = QuizPlan.Experiment(
+            when: block.experiment.when.map { words.shell($0.text) }, after: block.experiment.after.map(words.shell),
+            result: block.experiment.result, explanation: block.experiment.explanation)
         return QuizPlan(
             number: quizzes, ask: words.text(text.title), text: text, points: block.points, predict: block.predict,
-            response: response)
+            response: response, experiment: experiment)
     }
 
     private func ordered(_ options: [QuizBlock.Option]) -> [QuizBlock.Option] {
@@ -149,7 +153,8 @@ struct StepPlanner {
         return OptionDraw.order(options, seed: optionSeed, step: number, quiz: quizzes, isRotated: mode == .demo)
     }
 
-    /// In demo mode a file's blanks are filled as the file's turn comes, so that their values can come from the sandbox.
+    /// In demo mode all of a file's blanks are open and filled during play, so that their values can come from the
+    /// sandbox.
     private mutating func fill(_ block: FillBlock) -> FillPlan {
         var open: [OpenBlank] = []
         let pieces = block.fragment.pieces.map { piece -> FillPlan.Piece in

@@ -3,7 +3,7 @@ package enum Move: Sendable, Hashable {
     case command(String)
     /// Fills a blank with its answer.
     case fill(OpenBlank)
-    /// Answers a quiz right.
+    /// Answers a quiz correctly.
     case answer(QuizPlan)
 }
 
@@ -30,7 +30,7 @@ extension PlannedNode {
     fileprivate var isShell: Bool { if case .shell = self { true } else { false } }
 
     /// The moves at the node's place in the file; questions are answered before or after all of them.
-    fileprivate var moves: [Move] {
+    var moves: [Move] {
         switch self {
         case .shell(let plan): plan.solution.map(Move.command)
         case .fill(let plan): plan.blanks.map(Move.fill)

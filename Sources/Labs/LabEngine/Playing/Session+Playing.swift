@@ -26,7 +26,7 @@ extension Session {
         }
     }
 
-    /// Plays a route within one input: undo takes it back as one.
+    /// Plays a route as one input, so that a single undo reverts it.
     mutating func play(_ route: Route?, spectator: Spectator? = nil) -> [Effect] {
         let depth = undoHistory.count
         var effects: [Effect] = []

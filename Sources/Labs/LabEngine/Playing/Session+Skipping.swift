@@ -29,7 +29,7 @@ extension Session {
         self = end
     }
 
-    /// Enters the step behind one that has passed.
+    /// Enters the next step after the current one has passed.
     mutating func enterSolved() throws(SessionError) {
         let solved = stepNumber
         let effects = handle(.next)
@@ -42,7 +42,7 @@ extension Session {
     /// The titles of the current step's wrong answers.
     package var wrongAnswers: [String] { step.wrongs.map(\.name) }
 
-    /// What a wrong answer of the current step does; nil if there is none with this title.
+    /// The moves of a wrong answer of the current step; nil if there is none with this title.
     package func moves(ofWrongAnswer title: String) -> [Move]? {
         step.wrongs.first { $0.name == title }.map(step.moves)
     }

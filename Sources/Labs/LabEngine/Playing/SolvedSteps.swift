@@ -1,6 +1,7 @@
 package import LabFormat
 
-/// Sessions at the end of each solved step of a lab that is being written, so that an edit only costs what it changes.
+/// Caches the session at the end of each solved step, so that after an edit only the changed step and later ones run
+/// again.
 package struct SolvedSteps: Sendable {
     private struct Variant: Hashable {
         let seed: UInt64
@@ -13,7 +14,7 @@ package struct SolvedSteps: Sendable {
         let session: Session
     }
 
-    /// Variants that are kept; a session can hold a lot of memory.
+    /// Limits the cached variants, because a session can hold a lot of memory.
     private static let maxVariants = 3
 
     /// The steps that are solved, in order.

@@ -5,11 +5,11 @@ import SimKernel
 struct LabRun {
     enum Depth {
         case full
-        /// Every solution, for its trace; nothing else.
+        /// Runs every solution only to record its trace.
         case solutionsOnly
         /// The first solution of each step, and the proofs that depend on the mode.
         case firstSolutions
-        /// The first solution of each step, and what can be left out of the step unnoticed.
+        /// Runs the first solution of each step, the mutation tests and the strict tests.
         case mutants
     }
 
@@ -65,13 +65,13 @@ struct LabRun {
         }
     }
 
-    /// The proofs of a step; returns the states after its solutions.
+    /// Runs the proofs of a step and returns the states after its solutions.
     private mutating func prove(_ entries: [Session]) -> [Session] {
         let proof = StepProof(entry: entries[0])
         switch depth {
         case .solutionsOnly: return solve(entries)
         case .mutants:
-            if options.isStrict { results.append(proof.shownCommandsOnly()) }
+            if options.isStrict { results += [proof.shownCommandsOnly()] + proof.sliderExtremes() }
             if options.mutants {
                 results += proof.commandMutants(failsLaterStep: LaterSteps().fail)
                 results += proof.assertionMutants()
@@ -83,10 +83,12 @@ struct LabRun {
         if shouldStop { return [] }
         let ends = solve(entries)
         if depth == .full {
-            for end in ends.prefix(1) { results += proof.display(after: end) + proof.fractions(after: end) }
+            for end in ends.prefix(1) {
+                results += proof.display(after: end) + proof.fractions(after: end) + proof.predictions(after: end)
+            }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
-            if !shouldStop { results += proof.keeps() + proof.outputs() }
+            if !shouldStop { results += proof.keeps() + proof.outputs() + proof.defaultTry() }
         }
         if !shouldStop { results += proof.emptyBlanks() }
         return ends
@@ -130,7 +132,7 @@ struct LabRun {
         return next
     }
 
-    /// A result on whether the lab or a step begins.
+    /// Records whether the lab or a step starts.
     private mutating func note(_ subject: String, step: Int, failure: String?) {
         results.append(
             ProofResult(
@@ -141,7 +143,7 @@ struct LabRun {
 
 /// The steps after one that was solved in an unusual way.
 private struct LaterSteps {
-    /// Whether the first solutions of the steps after the present one do not all pass.
+    /// Whether the first solution of any later step fails when starting from `end`.
     func fail(after end: Session) -> Bool {
         var session = end
         do {

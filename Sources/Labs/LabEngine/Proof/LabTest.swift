@@ -5,7 +5,7 @@ package struct LabTest: Sendable {
     package struct Options: Sendable, Hashable {
         /// The number of learners to test with, each with a seed of its own.
         package var seeds = 1
-        /// Only this step of the lab, from 1; those before it are only solved.
+        /// Tests only this step of the lab, from 1; earlier steps are only solved.
         package var step: Int?
         /// Whether a learner's run continues after its first failure.
         package var keepsGoing = false
@@ -19,7 +19,7 @@ package struct LabTest: Sendable {
 
     package let source: LabEdition
     package let options: Options
-    /// Whether somebody still waits for the results; without it the test ends early, and they mean nothing.
+    /// Returns false once the test is cancelled. The test then ends early, and its results are meaningless.
     let isWanted: @Sendable () -> Bool
 
     package init(
@@ -32,11 +32,11 @@ package struct LabTest: Sendable {
 
     package func run() -> LabReport { report((0..<partCount).map { results(ofPart: $0) }) }
 
-    /// The subject of the one proof `shownCommandsOnly` that may fail.
+    /// The subject given to the one `shownCommandsOnly` proof that is allowed to fail.
     static let guided = "the shown commands (one guided step is allowed)"
 
-    /// How many independent parts it has: one per seed, one for each further graded mode, and one for each step whose
-    /// parts are left out in turn.
+    /// The number of independent parts: one per seed, one per additional graded mode, and one per step that gets
+    /// mutation or strict tests.
     package var partCount: Int { options.seeds + otherModes.count + mutatedSteps.count }
 
     /// The results of one part.
@@ -66,9 +66,13 @@ package struct LabTest: Sendable {
     /// The report on all parts, given in their order.
     package func report(_ parts: [[ProofResult]]) -> LabReport {
         var results = parts.flatMap { $0 }
-        // One step may be followed line by line.
-        if let guided = results.firstIndex(where: { $0.kind == .shownCommandsOnly && !$0.passed }) {
+        // One fully guided step is allowed.
+        let shown = results.indices.filter { results[$0].kind == .shownCommandsOnly }
+        if let guided = shown.first(where: { !results[$0].passed })
+            ?? shown.first(where: { results[$0].warning != nil })
+        {
             results[guided].failure = nil
+            results[guided].warning = nil
             results[guided].subject = Self.guided
         }
         return LabReport(

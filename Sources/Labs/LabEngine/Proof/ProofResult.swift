@@ -5,7 +5,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     package enum Kind: String, Sendable, Encodable, CaseIterable {
         /// The lab's file can be read and has no errors.
         case lint
-        /// The sandbox can be made and every set-up runs.
+        /// The sandbox can be created and every set-up runs.
         case begins
         /// Before anything is done, every check but `keep` is false.
         case untouched
@@ -31,10 +31,13 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case scene
         /// A picture can be drawn after the solution, and is not empty.
         case picture
-        /// Each `{{= expression}}` of a `passed` block has a value, and a question with a long fraction has `within`.
+        /// Each `{{= expression}}` of a `passed` block has a value, a question with a long fraction has `within`, and a
+        /// computed answer depends on the seed.
         case value
+        /// A try runs without an error, and no end of a slider passes for free.
+        case controls
 
-        /// As reports name it.
+        /// The name used in reports.
         package var name: String {
             switch self {
             case .lint: "lint"
@@ -52,24 +55,25 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .scene: "scene"
             case .picture: "picture"
             case .value: "value"
+            case .controls: "controls"
             }
         }
     }
 
     package var kind: Kind
     package var lab: String
-    /// The step's title; nil for what concerns the whole lab.
+    /// The step's title; nil for a result about the whole lab.
     package var step: String?
-    /// From 1, among the steps of the mode.
+    /// The step's number, from 1, among the steps of the mode.
     package var stepNumber: Int?
-    /// The solution, the wrong answer, the check, the mode: what was proven.
+    /// What was tested, such as a solution, a wrong answer, a check or a mode.
     package var subject: String
     /// The learner whose seed was used.
     package var learner: String
     package var mode: String
     /// The line in the lab's file to look at.
     package var line: Int
-    /// Nil where it holds.
+    /// Nil if the test passed.
     package var failure: String?
     /// A finding that does not fail the lab, because an earlier release accepted it.
     package var warning: String?
@@ -87,7 +91,7 @@ extension ProofResult {
     }
 }
 
-/// What the test of one lab showed.
+/// The test results of one lab.
 package struct LabReport: Sendable, Hashable, Encodable {
     package var lab: String
     package var path: String

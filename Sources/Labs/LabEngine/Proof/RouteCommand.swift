@@ -6,9 +6,9 @@ import ShellSyntax
 struct RouteCommand: Sendable, Hashable {
     let text: String
     let lines: ClosedRange<Int>
-    /// Why the command can be removed unnoticed, from its `// mutant ok:`.
+    /// The reason in its `// mutant ok:` comment, which exempts the command from mutation tests.
     let note: String?
-    /// What the lab says that the command's block prints.
+    /// The expected output of the command's block.
     let output: ExpectedOutput?
 
     var isWait: Bool { text.hasPrefix("wait(") }

@@ -24,14 +24,7 @@ extension Session {
                     MoveFailure(command: place, text: "The answer to a blank or question has no value in the sandbox."))
                 continue
             }
-            for effect in handle(input) {
-                switch effect {
-                case .error(let error, _): failures.append(MoveFailure(command: place, text: error.text))
-                case .failed(let text): failures.append(MoveFailure(command: place, text: text))
-                case .refused(let refusal): failures.append(MoveFailure(command: place, text: refusal.message))
-                default: break
-                }
-            }
+            failures += handle(input).compactMap(\.failureText).map { MoveFailure(command: place, text: $0) }
         }
         return failures
     }

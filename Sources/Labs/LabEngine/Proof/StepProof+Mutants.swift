@@ -3,9 +3,10 @@ import ShellSyntax
 
 /// Mutation tests: each command and assertion is removed in turn, and something must fail.
 extension StepProof {
-    /// Every command of the step's solutions; `failsLaterStep` says whether the steps after this one fail from a state.
+    /// Removes each command of the step's solutions in turn. `failsLaterStep` says whether later steps fail from a
+    /// state.
     ///
-    /// A command that only reads may be left out unnoticed, and one with a note `// mutant ok: reason`.
+    /// Read-only commands and those with a `// mutant ok: reason` comment are exempt.
     func commandMutants(failsLaterStep: (Session) -> Bool) -> [ProofResult] {
         step.solutions.flatMap { route -> [ProofResult] in
             let commands = commands(of: route)
@@ -69,17 +70,18 @@ extension StepProof {
         Set(text.split { !$0.isLetter && !$0.isNumber && $0 != "_" })
     }
 
-    /// Every assertion of a check that has several, except those of `check each`, which earn points of their own.
+    /// Removes each assertion in turn from checks that have several, except `check each`, whose assertions earn points
+    /// of their own.
     ///
     /// Without the assertion the check must hold where it should fail: before anything is done, or after a wrong answer
-    /// that names it. A comment `// mutant ok: reason` on the line above allows that it does not.
+    /// that names it. A comment `// mutant ok: reason` on the line above exempts the assertion.
     func assertionMutants() -> [ProofResult] {
         let states = [(route: Route?.none, end: entry)] + step.wrongs.map { ($0, end(of: $0)) }
         let solved = step.solutions.first.map(end)
         return step.checks.filter { $0.kind != .each && $0.script.assertions.count > 1 }.flatMap { check in
             let failing = states.filter { $0.route?.fails.contains(check.title) ?? (check.kind != .keep) }
             return check.mutants.map { mutant in
-                // An assertion may also do what a later one looks at.
+                // An assertion may have a side effect that a later one depends on.
                 let isNeeded = solved.map { !$0.holds(mutant.check) } ?? false
                 let isDetected =
                     isNeeded
@@ -111,7 +113,7 @@ extension StepProof {
         return session.state.invariants.reasons(of: keep.title).isEmpty
     }
 
-    /// One line of at most 60 characters.
+    /// Shortens a text to one line of at most 60 characters.
     private static func shortened(_ text: String) -> String {
         let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         return line.count > 60 ? line.prefix(57) + "..." : line

@@ -1,7 +1,7 @@
 import LabShell
 
 extension StepProof {
-    /// Each block must print what the lab says of it; the blocks run in file order, files in their places.
+    /// Tests that each block prints its expected output. Shell and fill blocks run in file order.
     func outputs() -> [ProofResult] {
         guard step.shells.contains(where: { $0.expectedOutput != nil }) else { return [] }
         var session = entry

@@ -19,7 +19,8 @@ struct StepProof {
         return (result(.solution, name, line: line, failure: failure?.text), end)
     }
 
-    /// Why moves that should solve the step do not, and where; `commands` are those among the moves.
+    /// Plays moves that should solve the step, and reports why and where they fail. `commands` are the commands among
+    /// the moves.
     func play(_ moves: [Move], _ commands: [RouteCommand]) -> (failure: (line: Int?, text: String)?, end: Session) {
         var session = entry
         let errors = session.playEach(moves).filter { !isExpected($0, commands) }

@@ -3,31 +3,31 @@ import LabFormat
 
 /// Compares answers by spelling, for blanks in files and for replays of earlier releases. Questions use `ExpectedAnswer`.
 enum Answers {
-    /// Compares texts without white space at the ends and case.
+    /// Compares texts, ignoring case and leading and trailing white space.
     static func same(_ text: String, _ right: String) -> Bool {
         text.trimmed.lowercased() == right.trimmed.lowercased()
     }
 
-    /// As `same`, and any white space between two words counts as one space.
+    /// Like `same`, but any white space between two words counts as one space.
     static func matches(_ text: String, anyOf spellings: [String]) -> Bool {
         func words(_ text: String) -> [Substring] { text.lowercased().split(whereSeparator: \.isWhitespace) }
         return spellings.map(words).contains(words(text))
     }
 
-    /// Numbers by value, at most `within` apart; everything else as text.
+    /// Compares numbers by value, with the tolerance `within`, and everything else as text.
     static func matches(_ text: String, _ right: BSONValue, within: Double?) -> Bool {
         guard let expected = right.double else { return same(text, right.answerText) }
         guard let given = Double(text.trimmed), given.isFinite else { return false }
         return abs(given - expected) <= (within ?? 0)
     }
 
-    /// The same for a number as the lab's language writes it.
+    /// Like `matches(_:_:within:)`, but reads the number in the style of the lab's language.
     static func matches(_ text: String, _ right: BSONValue, within: Double?, style: NumberStyle) -> Bool {
         guard style != .point, let expected = right.double else { return matches(text, right, within: within) }
         return style.readings(of: text).contains { abs($0 - expected) <= (within ?? 0) }
     }
 
-    /// 21400 for 21,400, which is how the shell prints it; other texts stay as they are.
+    /// Turns 21,400, as the shell prints it, into 21400. Other texts are unchanged.
     static func ungrouped(_ text: String) -> String {
         guard text.contains(",") else { return text }
         return text.trimmed.wholeMatch(of: /-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?/) == nil ? text : text.filter { $0 != "," }

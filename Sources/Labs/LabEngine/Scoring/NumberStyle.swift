@@ -39,7 +39,8 @@ struct NumberStyle: Sendable, Hashable {
         return Double(([groups.joined()] + parts.dropFirst().map(String.init)).joined(separator: "."))
     }
 
-    /// A number within a sentence. Long fractions are rounded to two decimals, or to two significant digits below 0.1.
+    /// Formats a number for use in a sentence. Long fractions are rounded to two decimals, or to two significant digits
+    /// below 0.1.
     func text(_ number: Double) -> String {
         if let whole = Int64(exactly: number) { return String(whole) }
         let isShort = number.magnitude >= 0.001 && (number * 10_000).rounded() / 10_000 == number

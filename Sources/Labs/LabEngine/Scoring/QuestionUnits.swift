@@ -39,7 +39,7 @@ struct QuestionUnits {
         return parts.allSatisfy { words.contains($0) || !$0.allSatisfy(\.isASCII) && question.contains($0) }
     }
 
-    /// Words are in the singular, and measures are replaced by their symbols.
+    /// Splits a text into singular words, with measures replaced by their symbols.
     private static func words(in text: String) -> [String] {
         let spaced = text.map { character -> String in
             if character == "%" || character.isCurrencySymbol { return " \(character) " }

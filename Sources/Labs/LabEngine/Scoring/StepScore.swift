@@ -1,4 +1,4 @@
-/// The points of one step: the best single `:check`, less what help cost.
+/// The points of one step: the best single `:check`, minus the cost of help.
 package struct StepScore: Sendable, Hashable {
     /// The sum of the parts that held at the best `:check`.
     package private(set) var best = 0
@@ -27,15 +27,15 @@ package struct StepScore: Sendable, Hashable {
         return solutionRevealed ? left / 2 : left
     }
 
-    /// Counts a `:check`. After the step has passed a better one still adds points, a worse one takes none.
+    /// Counts a `:check`. After the step has passed a better one still adds points, and a worse one removes none.
     package mutating func count(check points: Int, passes: Bool) {
         best = max(best, points)
         passed = passed || passes
         if passed { secured = max(secured, earned) }
     }
 
-    /// Charges for a hint or a revealed blank; returns what it costs of the present points. After the step has passed that
-    /// is nothing, but it still limits what a better solution can add.
+    /// Charges for a hint or a revealed blank and returns the cost to show. That is 0 after the step has passed, but
+    /// the charge still limits what a better solution can add.
     @discardableResult
     package mutating func charge(_ cost: Int) -> Int {
         let (sum, overflow) = deductions.addingReportingOverflow(cost)

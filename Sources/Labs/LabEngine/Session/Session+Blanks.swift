@@ -30,7 +30,7 @@ extension Session {
 
     /// Why a text cannot be used in a command, and how to write it; nil if it can.
     ///
-    /// Only where the right answer is a value: a blank may also be the name of a method.
+    /// Applies only if the right answer is a value, because a blank may also be the name of a method.
     private func unreadable(_ text: String, in blank: OpenBlank) -> String? {
         guard blank.place == .command, problem(in: blank.answer) == nil, let problem = problem(in: text) else {
             return nil

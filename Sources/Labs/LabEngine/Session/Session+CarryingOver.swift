@@ -71,7 +71,7 @@ extension Session {
             .replay(behaviour: rules.behaviour), at: state.now, clock: clock, record: record(of: []))
     }
 
-    /// Steps that count as passed because a journal of another behaviour says so: replayed here, the same inputs earn
-    /// something else.
+    /// Steps that count as passed because a journal of another behaviour says so, although their inputs give a
+    /// different result here.
     package var unreplayedSteps: [ReplayDifference] { records.compactMap { $0.kept?.difference } }
 }

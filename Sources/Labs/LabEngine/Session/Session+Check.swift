@@ -4,15 +4,17 @@ import ShellSyntax
 extension Session {
     /// Evaluates every part of the step and scores the result; the step passes when all of them hold at once.
     mutating func check() -> [Effect] {
-        gradePredictions()
-        let verdicts = evaluateParts()
+        var verdicts = evaluateParts()
+        let earlierAnswers: [QuizRecord.State] = answers
+        let settled: [Effect] = settlePredictions(atCheckWith: verdicts)
+        if answers != earlierAnswers { verdicts = evaluateParts(known: verdicts) }
         let passes = verdicts.allSatisfy { $0.holds || $0.part == .goal }
         if !passes { records[current].hasFailedCheck = true }
         let wasPassed = records[current].score.passed
         if !wasPassed || rules.countsImprovements {
             records[current].score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: passes)
         }
-        var effects: [Effect] = [.verdicts(verdicts), .points(points(ofStep: stepNumber))]
+        var effects: [Effect] = settled + [.verdicts(verdicts), .points(points(ofStep: stepNumber))]
         if passes, !wasPassed {
             effects.append(.passed(step: stepNumber, words: closingText.map { [$0] } ?? []))
             if isFinished { effects.append(.finished(points: points, of: plan.points)) }
@@ -34,9 +36,9 @@ extension Session {
     /// The verdicts on the step's parts, in this order: checks, questions, files, goals.
     ///
     /// `known` are verdicts on the same sandbox; their checks are not run again.
-    func evaluateParts(known: [Verdict] = []) -> [Verdict] {
+    func evaluateParts(known: [Verdict] = [], explains: Bool = true) -> [Verdict] {
         let checks = step.checks.enumerated().map { index, check in
-            index < known.count && check.kind != .keep ? known[index] : verdict(check)
+            index < known.count && check.kind != .keep ? known[index] : verdict(check, explains: explains)
         }
         var verdicts = Self.numbered("check", checks)
         verdicts += Self.numbered("quiz", step.quizzes.map(verdict))
@@ -46,7 +48,7 @@ extension Session {
         return verdicts + Self.numbered("goal", step.goals.indices.map { verdict(goal: $0, stepHolds: holds) })
     }
 
-    var holdsAllChecks: Bool { step.checks.allSatisfy { verdict($0).holds } }
+    var holdsAllChecks: Bool { step.checks.allSatisfy { verdict($0, explains: false).holds } }
 
     private static func numbered(_ kind: String, _ verdicts: [Verdict]) -> [Verdict] {
         verdicts.enumerated().map { index, verdict in
@@ -56,12 +58,12 @@ extension Session {
         }
     }
 
-    /// An invariant earns nothing until everything else holds: it already holds before anything is done.
+    /// An invariant earns no points until everything else holds, because it holds from the start.
     private func withholdInvariantPoints(_ verdicts: inout [Verdict]) {
         for index in verdicts.indices where verdicts[index].part == .keep { verdicts[index].points = 0 }
     }
 
-    private func verdict(_ check: CheckPlan) -> Verdict {
+    private func verdict(_ check: CheckPlan, explains: Bool) -> Verdict {
         if check.kind == .keep {
             let reasons = state.invariants.reasons(of: check.title)
             let holds = reasons.isEmpty && !check.script.assertions.isEmpty
@@ -71,7 +73,7 @@ extension Session {
             verdict.quantity = evaluator.quantity(of: check)
             return verdict
         }
-        let outcome = evaluator.outcome(of: check, measures: true)
+        let outcome = evaluator.outcome(of: check, measures: true, explains: explains)
         let holds = !outcome.holds.isEmpty && !outcome.holds.contains(false)
         var points = holds ? check.points : 0
         if check.kind == .each {

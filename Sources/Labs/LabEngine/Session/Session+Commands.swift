@@ -31,16 +31,27 @@ extension Session {
         let isUndoable =
             rules.undoSkipsReads
             ? state.hasSomethingToUndo(since: before) : !hasFailed || !state.isUnchanged(since: before)
-        if ran, isUndoable { undoHistory.remember(before, before: state, after: text) }
-        if ran, let line = line ?? shownLine(matching: text) { state.ranLines.insert(line) }
+        if ran, isUndoable {
+            undoHistory.remember(before, before: state, after: text)
+            state.tries.current = nil
+        }
+        guard ran else { return effects + broken(since: before) }
+        let spelling = CommandSpelling(text)
+        let shown: ShownCommand? = line.map { step.commands[$0 - 1] } ?? shownCommand(matching: spelling)
+        // A shown command may be meant to fail. If it has blanks, the learner's text is the likely cause, so it does
+        // not count as run.
+        if let shown, !hasFailed || shown.blanks.isEmpty { state.ranLines.insert(shown.number) }
         return effects + broken(since: before)
+            + settlePredictions(after: spelling, isShown: shown != nil, hasChanged: isUndoable)
     }
 
-    /// The first shown command with this text that has not been run yet.
-    private func shownLine(matching text: String) -> Int? {
-        let typed = text.trimmed
-        return step.commands.first { !hasRun(line: $0.number) && $0.text(entered: state.entered).trimmed == typed }?
-            .number
+    /// The first matching shown command that has not run yet. Learners wait for many reasons, so a `wait` only matches
+    /// when it is next.
+    private func shownCommand(matching spelling: CommandSpelling) -> ShownCommand? {
+        let open: [ShownCommand] = step.commands.filter { !hasRun(line: $0.number) }
+        let last: Int = state.ranLines.max() ?? 0
+        let next: [ShownCommand] = open.filter { $0.number <= last + 1 }
+        return (spelling.isWait ? next : open).first(where: spelling.matches)
     }
 
     mutating func runShown(_ number: Int, spectator: Spectator? = nil) -> [Effect] {

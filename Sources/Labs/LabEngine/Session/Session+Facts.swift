@@ -18,21 +18,24 @@ extension Session {
         return trial.hasPassed(step: stepNumber)
     }
 
-    /// What a `:check` would find now; it awards nothing.
-    package var currentVerdicts: [Verdict] { evaluateParts() }
+    /// What a `:check` would find now; it awards nothing. Advice that the learner may not see yet is left out.
+    package var currentVerdicts: [Verdict] { evaluateParts(explains: showsAdvice) }
 
-    /// The same after an input, given the state and the verdicts before it. A check may simulate hours, so checks only
+    /// Like `currentVerdicts`, but with all advice.
+    package var verdictsWithAdvice: [Verdict] { evaluateParts() }
+
+    /// `currentVerdicts` after an input, given the state and the verdicts before it. A check may simulate hours, so checks only
     /// run again if the input changed something.
     package func currentVerdicts(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
         for effect in effects.reversed() {
             switch effect {
             case .entered, .undone: return currentVerdicts
-            case .verdicts(let verdicts): return verdicts
+            case .verdicts(let verdicts), .tried(_, let verdicts): return verdicts
             default: break
             }
         }
         let isSame = state.isUnchanged(since: earlier) && !state.hasSomethingToUndo(since: earlier)
-        return evaluateParts(known: isSame ? known : [])
+        return evaluateParts(known: isSame ? known : [], explains: showsAdvice)
     }
 
     /// Whether a `:check` with these verdicts would add points to the step.
@@ -43,7 +46,7 @@ extension Session {
     package func uncheckedPoints(given verdicts: [Verdict]) -> Int {
         guard verdicts.contains(where: { $0.state == .waiting }) else { return pointsAdded(by: verdicts) }
         var trial: Session = self
-        trial.gradePredictions()
+        _ = trial.settlePredictions(atCheckWith: verdicts)
         return pointsAdded(by: trial.evaluateParts(known: verdicts))
     }
 
@@ -68,19 +71,25 @@ extension Session {
 
     package var hintsShown: [String] { Array(step.hints.prefix(records[current].hintsShown)) }
 
-    /// The first quiz of the step that is not answered right, from 1; the first where all are.
+    /// The first quiz of the step that waits for an answer, from 1; the first if none does.
     package var openQuiz: Int {
-        (records[current].quizzes.firstIndex { $0.state != .right } ?? 0) + 1
+        (records[current].quizzes.firstIndex { $0.state == .open } ?? 0) + 1
     }
 
     package func isAnswered(quiz number: Int) -> Bool {
-        records[current].quizzes[number: number]?.state == .right
+        switch records[current].quizzes[number: number]?.state {
+        case .right, .settled: true
+        case .open, .waiting, nil: false
+        }
     }
 
     /// The answers to the step's questions, in order.
     package var answers: [QuizRecord.State] { records[current].quizzes.map(\.state) }
 
-    /// The first question that waits for an answer before commands can run; nil if there is none.
+    /// The answers to the questions of a step, counted from 1.
+    package func answers(ofStep number: Int) -> [QuizRecord.State] { records[number - 1].quizzes.map(\.state) }
+
+    /// The number of the first prediction that must be made before commands can run; nil if there is none.
     package var predictionToMake: Int? { openPrediction?.number }
 
     /// The revealed answers of the step's blanks, by number.
@@ -88,7 +97,7 @@ extension Session {
         records[current].revealed.reduce(into: [:]) { $0[$1] = answer(to: step.blanks[$1 - 1]) }
     }
 
-    /// Bytes that the session holds in memory, estimated.
+    /// The session's estimated memory use.
     package var heldBytes: Int { Int(state.sandbox.storedBytes) + undoHistory.bytes + journal.bytes }
 
     /// What the next hint and the next revealed blank cost now.

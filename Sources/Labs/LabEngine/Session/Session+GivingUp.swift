@@ -44,7 +44,7 @@ extension Session {
     /// Whether a step has passed or was given up.
     package func hasEnded(step number: Int) -> Bool { hasPassed(step: number) || hasGivenUp(step: number) }
 
-    /// What a front end handles for an input: giving up a step also enters the next one.
+    /// The inputs that a front end sends for one user action: giving up a step also enters the next one.
     package func inputs(for input: Input) -> [Input] {
         input == .giveUp && stepNumber < plan.steps.count ? [input, .next] : [input]
     }
@@ -54,7 +54,7 @@ extension Input {
     var affectsPoints: Bool {
         switch self {
         case .check, .giveUp, .hint, .solution, .reveal, .answer: true
-        case .command, .runShown, .next, .fill, .undo, .replay, .external: false
+        case .command, .runShown, .next, .fill, .undo, .runTry, .restart, .replay, .external: false
         }
     }
 }

@@ -35,7 +35,7 @@ extension Session {
             message: "This goal is optional. You can improve it and check again until you start the next step.")
     }
 
-    /// With three decimals at most: 12, 0.125.
+    /// Formats with at most three decimals: 12, 0.125.
     private static func figure(_ value: Double) -> String {
         let rounded = (value * 1_000).rounded() / 1_000
         return Int(exactly: rounded).map { "\($0)" } ?? "\(rounded)"
@@ -49,7 +49,7 @@ extension Session {
             _ = trial.play(route)
             return trial
         }
-        // From the state that a learner has left, a solution may fail, and reach a value that no passing one can.
+        // Starting from the learner's state, a solution may fail and reach a value that no passing solution can.
         let passing = rules.parNeedsPassing ? ends.filter(\.holdsAllChecks) : []
         for trial in passing.isEmpty ? ends : passing {
             for (index, goal) in step.goals.enumerated() {

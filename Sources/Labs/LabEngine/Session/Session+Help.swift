@@ -37,7 +37,12 @@ extension Session {
         records[current].score.revealSolution()
         let shown = step.solutions.map { NamedSolution(name: $0.name, text: $0.text) }
         var effects: [Effect] = [.solution(shown)]
-        if run { effects += play(step.solutions.first, spectator: spectator) }
+        let route: Route? = step.solutions.first
+        if run, state.tries.start != nil {
+            effects += fromStartOfTries(as: "the solution") { $0.play(route, spectator: spectator) }
+        } else if run {
+            effects += play(route, spectator: spectator)
+        }
         return effects + [.points(points(ofStep: stepNumber))]
     }
 }

@@ -12,7 +12,7 @@ package struct TableRows: Sendable {
     package let columns: [String]
     /// Nil where a document does not have the field.
     package let cells: [[BSONValue?]]
-    /// Including the rows beyond the limit.
+    /// The total number of rows, including those beyond the limit.
     package let count: Int
 
     /// A list gives a row for each entry, and anything else one row. Values that are not documents go into a column `value`.
@@ -36,7 +36,7 @@ extension Session {
         plan.steps.prefix(stepNumber).reversed().flatMap(\.pictures) + plan.lab.introPictures
     }
 
-    /// A key of a picture, with this learner's variables.
+    /// The value of a picture's key, with this learner's variables replaced.
     package func setting(_ key: String, of block: ViewBlock) -> String? { block[key].map(plan.replaced) }
 
     /// Evaluates a block's `rows` on a copy of the sandbox; nil if it has none.

@@ -1,15 +1,22 @@
 import LabFormat
 package import LabSandbox
+import SimKernel
 
 /// What front ends may show of the current step. None of it affects a verdict or the journal.
 extension Session {
     /// The sandbox after the step's set-up.
     package var stepStartSandbox: Sandbox { stepStart.sandbox }
 
+    /// The virtual time at which the step's set-up began.
+    package var secondsBeforeStep: Double {
+        let last: JournalLine? = current == 0 ? nil : journal.lines.last { $0.record.step < stepNumber }
+        return min(last?.record.now.inSeconds ?? 0, stepStart.now.inSeconds)
+    }
+
     /// The step's quantities in another sandbox, such as a frame of a playback. It runs each check that has one.
     package func quantities(in sandbox: Sandbox) -> [Quantity] {
         let evaluator = CheckEvaluator(shell: state.checker, sandbox: sandbox, start: stepStart.sandbox)
-        return step.checks.compactMap(evaluator.quantity)
+        return step.checks.compactMap { evaluator.quantityWithoutForks(of: $0) ?? evaluator.quantity(of: $0) }
     }
 
     /// Whether the learner has made a mistake in this step. Before that, the author's advice would give the solution away.
@@ -17,7 +24,7 @@ extension Session {
         records[current].hasFailedCheck || state.invariants.broken.contains { $0 != nil }
     }
 
-    /// The methods that change something, that the step's solutions use, and that the step does not show in this mode.
+    /// The write methods that the step's solutions use but that the step does not show in this mode.
     ///
     /// They are written as in code: `sh.addShard`, or `.createIndex` for a method of a collection or a session. Nothing
     /// is hidden once the step has passed or its solution has been shown.

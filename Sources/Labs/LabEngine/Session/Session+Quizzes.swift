@@ -7,11 +7,11 @@ extension Session {
         guard let quiz = step.quizzes[number: number] else {
             return [noSuch("question", number, of: step.quizzes.count)]
         }
+        if quiz.predict, rules.settlesPredictions { return predict(text, in: quiz) }
         if isAnswered(quiz: number) { return [.refused("Question \(number) is already answered.", .check)] }
         switch quiz.response {
         case .options(let options): return choose(text, of: options, in: quiz)
         case .expression(let source, let within) where rules.comparesAnswersByValue:
-            if quiz.isGradedAtCheck { return predict(text, source, in: quiz) }
             guard let value = state.evaluator(stepStart).value(source) else { return [Self.noValueYet] }
             return grade(quiz, judge(text, .value(value, within: within), in: quiz))
         case .text(let spellings) where rules.comparesAnswersByValue:
@@ -22,19 +22,19 @@ extension Session {
     }
 
     private mutating func choose(_ text: String, of options: [QuizOption], in quiz: QuizPlan) -> [Effect] {
-        guard let chosen = Answers.options(text, of: options.count) else {
-            return [
-                .refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)
-            ]
-        }
+        guard let chosen = Answers.options(text, of: options.count) else { return [Self.invalidChoice(text, options)] }
         var why = chosen.map { options[$0 - 1] }.filter { !$0.right }.map(\.why)
         if why.isEmpty, chosen != quiz.rightOptions { why = ["At least one more option is correct."] }
         return grade(quiz, right: chosen == quiz.rightOptions, why: why)
     }
 
+    static func invalidChoice(_ text: String, _ options: [QuizOption]) -> Effect {
+        .refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)
+    }
+
     private static let noValueYet = Effect.refused("The answer depends on the step's commands. Run them first.", nil)
 
-    private func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
+    func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
         let whole = expected.judge(text, question: quiz.ask, style: plan.lab.numberStyle)
         // Only the right answer tells `:answer 1 server` from `:answer 1 shard-02`, where 1 is the question's number.
         let rest = String(text.dropFirst(2))
@@ -45,16 +45,7 @@ extension Session {
         return unnumbered.problem == nil ? unnumbered : whole
     }
 
-    private mutating func predict(_ text: String, _ source: String, in quiz: QuizPlan) -> [Effect] {
-        // Finding the answer's type means playing the solution, which is too slow to do for every plain number.
-        if Double(text) == nil, let value = valueAfterSolution(source) {
-            let judgement = judge(text, .value(value, within: nil), in: quiz)
-            if judgement.problem != nil { return grade(quiz, judgement) }
-        }
-        return wait(for: quiz, with: text)
-    }
-
-    private mutating func grade(_ quiz: QuizPlan, _ judgement: ExpectedAnswer.Judgement) -> [Effect] {
+    mutating func grade(_ quiz: QuizPlan, _ judgement: ExpectedAnswer.Judgement) -> [Effect] {
         if let problem = judgement.problem { return [.refused("\(problem) No points were deducted.", nil)] }
         return grade(quiz, right: judgement == .right, why: [])
     }
@@ -65,7 +56,7 @@ extension Session {
         let value = state.evaluator(stepStart).value(source)
         let style = plan.lab.numberStyle
         let text = rules.readsGroupedDigits && value?.string == nil && style == .point ? Answers.ungrouped(text) : text
-        if quiz.isGradedAtCheck { return wait(for: quiz, with: text) }
+        if quiz.predictsValue { return wait(for: quiz, with: text) }
         guard let value else { return [Self.noValueYet] }
         if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil, style.readings(of: text).isEmpty {
             return [
@@ -84,36 +75,36 @@ extension Session {
         return [.answered(quiz: quiz.number, right: right, why: why)]
     }
 
-    /// Grades predictions of a value once the sandbox can give it.
-    mutating func gradePredictions() {
+    /// The rule of earlier behaviours: a check grades predictions of a value, and asks wrong ones again.
+    mutating func gradePredictionsBySpelling() {
         for quiz in step.quizzes {
             guard case .waiting(let text) = records[current].quizzes[quiz.number - 1].state,
                 case .expression(let source, let within) = quiz.response,
                 let value = state.evaluator(stepStart).value(source)
             else { continue }
-            if rules.comparesAnswersByValue {
-                // A prediction that turns out to be unreadable is asked again, at no cost.
-                records[current].quizzes[quiz.number - 1].state = .open
-                _ = grade(quiz, judge(text, .value(value, within: within), in: quiz))
-            } else {
-                let isRight = Answers.matches(text, value, within: within, style: plan.lab.numberStyle)
-                _ = grade(quiz, right: isRight, why: [])
-            }
+            let isRight = Answers.matches(text, value, within: within, style: plan.lab.numberStyle)
+            _ = grade(quiz, right: isRight, why: [])
         }
     }
 
     /// The first question that is asked before the commands and has no answer yet.
     var openPrediction: QuizPlan? {
-        step.quizzes.first { $0.predict && !records[current].quizzes[$0.number - 1].tried }
+        step.quizzes.first { quiz in
+            // Earlier behaviours locked the shell for every prediction, but had none that named an experiment.
+            let locks: Bool = rules.settlesPredictions || quiz.experiment.isNamed ? quiz.locksShell : quiz.predict
+            return locks && !records[current].quizzes[quiz.number - 1].tried
+        }
     }
 
-    /// Answers a quiz with the value that the sandbox gives.
+    /// Answers a quiz correctly, with the value that the sandbox gives.
     mutating func answerRight(_ quiz: QuizPlan) -> [Effect] {
+        let waits: Bool = rules.settlesPredictions ? quiz.predict : quiz.predictsValue
+        if rules.settlesPredictions, answers[quiz.number - 1] != .open { return [] }
         guard let text = rightAnswer(to: quiz) else { return [] }
-        return quiz.isGradedAtCheck ? wait(for: quiz, with: text) : grade(quiz, right: true, why: [])
+        return waits ? wait(for: quiz, with: text) : grade(quiz, right: true, why: [])
     }
 
-    private mutating func wait(for quiz: QuizPlan, with text: String) -> [Effect] {
+    mutating func wait(for quiz: QuizPlan, with text: String) -> [Effect] {
         records[current].quizzes[quiz.number - 1].state = .waiting(text)
         records[current].quizzes[quiz.number - 1].tried = true
         return [.answered(quiz: quiz.number, right: nil, why: [])]
@@ -124,25 +115,29 @@ extension Session {
         switch quiz.response {
         case .options: quiz.rightOptions.map { String($0) }.joined(separator: ",")
         case .text(let spellings): spellings.first
-        case .expression(let source, _) where quiz.isGradedAtCheck: valueAfterSolution(source)?.answerText
+        case .expression(let source, _) where quiz.predictsValue: solvedValue(source, of: quiz, from: state)?.answerText
         case .expression(let source, _): state.evaluator(stepStart).value(source)?.answerText
         }
     }
 
-    /// The value of an expression after the step's first solution, which is played on a copy.
-    private func valueAfterSolution(_ source: String) -> BSONValue? {
-        let solved = afterSolution(from: state)
+    /// The value with which the step's first solution, played on a copy, settles a prediction.
+    func solvedValue(_ source: String, of quiz: QuizPlan, from state: SessionState) -> BSONValue? {
+        let solved = afterSolution(from: state, until: quiz)
         return solved.state.evaluator(solved.stepStart).value(source)
     }
 
     /// The session after the commands of the step's first solution, played from a state.
-    private func afterSolution(from state: SessionState) -> Session {
+    ///
+    /// - Parameter prediction: If given, the solution stops once this prediction's experiment has run.
+    private func afterSolution(from state: SessionState, until prediction: QuizPlan? = nil) -> Session {
         var trial = self
         trial.state = state
-        for index in trial.records[current].quizzes.indices { trial.records[current].quizzes[index].tried = true }
+        trial.records[current].quizzes = step.quizzes.map { _ in QuizRecord(state: .right, tried: true) }
         let moves = step.moves(step.solutions.first).filter { if case .answer = $0 { false } else { true } }
         for move in moves {
             if let input = trial.input(for: move) { _ = trial.perform(input) }
+            guard let prediction, case .command(let text) = move else { continue }
+            if trial.hasRunExperiment(of: prediction, with: CommandSpelling(text)) { break }
         }
         return trial
     }
@@ -162,8 +157,13 @@ extension Session {
                 .quiz, quiz.ask, state, points: points, of: quiz.points,
                 reasons: detail.isEmpty ? [] : [Reason(notes: detail)])
         }
+        if quiz.isOptional, rules.settlesPredictions {
+            var optional: Verdict = verdict(.holds)
+            optional.isOptional = true
+            return optional
+        }
         return switch record.state {
-        case .right: verdict(.holds, points: record.value(of: quiz.points))
+        case .right, .settled: verdict(.holds, points: record.value(of: quiz.points))
         case .open: verdict(.fails, record.tried ? "not answered correctly yet" : "not answered yet")
         case .waiting: verdict(.waiting, "the result is not available yet")
         }

@@ -16,7 +16,7 @@ extension Session {
         if !step.goals.isEmpty { records[index].pars = pars() }
     }
 
-    /// Enters the next step once this one has ended; a step without anything to check passes by this.
+    /// Enters the next step once this one has ended. A step with nothing to check passes at this point.
     mutating func enterNext() -> [Effect] {
         var effects: [Effect] = []
         if step.isReading, !records[current].score.passed { effects += check() }

@@ -1,5 +1,5 @@
 extension Session {
-    /// Restores the state from before the last `count` inputs that changed it; points, tries and reveals stay.
+    /// Restores the state from before the last `count` inputs that changed it; points, answers and reveals stay.
     mutating func undo(_ count: Int) -> [Effect] {
         guard let earlier = undoHistory.take(count) else {
             let possible = undoHistory.count
@@ -9,9 +9,25 @@ extension Session {
                     "Cannot undo \(count) inputs: this step has only \(possible) to undo.", .undo(atMost: possible))
             ]
         }
-        state = earlier.state
+        restore(earlier.state)
+        return [.undone(inputs: earlier.inputs)]
+    }
+
+    /// Returns to the step's starting state, as one more input to undo.
+    mutating func restart() -> [Effect] {
+        guard let last = undoHistory.lastInput, last != Input.restart.line() else {
+            return [.refused("This step is already at its start.", nil)]
+        }
+        let before: SessionState = state
+        restore(stepStart)
+        undoHistory.remember(before, before: state, after: Input.restart.line())
+        undoHistory.extendLast(from: stepStart, to: before)
+        return [.undone(inputs: ["all changes in this step"])]
+    }
+
+    mutating func restore(_ earlier: SessionState) {
+        state = earlier
         state.closeConnections()
         applyRules()
-        return [.undone(inputs: earlier.inputs)]
     }
 }

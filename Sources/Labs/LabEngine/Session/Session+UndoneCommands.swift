@@ -2,8 +2,8 @@ import LabShell
 
 /// A command that exceeded the step or memory limit was undone, so a replay need not compute it again.
 ///
-/// The journal's word is enough for that. A line that falsely claims it gives the state of a journal without the line, and
-/// its record is compared with that state like any other.
+/// The journal can be trusted on this: a line that falsely claims it leaves the state unchanged, and its record is
+/// compared with that state like any other.
 extension Session {
     /// Appends the line of an undone command without running it; nil for any other line.
     mutating func skipIfUndone(_ line: JournalLine) -> [Effect]? {
@@ -20,7 +20,7 @@ extension JournalLine {
         guard record.undone == true else { return nil }
         switch input {
         case .command(let text): return [.error(.undoneEarlier, source: text)]
-        case .runShown: return [.error(.undoneEarlier, source: "")]
+        case .runShown, .runTry: return [.error(.undoneEarlier, source: "")]
         default: return nil
         }
     }

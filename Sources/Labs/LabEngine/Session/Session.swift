@@ -71,8 +71,9 @@ package struct Session: Sendable {
         try enter(0)
     }
 
-    /// Continues a session whose current step has passed in another edition of the lab, which must decide the same up to
-    /// the end of that step. The step's invariants stay those of the earlier edition, so the next one must be entered.
+    /// Continues a session whose current step has passed in another edition of the lab, which must have the same logic
+    /// up to the end of that step. The step keeps the earlier edition's invariants, so the caller must enter the next
+    /// step.
     init(continuing earlier: Session, in edition: LabEdition) throws(SessionError) {
         let mode = earlier.plan.mode
         let identity = earlier.identity
@@ -105,7 +106,7 @@ package struct Session: Sendable {
         return effects
     }
 
-    /// What each input does.
+    /// Performs an input without recording it in the journal.
     mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
@@ -122,6 +123,8 @@ package struct Session: Sendable {
         case .reveal(let number): reveal(number)
         case .answer(let number, let text): answer(number, text)
         case .undo(let count): undo(count)
+        case .runTry(let text): runTry(text, spectator: spectator)
+        case .restart: restart()
         case .replay: [.refused("A replay can only start when an attempt is resumed.", nil)]
         case .external(let events): run(events)
         }

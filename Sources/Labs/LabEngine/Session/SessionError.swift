@@ -14,7 +14,7 @@ package enum SessionError: Error, Sendable, Hashable, CustomStringConvertible {
     /// The solution of a step that is to be skipped does not pass it.
     case unsolved(lab: String, line: Int, step: Int, message: String)
 
-    /// What is wrong, for any front end.
+    /// The error message, suitable for any front end.
     package var message: String {
         switch self {
         case .noValue(let variable):

@@ -8,7 +8,7 @@ struct StepRecord: Sendable, Hashable {
     var quizzes: [QuizRecord]
     /// What the best solution reaches at each goal; nil where no solution gives a number.
     var pars: [Double?] = []
-    /// What a journal of another behaviour says of it, once it has passed there.
+    /// The result recorded in a journal of another behaviour, if the step passed there.
     var kept: KeptPass?
     /// Whether the next step starts from the reference state instead of the learner's.
     var continuesFromReference = false
@@ -24,15 +24,18 @@ struct StepRecord: Sendable, Hashable {
 package struct QuizRecord: Sendable, Hashable {
     package enum State: Sendable, Hashable {
         case open
-        /// A prediction that the next `:check` settles.
+        /// A prediction whose experiment has not run yet.
         case waiting(String)
         case right
+        case settled(PredictionResult)
     }
 
     var state = State.open
     var wrongTries = 0
     /// Whether the quiz has been answered, right or wrong; after a prediction the step's commands may run.
     var tried = false
+    /// Whether a command has changed something since the prediction was made.
+    var hasWorkedSince = false
 
     /// Each wrong try halves what the quiz is worth, rounded down.
     func value(of points: Int) -> Int {

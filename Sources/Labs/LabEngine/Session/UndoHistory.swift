@@ -6,19 +6,20 @@ import ShardCluster
 struct UndoHistory: Sendable {
     /// The most states to keep. Beyond it the second-oldest is dropped, so that the start of the step can always be restored.
     static let limit = 200
-    /// Bytes that all states may hold in addition to the present one; beyond it the same are dropped.
+    /// The memory limit for all saved states, excluding the current one. Beyond it the second-oldest is dropped.
     static let limitBytes = 256 << 20
 
     private let limitBytes: Int
     private var states: [SessionState] = []
-    /// The inputs that followed them.
+    /// The input that followed each state.
     private var inputs: [String] = []
-    /// What each state holds alone.
+    /// The bytes that only each state retains.
     private var sizes: [Int] = []
 
     init(limitBytes: Int = UndoHistory.limitBytes) { self.limitBytes = limitBytes }
 
     var count: Int { states.count }
+    var lastInput: String? { inputs.last }
     var bytes: Int { sizes.reduce(0, +) }
 
     /// Keeps the state from before an input that led to `present`.
@@ -68,7 +69,7 @@ struct UndoHistory: Sendable {
 }
 
 extension SessionState {
-    /// Bytes of documents and values that an earlier state holds alone, estimated by what was written since.
+    /// Bytes of documents and values that only an earlier state retains, estimated from what was written since.
     fileprivate func replacedBytes(since earlier: SessionState) -> Int {
         let written = sandbox.cluster.writtenBytes - earlier.sandbox.cluster.writtenBytes
         return max(0, Int(written)) + max(0, shell.copiedBytes(since: earlier.shell))

@@ -40,11 +40,15 @@ extension CheckEvaluator {
         return result
     }
 
+    func text(of value: BSONValue) -> String {
+        if case .double(let number) = value { numberStyle.text(number) } else { value.answerText }
+    }
+
     private func text(of source: String, constants: String) -> Result<String, EvaluationError> {
         // One failing constant must not break an expression that does not use it.
         let scoped = constants.isEmpty ? nil : value("(() => {\n\(constants)\nreturn (\(source))\n})()")
         return (scoped.map(Result.success) ?? result(source)).flatMap { value in
-            let text = if case .double(let number) = value { numberStyle.text(number) } else { value.answerText }
+            let text = text(of: value)
             // `toFixed` turns these into strings.
             guard value.double?.isFinite ?? !["NaN", "Infinity", "-Infinity"].contains(text) else {
                 return .failure(EvaluationError(message: FilledText.notFinite))

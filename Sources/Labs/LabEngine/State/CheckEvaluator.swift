@@ -15,34 +15,37 @@ struct CheckEvaluator {
     let sandbox: Sandbox
     /// The sandbox at the start of the step.
     let start: Sandbox
-    /// For the expressions in texts.
+    /// The variables to replace in the expressions of texts.
     var variables = Substitution.empty
     var numberStyle = NumberStyle.point
 
     /// Which assertions of a check hold, and why others do not.
     struct Outcome {
         let holds: [Bool]
-        /// Without assertions that are false only because of a value that an earlier reason names.
+        /// Omits assertions that are false only because of a value that an earlier reason names.
         let reasons: [Reason]
         let quantity: Quantity?
     }
 
     /// - Parameter measures: Whether to evaluate the check's quantity in the same run.
-    func outcome(of check: CheckPlan, measures: Bool = false) -> Outcome {
+    /// - Parameter explains: False leaves out the reasons, whose values are slow to find, unless the quantity is met.
+    func outcome(of check: CheckPlan, measures: Bool = false, explains: Bool = true) -> Outcome {
         let plan = measures ? check.quantity : nil
         let (outcomes, numbers) = CheckRun.evaluate(
             check.script, measuring: plan?.expressions ?? [], shell: shell, sandbox: sandbox, start: start)
-        let reasons = outcomes.filter { !$0.holds && !$0.isConsequence }.map { outcome in
+        let quantity: Quantity? = plan?.quantity(from: numbers)
+        let explains: Bool = explains || quantity?.isMet == true
+        let reasons = outcomes.filter { explains && !$0.holds && !$0.isConsequence }.map { outcome in
             Reason(
                 assertion: outcome.source, findings: outcome.findings,
                 message: outcome.authorMessage.isEmpty
                     ? nil : filled(outcome.authorMessage, constants: check.constants).markdown)
         }
-        return Outcome(holds: outcomes.map(\.holds), reasons: reasons, quantity: plan?.quantity(from: numbers))
+        return Outcome(holds: outcomes.map(\.holds), reasons: reasons, quantity: quantity)
     }
 
     func quantity(of check: CheckPlan) -> Quantity? {
-        check.quantity == nil ? nil : outcome(of: check, measures: true).quantity
+        check.quantity == nil ? nil : outcome(of: check, measures: true, explains: false).quantity
     }
 
     /// Why a keep is broken; empty while it holds.

@@ -1,7 +1,7 @@
 import BSON
 import Synchronization
 
-/// Holds one copy of each document that it is given, up to a limit.
+/// Interns documents, so that equal ones share memory, up to a size limit.
 final class DocumentPool: Sendable {
     /// Hashes only the first bytes, which hold the `_id`.
     private struct Entry: Hashable {
@@ -17,10 +17,10 @@ final class DocumentPool: Sendable {
         var bytes = 0
     }
 
-    /// For the labs' set-up blocks, which insert mostly the same documents for every learner.
+    /// The pool for the labs' setup blocks, which insert mostly the same documents for every learner.
     static let setup = DocumentPool()
 
-    /// The pool is emptied when it holds more.
+    /// The pool is emptied when it exceeds this size.
     private static let maxBytes = 128 << 20
 
     /// Smaller documents save too little to pay for the lookup.

@@ -1,7 +1,7 @@
 /// Monitors a step's `keep` checks. One that was false once stays broken, until undo restores an earlier state.
 struct InvariantMonitor: Sendable {
     let keeps: [CheckPlan]
-    /// Why each keep broke, by its place; nil while it holds.
+    /// Why each keep broke, by index; nil while it holds.
     private(set) var broken: [[Reason]?]
 
     init(_ keeps: [CheckPlan]) {

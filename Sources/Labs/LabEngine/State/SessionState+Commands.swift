@@ -24,12 +24,12 @@ extension SessionState {
         return (effects, true)
     }
 
-    /// A line such as `undo 2` only lacks its colon.
+    /// Suggests the colon command if a line such as `undo 2` only lacks its colon.
     private static func effect(of error: ShellError, in text: String) -> Effect {
         var error = error
         let words = text.split(whereSeparator: \.isWhitespace)
         if let first = words.first, (TypedLine.inputWords + TypedLine.viewWords).contains(String(first)),
-            !text.contains(where: { $0 == "=" || $0 == "(" })
+            !text.contains(where: { "=({".contains($0) })
         {
             error.remedy = "Did you mean :\(words.joined(separator: " "))?"
         }

@@ -30,10 +30,12 @@ extension SessionState {
         entered = [:]
         written = []
         ranLines = []
+        tries = TryHistory()
         invariants = InvariantMonitor([])
         try setUp(step.setup, of: lab)
         for block in step.given {
-            // Questions and closing words may use it as well; what it does to the sandbox happens once.
+            // Questions and closing texts may use the block too, so it also runs in the checker, on a copy of the
+            // sandbox.
             var copy = sandbox
             try Self.run(block, in: &checker, on: &copy, of: lab)
             try Self.run(block, in: &shellBox.value, on: &sandboxBox.value, of: lab)
@@ -44,6 +46,15 @@ extension SessionState {
     /// Set-up runs in a shell of its own, so that its variables are not the learner's.
     private mutating func setUp(_ actions: [SetupAction], of lab: Lab) throws(SessionError) {
         var shell = checker
+        // Learners cannot change the services and clients that a setup creates, except in a free sandbox.
+        let fixed: Set<String> = sandbox.fixedTraffic
+        let existing: Set<String> = sandbox.platform.traffic.serviceAndClientNames
+        sandbox.fixedTraffic = []
+        defer {
+            if lab.steps.contains(where: { $0.points > 0 }) {
+                sandbox.fixedTraffic = fixed.union(sandbox.platform.traffic.serviceAndClientNames.subtracting(existing))
+            }
+        }
         try DocumentSharing.$current.withValue(DocumentSharing { DocumentPool.setup.intern($0) }) {
             Result { () throws(SessionError) in
                 for action in actions {

@@ -19,7 +19,15 @@ package struct SessionState: Sendable {
     /// Indices of the step's fill blocks whose file has been written.
     var written: Set<Int> = []
     /// Numbers of the step's shown commands that have been run.
-    var ranLines: Set<Int> = []
+    var ranLines: Set<Int> {
+        get { historyBox.value.ranLines }
+        set { historyBox.value.ranLines = newValue }
+    }
+    package internal(set) var tries: TryHistory {
+        get { historyBox.value.tries }
+        set { historyBox.value.tries = newValue }
+    }
+    var historyBox = CopyOnWrite(History())
     var invariants = InvariantMonitor([])
     /// The driver port's connections, oldest first.
     var connections: [ExternalConnection] = []
@@ -31,13 +39,18 @@ package struct SessionState: Sendable {
     }
     var checkerBox: CopyOnWrite<Shell>
 
+    struct History: Sendable {
+        var ranLines: Set<Int> = []
+        var tries = TryHistory()
+    }
+
     package var now: Micros { sandbox.now }
     package var database: String { shell.database }
 
-    /// The sandbox's state. Shell variables are left out: they affect no verdict except through the sandbox.
+    /// Hashes the sandbox's state. Shell variables are left out: they affect no verdict except through the sandbox.
     func stateHash() -> UInt64 { sandbox.stateHash() }
 
-    /// Whether a command since an earlier state did more than read or fail at once.
+    /// Whether a command since an earlier state did more than read or fail immediately.
     func hasSomethingToUndo(since earlier: SessionState) -> Bool {
         let (calls, before) = (shell.calls, earlier.shell.calls)
         return changes(since: earlier) != nil || calls.possibleWrites != before.possibleWrites
@@ -45,7 +58,8 @@ package struct SessionState: Sendable {
             || !invariants.isUnchanged(since: earlier.invariants)
     }
 
-    /// Whether nothing but a command's latency has passed since an earlier state, in the background as well.
+    /// Whether nothing has changed since an earlier state, even in the background, apart from time for a command's
+    /// latency.
     func isUnchanged(since earlier: SessionState) -> Bool {
         !hasWaited(since: earlier) && shell.isUnchanged(since: earlier.shell)
             && sandbox.contentsHash() == earlier.sandbox.contentsHash() && entered == earlier.entered

@@ -1,12 +1,12 @@
 import Hashing
 
-/// How the work on a submission went, from its inputs. Times are the learner's clock, in seconds since 1970.
+/// Statistics on a submission, derived from its inputs. Times are the learner's clock, in seconds since 1970.
 package struct Activity: Sendable, Hashable, Codable {
     /// When the first and the last input arrived, and when the points that count were reached.
     package var began: Int64?
     package var ended: Int64?
     package var reached: Int64?
-    /// Seconds between inputs; longer pauses than `maxPauseSeconds` do not count.
+    /// The total seconds between inputs, excluding pauses longer than `maxPauseSeconds`.
     package var worked: Int64
     /// Whether the clock went back by more than a minute between two inputs.
     package var clockWentBack: Bool
@@ -17,9 +17,9 @@ package struct Activity: Sendable, Hashable, Codable {
     package var givenUpSteps: Int?
     /// Commands that differ from those that the lab shows or names as solutions. A run of external commands counts once.
     package var ownCommands: Int
-    /// The parts that failed at a `:check` at least once, in the order of the lab.
+    /// The parts that failed at a `:check` at least once, sorted by step and id.
     package var failures: [Failure]
-    /// The same for files with the same inputs, and for files in which these arrived at the same times, too.
+    /// A hash of the inputs, and one of the inputs with their arrival times.
     package var inputsHash: String
     package var timedInputsHash: String
     /// The points after each input that changed them, so that late work can be told apart.
@@ -27,10 +27,10 @@ package struct Activity: Sendable, Hashable, Codable {
 
     package struct Failure: Sendable, Hashable, Codable {
         package var step: Int
-        /// Such as `check-2`.
+        /// The part's id, such as `check-2`.
         package var part: String
         package var title: String
-        /// How many checks it failed at.
+        /// The number of `:check` runs at which it failed.
         package var times: Int
         /// Whether it held at the last check of its step.
         package var solved: Bool
@@ -123,7 +123,7 @@ extension LabPlan {
             }.map(Self.compared))
     }
 
-    /// A command without the differences that typing it makes: white space and the semicolon at its end.
+    /// Normalizes a command for comparison by removing white space and the final semicolon.
     static func compared(_ command: String) -> String {
         let text = command.filter { !$0.isWhitespace }
         return text.hasSuffix(";") ? String(text.dropLast()) : text

@@ -1,7 +1,7 @@
 /// The help that a learner took in one attempt.
 package struct HelpTaken: Sendable, Hashable, Codable {
     package var mode: String
-    /// From 1.
+    /// The attempt's number, from 1.
     package var attempt: Int
     package var practice: Bool
     package var hints: Int

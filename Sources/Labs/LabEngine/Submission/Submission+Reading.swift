@@ -43,7 +43,7 @@ package enum SubmissionError: Error, Sendable, Hashable, CustomStringConvertible
     case altered
     case unreadableLine(Int)
 
-    /// Whether the file holds nothing of a submission, so that it may lie beside them for another reason.
+    /// Whether the file is not a submission at all, and so may be an unrelated file in the same folder.
     package var isStray: Bool {
         switch self {
         case .notASubmission, .empty, .otherKind: true

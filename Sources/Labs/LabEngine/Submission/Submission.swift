@@ -1,14 +1,14 @@
 /// A learner's work in one file: header, all inputs with their recorded effects, and a digest.
 ///
-/// The file has a JSON object a line: the head, the journal's lines, and the seal.
+/// The file has one JSON object per line: the head, the journal's lines, and the seal.
 package struct Submission: Sendable, Hashable {
     package static let format = "shardlab submission"
     package static let version = 1
-    /// Bytes that a file may have: a full journal, the lab's texts, head and seal.
+    /// The maximum file size: a full journal, the lab's texts, head and seal.
     package static let limitBytes = Journal.limitBytes + (2 << 20)
 
     package var header: JournalHeader
-    /// The name under which work was handed in that was recorded without one.
+    /// The name given at submission to work that was recorded without one.
     package var name: String?
     /// The lab as the learner played it; nil in downloads from a server, for uploaded labs, and in files of 0.1.0.
     package var edition: LogicTexts?

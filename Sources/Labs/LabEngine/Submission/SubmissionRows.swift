@@ -1,9 +1,9 @@
 /// Finds the rows of a submission in a file, however an editor or a mail program saved it.
 ///
-/// Line ends, a byte order mark, UTF-16, empty lines, quotation marks of a mail and text around the submission change
-/// nothing: the digest covers the rows alone.
+/// Line endings, a byte order mark, UTF-16, empty lines, e-mail quoting and text around the submission are ignored: the
+/// digest covers only the rows.
 enum SubmissionRows {
-    /// From the head to the seal.
+    /// Returns the rows from the head to the seal.
     static func find(in bytes: [UInt8]) throws(SubmissionError) -> [Substring] {
         if let kind = otherKind(bytes) { throw .otherKind(kind) }
         let text = text(bytes)
@@ -23,7 +23,7 @@ enum SubmissionRows {
         return Array(found)
     }
 
-    /// What a file is that cannot hold a submission's text.
+    /// Names the type of a file that cannot be a submission, such as "a PDF".
     private static func otherKind(_ bytes: [UInt8]) -> String? {
         let kinds: [(start: [UInt8], name: String)] = [
             (Array("PK\u{3}\u{4}".utf8), "a zip archive or an office document"), ([0x1F, 0x8B], "a gzip archive"),
@@ -51,7 +51,7 @@ enum SubmissionRows {
         return String(decoding: units, as: UTF16.self)
     }
 
-    /// A row without white space around it and without the marks of a quoted mail.
+    /// A row without surrounding white space and e-mail quote markers.
     private static func unquoted(_ row: Substring) -> Substring {
         var row = row.drop { $0 == ">" || $0.isWhitespace }
         while row.last?.isWhitespace == true { row.removeLast() }

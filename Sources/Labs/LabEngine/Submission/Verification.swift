@@ -10,7 +10,7 @@ package struct Verification: Sendable, Hashable, Codable {
     package var learner: String?
     /// The name that the work was recorded under, if it was handed in under another.
     package var recordedAs: String?
-    /// From 2 where the learner began the lab again.
+    /// The attempt's number, from 2; nil for the first attempt.
     package var attempt: Int?
     package var mode: String?
     package var behaviour: Int?
@@ -22,7 +22,7 @@ package struct Verification: Sendable, Hashable, Codable {
     package var points: Int?
     package var of: Int?
     package var steps: [StepResult]?
-    /// Wall time of the last input in seconds since 1970, as the learner's machine had it.
+    /// Wall time of the last input in seconds since 1970, by the learner's clock.
     package var lastInput: Int64?
     package var activity: Activity?
 
@@ -56,14 +56,15 @@ package struct Grading: Sendable {
     package var verification: Verification
     /// Nil if it was refused before a lab was needed.
     package var source: String?
-    /// The file holds nothing of a submission.
+    /// True if the file is not a submission at all.
     package var isStray = false
 }
 
 extension Grading {
     /// Replays a file against the editions that `find` gives for its header, the preferred one first.
     ///
-    /// The first in which it earns what it claims counts. If there is none, the reason is that of the first edition.
+    /// The first edition in which it earns the claimed points is used. If there is none, the reason is that of the
+    /// first edition.
     package init(_ bytes: [UInt8], find: (JournalHeader) -> [GradingEdition]) {
         let submission: Submission
         do {

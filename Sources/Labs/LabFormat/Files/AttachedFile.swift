@@ -35,7 +35,7 @@ package struct AttachedFile: Sendable, Hashable, Codable {
         lab.utf8.lastIndex(of: Byte.slash).map { "\(lab[..<$0])/\(path)" } ?? path
     }
 
-    /// Whether reading the file again would give the same result. Only looks at the metadata of an unchanged file.
+    /// Whether reading the file again would give the same result. Reads only the metadata of an unchanged file.
     package func isUnchanged(in files: LabFiles) -> Bool {
         let present = files.attachedFile(path)
         return problem == nil ? present.hash == hash : present.problem == problem

@@ -17,7 +17,7 @@ package struct LabFiles: Sendable {
     /// The files in memory.
     private let paths: [String]
 
-    /// For a text that has no folder.
+    /// Used for a text that is not in a folder. Every lookup fails.
     package static let empty = LabFiles { _ in nil }
 
     /// Files in memory; `bytes` receives a normalised path. `paths` are only used for suggestions.

@@ -3,7 +3,7 @@ extension ImageProblem {
     private static let copyHere =
         "Copy the image into the folder of this file, and use a path such as `images/name.png`"
 
-    /// What lint says about the image at `path`.
+    /// The lint message and remedy for the image at `path`.
     func words(_ path: String, suggestion: String? = nil) -> (message: String, remedy: String) {
         let name = "`\(path.count > 80 ? path.prefix(77) + "..." : path[...])`"
         switch self {

@@ -4,14 +4,14 @@ package enum ImageProblem: Error, Sendable, Hashable {
     case address
     case file(LabFiles.Problem)
     case empty
-    /// With what the file is, such as "a GIF image", if that is known.
+    /// The payload names the format if it is known, such as "a GIF image".
     case otherFormat(String?)
     /// A text that stands in for a file that Git LFS has not downloaded.
     case largeFilePointer
     case truncated
     case damaged
     case tooManyPixels(width: Int, height: Int)
-    /// Beyond the limits for all images of a Markdown file.
+    /// The images of one Markdown file exceed the limit on their number or total size.
     case tooMany
     case tooLargeTogether
     /// `reason` follows the file's name.
@@ -25,7 +25,7 @@ package enum ImageProblem: Error, Sendable, Hashable {
         (0, Array("MM\0*".utf8), "a TIFF image"), (0, [0x1F, 0x8B], "compressed with gzip"),
     ]
 
-    /// For a file in none of the supported formats.
+    /// Classifies a file that is in none of the supported formats.
     init(unknown bytes: [UInt8]) {
         if bytes.isEmpty {
             self = .empty

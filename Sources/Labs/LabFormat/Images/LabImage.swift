@@ -1,6 +1,6 @@
 import Foundation
 
-/// What a page needs to know of an image before it has loaded.
+/// What a page needs to know about an image before it has loaded.
 package struct ImageInfo: Sendable, Hashable {
     package enum Format: String, Sendable, Hashable {
         case png

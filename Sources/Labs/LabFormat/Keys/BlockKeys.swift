@@ -17,6 +17,7 @@ extension BlockKind {
         case .step: .step
         case .quiz: .quiz
         case .goal: .goal
+        case .controls: .controls
         case .quantity: .quantity
         case .enhancement: .enhancement
         case .chart: .chart
@@ -57,7 +58,11 @@ extension KeySet {
             YAMLKey("answer", .expression, "An expression whose value is the right answer."),
             YAMLKey("text", .either([.prose, .list(.prose)]), "The right answer as plain text, or its spellings."),
             YAMLKey("within", .number(atLeast: 0), "How far off a number may be.", appliesTo: "answer"),
-            YAMLKey("predict", .flag, "Asks the question before the commands."),
+            YAMLKey("predict", .flag, "Asks the question before an experiment, and judges it afterwards."),
+            YAMLKey("when", .expression, "An expression that becomes true at the event that settles a prediction."),
+            YAMLKey("after", .expression, "The command that runs a prediction's experiment."),
+            YAMLKey("result", .prose, "A few words on what happened, shown beside the prediction."),
+            YAMLKey("explain", .prose, "The explanation of a prediction's result."),
         ], exactlyOne: ["options", "answer", "text"])
 
     private static let option = KeySet(

@@ -22,7 +22,10 @@ extension KeySet {
                 "variables", .dictionary(.mapping(variable), names: "^[A-Za-z_][A-Za-z0-9_]*$"),
                 "Values that are drawn from the learner's seed. Insert one with `${name}`."),
             YAMLKey("concepts", .list(.mapping(concept)), "Terms that are explained before the first step."),
-            YAMLKey("prerequisites", .list(.text), "The ids of labs to take first, as `topic/name`."),
+            YAMLKey("rules", .list(.prose), "About three sentences to remember, shown when the lab is finished."),
+            YAMLKey(
+                "commands", .list(.mapping(command)), "The real commands that the lab teaches, shown with its rules."),
+            YAMLKey("prerequisites", .list(.text), "The ids of the labs that this one builds on, as `topic/name`."),
             .description,
             YAMLKey("scene", .registered(.scene), "The scene for steps that do not specify one."),
             .language,
@@ -34,6 +37,13 @@ extension KeySet {
         [
             YAMLKey("term", .prose, "The term to explain.", required: "Add the term to explain: `term: ...`"),
             YAMLKey("means", .prose, "Its definition.", required: "Add its definition: `means: \"...\"`"),
+        ])
+
+    private static let command = KeySet(
+        "a command",
+        [
+            YAMLKey("command", .text, "The command as it is typed.", required: "Add the command: `command: '...'`"),
+            YAMLKey("means", .prose, "What it does.", required: "Say what it does: `means: \"...\"`"),
         ])
 
     private static let variable = KeySet(

@@ -26,7 +26,7 @@ package indirect enum ValueKind: Sendable {
     case dictionary(ValueKind, names: String? = nil)
     /// One of several kinds that differ in shape, such as a text or a list of texts.
     case either([ValueKind])
-    /// A value that a module above this one defines and checks.
+    /// A value that a higher-level module defines and checks.
     case registered(Registry)
 
     package enum Registry: Sendable {

@@ -3,8 +3,8 @@ import Foundation
 extension Library {
     /// Reads the Markdown files of a labs folder: `root/<topic>/*.md` and `root/courses/*.md`.
     ///
-    /// A file that cannot be read becomes a diagnostic. Throws only if the folder itself cannot be read.
-    /// `unsaved` takes the place of the file with its topic and name, which need not exist.
+    /// A file that cannot be read becomes a diagnostic. Throws only if the folder itself cannot be read. `unsaved`
+    /// replaces the file with its topic and name, which need not exist.
     package static func load(root: String, unsaved: File? = nil) throws -> Library {
         let manager = FileManager.default
         var files: [File] = unsaved.map { [$0] } ?? []

@@ -1,6 +1,6 @@
 /// Finds invisible characters that are never intended, or that are next to Markdown syntax.
 enum InvisibleMarks {
-    /// `reported` are the diagnostics of reading the file, which may name some of them.
+    /// `reported` are the parser's diagnostics, whose positions are not reported again.
     static func check(_ source: LabSource, beside reported: [Diagnostic], _ findings: Findings) {
         guard source.invisible(in: source.bytes.indices) != nil else { return }
         var known = Set(reported.map { SourcePosition(line: $0.line, column: $0.column) })
@@ -40,7 +40,7 @@ extension LabSource {
         return (2...lineCount).first(where: isRule)
     }
 
-    /// Whether a line holds `---` and nothing that can be seen after it.
+    /// Whether a line contains `---` followed by nothing visible.
     func isRule(_ number: Int) -> Bool {
         let line = line(number)
         guard hasText("---", at: line.lowerBound), line.count >= 3 else { return false }

@@ -21,7 +21,7 @@ struct LintedLab {
     /// The metrics that pictures can show; nil leaves them unchecked.
     var metrics: [KnownMetric]?
     var files = LabFiles.empty
-    /// Listed once for all rules.
+    /// The lab's texts, collected once for all rules.
     var texts: [LabText] = []
 
     var source: LabSource { findings.source }
@@ -33,7 +33,8 @@ package struct LibraryIndex: Sendable {
     /// Only those of the linted folder; an id is repeated if several files define it.
     package let enhancements: [String]
     package var outer = OuterFolders.empty
-    /// By file: `topic/name`, `topic/enhancements` or `courses/name`. Nil leaves links to other files unchecked.
+    /// The anchors by file: `topic/name`, `topic/enhancements` or `courses/name`. Nil leaves links to other files
+    /// unchecked.
     package let anchors: [String: FileAnchors]?
 
     package init(labs: [String], enhancements: [String], anchors: [String: FileAnchors]? = nil) {

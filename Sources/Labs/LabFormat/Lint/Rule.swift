@@ -14,7 +14,7 @@ package struct Rule: Sendable, Hashable {
         self.severity = severity
     }
 
-    /// The same rule, for a case that a released version accepted.
+    /// The same rule as a warning, for a case that a released version accepted.
     var asWarning: Rule { Rule(name, at: place, summary, severity: .warning) }
 
     /// Every rule, in the order of Docs/reference/Lint.md.

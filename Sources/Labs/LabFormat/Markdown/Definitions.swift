@@ -22,7 +22,7 @@ final class Definitions {
         }
     }
 
-    /// What a text needs to be parsed alone.
+    /// The definitions and numbering that a text needs in order to be parsed on its own.
     func markdown(for text: String, listStart: Int? = nil) -> String {
         var numbering = Numbering(listStart: listStart)
         var copies: [String] = []

@@ -52,14 +52,15 @@ private struct InfoStringScanner {
 
     private var isAtQuote: Bool { at < end && (source.bytes[at] == Byte.quote || otherClosing != nil) }
 
-    /// What may close a text in apostrophes or typographic quotation marks that begins here.
+    /// The characters that may close a text that starts here with an apostrophe or a typographic quotation mark.
     private var otherClosing: [Unicode.Scalar]? {
         guard at < end else { return nil }
         if source.bytes[at] == Byte.apostrophe { return ["'"] }
         return source.bytes[at] < 0x80 ? nil : TypographicQuotes.closing(Unicode.Scalar(decoding: source.bytes, at: at))
     }
 
-    /// Reads a text in such marks, up to a closing one at the end of a word, or to the end of the line.
+    /// Reads a text in apostrophes or typographic quotes, up to a closing mark at the end of a word, or to the end of
+    /// the line.
     private mutating func otherQuoted(_ closing: [Unicode.Scalar], into info: inout InfoString) -> InfoString.Word {
         info.otherQuote = info.otherQuote ?? at
         at += UTF8.width(Unicode.Scalar(decoding: source.bytes, at: at))

@@ -1,12 +1,13 @@
-/// A file's Markdown with the structure that its author meant, where a character that looks like a space hides it.
+/// A file's Markdown with its intended structure restored where a character that looks like a space breaks it.
 ///
-/// libcmark reads `bytes`, in which spaces stand for such characters. Their number is the same, so positions stay valid.
+/// libcmark reads `bytes`, in which such characters are replaced by spaces. The length is unchanged, so positions stay
+/// valid.
 struct IntendedMarkdown {
     /// An invisible character beside a mark of Markdown's syntax.
     struct Mark: Hashable {
         /// UTF-8 offset in the file.
         let offset: Int
-        /// "after ##"
+        /// The position in words, such as "after ##".
         let place: String
     }
 

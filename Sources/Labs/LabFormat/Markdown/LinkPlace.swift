@@ -32,7 +32,7 @@ package struct FileAnchors: Sendable, Hashable {
         parts = [Part(id: nil, title: nil, subheadings: course.headings)]
     }
 
-    /// Computed on demand, because few files are the target of a link. An id wins over a heading.
+    /// Computed on demand, because few files are the target of a link. An id takes precedence over a heading.
     var places: [String: LinkPlace] {
         var places: [String: LinkPlace] = [:]
         var counts: [String: Int] = [:]

@@ -12,6 +12,8 @@ package enum LinkTarget: Sendable, Hashable {
     case enhancements(topic: String, anchor: String?)
     /// `../courses/name.md`.
     case course(id: String, anchor: String?)
+    /// `scene:router,keys`: the parts of the scene to put in the spotlight.
+    case scene([String])
     /// Any other scheme or file, and paths that leave the labs folder.
     case unsupported
 
@@ -22,6 +24,9 @@ package enum LinkTarget: Sendable, Hashable {
             self = .web(destination)
         } else if lowered.hasPrefix("mailto:") {
             self = .mail(destination)
+        } else if lowered.hasPrefix("scene:") {
+            let names: [Substring] = destination.dropFirst("scene:".count).split { $0 == "," || $0.isWhitespace }
+            self = .scene(names.map(String.init))
         } else {
             let parts = destination.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)
                 .map { $0.removingPercentEncoding ?? String($0) }

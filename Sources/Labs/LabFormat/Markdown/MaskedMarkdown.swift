@@ -38,7 +38,7 @@ struct MaskedMarkdown {
     /// No comment is closed before this offset.
     private var unclosedEnd = 0
 
-    /// In a short text, no block can start.
+    /// `isInline` is for a short text, in which no block can start.
     init(_ source: [UInt8], isInline: Bool = false) {
         self.source = source
         bytes.reserveCapacity(source.count + 16)

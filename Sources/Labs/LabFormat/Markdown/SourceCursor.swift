@@ -17,13 +17,13 @@ struct SourceCursor {
         offset = lines.start(of: number)
     }
 
-    /// Moves past the next such byte, and returns its offset.
+    /// Moves past the next occurrence of a byte, and returns its offset.
     @discardableResult
     mutating func pass(_ byte: UInt8) -> Int {
         pass { $0 == byte }
     }
 
-    /// Returns the offset of the first byte.
+    /// Moves past a text, and returns the offset of its first byte.
     @discardableResult
     mutating func pass(_ text: some Collection<UInt8>) -> Int {
         let start = text.first.map { pass($0) } ?? offset

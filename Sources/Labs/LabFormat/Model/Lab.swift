@@ -1,6 +1,6 @@
 /// A parsed lab: front matter, introduction and steps.
 package struct Lab: Sendable, Hashable {
-    /// Rises only when a lab written for the previous version needs changes.
+    /// Increases only when a lab written for the previous version needs changes.
     package static let formatVersion = 1
 
     /// `topic/name`, from the file's path.
@@ -12,10 +12,10 @@ package struct Lab: Sendable, Hashable {
     /// The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.
     package internal(set) var language: String?
     package internal(set) var author: String?
-    /// The scene of the steps that name none.
+    /// The default scene, for steps that name none.
     package internal(set) var scene: LabReference?
     package internal(set) var difficulty: Difficulty = .beginner
-    /// The learner's minutes; the steps' minutes add up to it.
+    /// The estimated time that a learner needs; the steps' minutes add up to it.
     package internal(set) var minutes: Int = 0
     /// Nil if the value is missing or invalid, which has been reported already.
     var minutesPosition: SourcePosition?
@@ -32,6 +32,7 @@ package struct Lab: Sendable, Hashable {
     /// Whether the front matter could not be read, so that what it declares is not known.
     var isFrontMatterUnread = false
     package internal(set) var concepts: [Concept] = []
+    package internal(set) var summary = LabSummary()
     /// Ids of the labs that come before this one.
     package internal(set) var prerequisites: [LabReference] = []
     /// Everything before the first step.
@@ -68,7 +69,7 @@ package struct SandboxParameter: Sendable, Hashable {
     package let key: String
     package let value: Value
     package let position: SourcePosition
-    /// Where each text of the value is; of equal ones the last.
+    /// The position of each text in the value; the last one if a text is repeated.
     package let places: [String: SourcePosition]
 }
 

@@ -8,6 +8,7 @@ package enum LabNode: Sendable, Hashable {
     case goal(GoalBlock)
     case quiz(QuizBlock)
     case fill(FillBlock)
+    case controls(ControlsBlock)
     case view(ViewBlock)
     case code(CodeBlock)
 }

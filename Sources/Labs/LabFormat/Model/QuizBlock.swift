@@ -5,7 +5,7 @@ package struct QuizBlock: Sendable, Hashable {
         package let right: Bool
         /// Why the option is wrong or right; may be empty for a right one.
         package let why: String
-        /// Whether it stays at the end, for example because it speaks of the others; all others are shuffled.
+        /// Whether it stays at the end when the options are shuffled, for example because it refers to the others.
         package let last: Bool
     }
 
@@ -18,10 +18,24 @@ package struct QuizBlock: Sendable, Hashable {
         case text([String])
     }
 
+    /// What settles a prediction, and what the learner then reads.
+    package struct Experiment: Sendable, Hashable {
+        /// An expression that becomes true at the deciding event.
+        package var when: Excerpt?
+        /// The command that runs the experiment.
+        package var after: String?
+        /// Markdown with values, like `explanation`.
+        package var result: String?
+        package var explanation: String?
+
+        package var texts: [String] { [result, explanation].compactMap(\.self) }
+    }
+
     package let ask: String
     package let response: Response
-    /// Whether the question comes before the step's commands.
+    /// Whether the question is answered before an experiment, and judged after it.
     package let predict: Bool
+    package let experiment: Experiment
     package internal(set) var points: Int
     package let declaredPoints: Int?
     package let line: Int

@@ -11,7 +11,7 @@ package struct Step: Sendable, Hashable {
     var subheadings: [String] = []
     /// The heading's line.
     package let line: Int
-    /// The learner's minutes.
+    /// The estimated time that a learner needs.
     package var minutes: Int = 0
     /// The sum of the parts' points; 0 marks a step as reading.
     package internal(set) var points: Int = 0
@@ -23,7 +23,7 @@ package struct Step: Sendable, Hashable {
     package var enhancement: LabReference?
     /// The modes in which the step is played; the lab's by default.
     package var modes: [Mode] = []
-    /// What learners are shown beside the text; nil for no more than the step's own commands.
+    /// The help shown beside the text; nil if learners see only the step's own commands.
     package var help: StepHelp?
     package internal(set) var scene: LabReference?
     /// The subjects that the scene shows; variables are not replaced yet.
@@ -46,7 +46,7 @@ package struct Step: Sendable, Hashable {
     package var passed: Prose?
 }
 
-/// Help that is made of a step's solution.
+/// Help that is derived from a step's solution.
 package enum StepHelp: String, Sendable, Hashable, CaseIterable {
     /// The functions and methods that the solution uses, each with what it does.
     case words
@@ -71,6 +71,11 @@ extension Step {
 
     package var fills: [FillBlock] {
         nodes.compactMap { node in if case .fill(let block) = node { block } else { nil } }
+    }
+
+    package var controls: ControlsBlock? {
+        for case .controls(let block) in nodes { return block }
+        return nil
     }
 
     package var views: [ViewBlock] {

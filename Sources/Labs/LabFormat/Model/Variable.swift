@@ -4,7 +4,7 @@ package struct VariableDeclaration: Sendable, Hashable {
     package enum Domain: Sendable, Hashable {
         /// One of these texts, never empty.
         case pick([String])
-        /// A number low, low + step, low + 2 step ... up to and including high at most.
+        /// One of low, low + step, low + 2 * step and so on, up to and including high.
         case integers(low: Int64, high: Int64, step: Int64)
     }
 

@@ -12,6 +12,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     case goal
     case quiz
     case fill
+    case controls
     case hint
     case passed
     case chart

@@ -1,11 +1,11 @@
 import DataFiles
 import ShellSyntax
 
-/// Gives the `data` entries and setup scripts of a lab their files, and reports those that cannot be read.
+/// Loads the files of a lab's `data` entries and setup scripts, and reports those that cannot be read.
 ///
 /// Data files are not parsed here, so that listing labs stays fast.
 struct FileAttacher {
-    /// Entries of `data` and scripts of one lab.
+    /// The limit on `data` entries and scripts per lab.
     static let maxFiles = 32
     static let maxTotalBytes = 64 << 20
 

@@ -54,11 +54,11 @@ struct FragmentReader {
 
     private static let noteMark = Array("// mutant ok:".utf8)
 
-    /// A `wait` that is longer than needed is as good, without a note that says so.
+    /// Exempts a `wait` from mutation tests without an explicit note, because waiting longer than needed is harmless.
     private mutating func noteWait(_ line: Range<Int>) {
         guard source.contains("wait", in: line) else { return }
         var command = source.text(line).trimmed[...]
-        // The wait may stand in a blank: `{{challenge: wait("1m") | hint}}`.
+        // The wait may be inside a blank: `{{challenge: wait("1m") | hint}}`.
         if command.hasPrefix("{{") {
             command = command.dropFirst(2)
             let rest = command.drop(while: \.isLetter)

@@ -39,7 +39,7 @@ extension Document {
 
     /// The Markdown of lines without leading and trailing empty lines; nil if only comments are left.
     ///
-    /// - Parameter marker: that of a list item which starts with a fence; it ends the text.
+    /// - Parameter marker: The marker of a list item that starts with a fence. It is appended to the text.
     func prose(from firstLine: Int, to lastLine: Int, indent: Int = 0, marker: String = "", listStart: Int? = nil)
         -> Prose?
     {
@@ -80,7 +80,7 @@ extension Document {
 }
 
 extension MarkdownBlock {
-    /// Whether this fence is a part of its own. Others stay in the prose of their list, quote or `<details>`.
+    /// Whether this fence becomes a separate item. Others stay in the prose of their list, quote or `<details>`.
     func isItem(_ kind: BlockKind?) -> Bool {
         detailsLine == nil && (isTopLevel || (item != nil && (kind == .shell || kind == .output)))
     }

@@ -50,6 +50,15 @@ struct LabReader {
             }
         }
         lab.concepts = fields.records("concepts")?.compactMap(concept) ?? []
+        lab.summary.rules = fields.texts("rules")?.map(\.text) ?? []
+        lab.summary.commands = fields.records("commands")?.compactMap(command) ?? []
+    }
+
+    private func command(_ fields: Fields) -> LabSummary.Command? {
+        let command = fields.text("command")
+        let means = fields.text("means")
+        guard let command, let means else { return nil }
+        return LabSummary.Command(text: command.text, means: means.text)
     }
 
     private func concept(_ fields: Fields) -> Concept? {

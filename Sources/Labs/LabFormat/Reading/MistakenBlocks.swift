@@ -106,7 +106,7 @@ extension BlockKind {
         if let kind = allCases.first(where: { $0.rawValue.filter(\.isLetter) == letters }) ?? Self(word: letters) {
             return kind.rawValue
         }
-        // `check:points=2`: another mark than those with which names are joined.
+        // As in `check:points=2`: a block name followed by a character that does not occur in language names.
         let first = word.drop { !$0.isLetter }.prefix(while: \.isLetter)
         if languages.contains(String(first)), let mark = word.first(where: { !$0.isLetter }), !"-_+#./".contains(mark) {
             return String(first)
@@ -116,6 +116,6 @@ extension BlockKind {
 
     /// Real languages whose names resemble block names.
     private static let knownLanguages: Set<String> = [
-        "text", "bash", "html", "zsh", "fish", "shellscript", "shellsession", "stylus",
+        "text", "bash", "html", "zsh", "fish", "shellscript", "shellsession", "stylus", "console", "control",
     ]
 }

@@ -3,7 +3,7 @@ package struct ParsedLab: Sendable {
     /// Nil if the file could not be parsed at all.
     package let lab: Lab?
     package let diagnostics: [Diagnostic]
-    /// Nil where `lab` is.
+    /// Nil if `lab` is nil.
     let source: LabSource?
     var files = LabFiles.empty
 

@@ -4,10 +4,24 @@ extension BlockReader {
         let ask = fields.text("ask")
         let predict = fields.flag("predict") ?? false
         let response = response(fields, fence)
+        let experiment = experiment(fields, isPrediction: predict)
         guard let ask, let response else { return nil }
         return QuizBlock(
-            ask: ask.text, response: response, predict: predict, points: info.points ?? 0, declaredPoints: info.points,
+            ask: ask.text, response: response, predict: predict, experiment: experiment, points: info.points ?? 0,
+            declaredPoints: info.points,
             line: fence.firstLine)
+    }
+
+    private func experiment(_ fields: Fields, isPrediction: Bool) -> QuizBlock.Experiment {
+        for key in ["when", "after", "result", "explain"] where !isPrediction {
+            guard let entry = fields.entry(key) else { continue }
+            findings.report(
+                .unknownKey, at: entry.keyOffset, "`\(key)` applies only to a prediction",
+                "Add `predict: true`, or remove it")
+        }
+        return QuizBlock.Experiment(
+            when: fields.text("when"), after: fields.text("after")?.text, result: fields.text("result")?.text,
+            explanation: fields.text("explain")?.text)
     }
 
     private func response(_ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {

@@ -1,5 +1,5 @@
 extension Step {
-    /// Takes over the keys of a `step` block.
+    /// Applies the keys of a `step` block.
     mutating func read(_ fields: Fields, _ findings: Findings) {
         func reference(_ excerpt: Excerpt) -> LabReference {
             LabReference(name: excerpt.text, position: findings.position(of: excerpt.offset))

@@ -41,6 +41,12 @@ struct StepReader {
         }
         if !hasStep, !step.isReading {
             step.isIncomplete = true
+            guard document.source.text(document.source.line(section.line)).trimmed.hasPrefix("#") else {
+                return findings.report(
+                    .missingKey, atLine: section.line,
+                    "The `---` below this text makes it the heading of a step, which has no `step` block",
+                    "To start a new card, put a blank line before the `---`")
+            }
             findings.report(
                 .missingKey, atLine: section.line, "This step has no `step` block",
                 "Add one directly after the heading, with `minutes` and `points`, or end the heading with `{.reading}`")
@@ -116,6 +122,7 @@ struct StepReader {
         case .quiz: append(blocks.quiz(fence, info).map(LabNode.quiz))
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))
         case .hint: if let hint = blocks.prose(fence, .hint) { step.hints.append(document.help(hint)) }
+        case .controls: readControls(fence)
         case .passed: readPassed(fence)
         case .chart, .topology, .replication, .timeline, .table:
             append(blocks.view(fence, info.kind).map(LabNode.view))
@@ -130,12 +137,19 @@ struct StepReader {
         if let node { step.nodes.append(node) } else { step.isIncomplete = true }
     }
 
-    /// Learners see what they are given, as code.
+    /// A `given` block is both run and shown to learners as code.
     private mutating func readGiven(_ fence: Fence, _ info: BlockInfo) {
         var block = blocks.shell(fence, .given)
         block.summary = info.title?.text
         step.given.append(block)
         step.nodes.append(.given(block))
+    }
+
+    private mutating func readControls(_ fence: Fence) {
+        guard let first = step.controls else { return append(blocks.controls(fence).map(LabNode.controls)) }
+        findings.report(
+            .blockPlace, at: fence.offset, "This step already has a `controls` block on line \(first.line)",
+            "Merge the two blocks")
     }
 
     private mutating func readPassed(_ fence: Fence) {

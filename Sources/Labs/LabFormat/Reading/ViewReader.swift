@@ -1,5 +1,5 @@
 extension ViewBlock.Kind {
-    /// The title of a block that needs none, because it always shows the same.
+    /// The default title of a block that always shows the same thing; nil if a title is required.
     var defaultTitle: String? {
         switch self {
         case .chart, .table: nil

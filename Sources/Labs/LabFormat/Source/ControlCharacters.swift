@@ -26,8 +26,8 @@ enum ControlCharacters {
         return found
     }
 
-    /// C0 but tab and newline, DEL, C1 (C2 80 ... C2 9F), U+2028 ... U+202E (E2 80 A8 ... AE), and
-    /// U+2066 ... U+2069 (E2 81 A6 ... A9).
+    /// Matches C0 except tab and newline, DEL, C1 (C2 80 ... C2 9F), U+2028 ... U+202E (E2 80 A8 ... AE), and U+2066
+    /// ... U+2069 (E2 81 A6 ... A9).
     @inline(__always)
     private static func isStart(of bytes: UnsafeBufferPointer<UInt8>, at index: Int) -> Bool {
         let byte = bytes[index]

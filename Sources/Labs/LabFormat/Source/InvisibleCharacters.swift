@@ -17,15 +17,15 @@ enum InvisibleCharacter {
         }
     }
 
-    /// Whether no text needs the character, so that it can only have come in by accident: zero-width joiners belong into
-    /// emoji and some scripts, and a no-break space into French.
+    /// Whether the character is never intended. Zero-width joiners do not count, because emoji and some scripts need
+    /// them, nor do no-break spaces, which French uses.
     static func isAlwaysAccidental(_ scalar: Unicode.Scalar) -> Bool {
         ["\u{61C}", "\u{200B}", "\u{200E}", "\u{200F}", "\u{2060}", "\u{FEFF}"].contains(scalar)
     }
 }
 
 extension LabSource {
-    /// The offset of the first character in a range that looks like a space and is none.
+    /// The offset of the first character in a range that is invisible or only looks like a space.
     func invisible(in range: Range<Int>) -> Int? {
         var at = range.lowerBound
         while at < range.upperBound {

@@ -1,6 +1,6 @@
 /// A file's normalised text: UTF-8 without a byte order mark, lines ended by `\n`, offsets in bytes.
 package struct LabSource: Sendable {
-    /// The largest lab; libcmark's worst case is quadratic.
+    /// The maximum size of a lab file; libcmark's worst case is quadratic.
     package static let maximumBytes = 131_072
 
     package let path: String

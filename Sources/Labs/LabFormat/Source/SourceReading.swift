@@ -25,7 +25,7 @@ extension LabSource {
         return .success(LabSource(path: path, bytes: bytes))
     }
 
-    /// Whether the file begins with the mark of UTF-16, or every other byte of its beginning is 0, as in "-" and "#".
+    /// Whether the file begins with a UTF-16 byte order mark, or with two ASCII characters in UTF-16.
     private static func isUTF16(_ raw: [UInt8]) -> Bool {
         if raw.starts(with: [0xFF, 0xFE]) || raw.starts(with: [0xFE, 0xFF]) { return true }
         guard raw.count >= 4 else { return false }

@@ -28,7 +28,7 @@ extension UnsafeBufferPointer<UInt8> {
 }
 
 extension ArraySlice<UInt8> {
-    /// As `firstIndex(of:)`, but much faster on long texts.
+    /// Like `firstIndex(of:)`, but much faster on long texts.
     func offset(of byte: UInt8) -> Int? {
         withUnsafeBufferPointer { $0.offset(of: byte) }.map { startIndex + $0 }
     }

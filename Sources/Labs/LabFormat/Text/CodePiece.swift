@@ -38,7 +38,7 @@ package struct CodePiece: Sendable, Hashable {
     }
 }
 
-/// Finds what one line of bash or YAML shows by itself: comments, quoted strings, and the command or key.
+/// Highlights bash or YAML line by line: comments, quoted strings, and the command or key.
 private enum LineScanner {
     static func spans(in bytes: [UInt8], isYAML: Bool) -> [CodePiece.Span] {
         bytes.split(separator: Byte.newline).flatMap { line -> [CodePiece.Span] in

@@ -3,7 +3,8 @@ import ShellSyntax
 extension Lab {
     /// Every Markdown text of the lab.
     var texts: [LabText] {
-        let values: [String] = [title, description ?? ""] + concepts.flatMap { [$0.term, $0.means] }
+        var values: [String] = [title, description ?? ""] + concepts.flatMap { [$0.term, $0.means] }
+        values += summary.rules + summary.commands.map(\.means)
         return values.map { LabText($0, line: 1) } + intro.flatMap(\.texts) + steps.flatMap(\.texts)
     }
 }
@@ -31,7 +32,7 @@ extension Enhancement {
 }
 
 extension Step {
-    fileprivate var texts: [LabText] {
+    var texts: [LabText] {
         var texts = [LabText(heading, .prose, line: line)] + nodes.flatMap(\.texts)
         texts += hints.map { LabText($0, .help) }
         if let passed { texts.append(LabText(passed, .help)) }
@@ -40,14 +41,14 @@ extension Step {
 }
 
 extension LabNode {
-    fileprivate var texts: [LabText] {
+    var texts: [LabText] {
         switch self {
         case .prose(let prose): [LabText(prose, .prose)]
         case .quiz(let quiz): quiz.texts
         case .check(let check): ([check.title] + check.messages).map { LabText($0, line: check.line) }
         case .goal(let goal): [LabText(goal.title, line: goal.line)]
         case .given(let block): [LabText(block.summary ?? "", line: block.line)]
-        case .shell, .fill, .view, .code: []
+        case .shell, .fill, .controls, .view, .code: []
         }
     }
 }
@@ -55,6 +56,7 @@ extension LabNode {
 extension QuizBlock {
     fileprivate var texts: [LabText] {
         var texts = [LabText(ask, isInline: !ask.trimmed.utf8.contains(Byte.newline), line: line)]
+        texts += experiment.texts.map { LabText($0, isInline: false, line: line) }
         guard case .options(let options) = response else { return texts }
         for option in options {
             texts += [LabText(option.text, line: line), LabText(option.why, isInline: false, line: line)]
@@ -76,7 +78,7 @@ extension CheckBlock {
             return false
         }
         guard hasMarkup else { return [] }
-        // As a name, `${x}` parses wherever its value would.
+        // Replace each `${x}` with a name of the same length, which parses wherever its value would.
         var bytes = Array(text.utf8)
         for variable in ShellVariables.occurrences(in: bytes) where !variable.inTemplate {
             bytes.replaceSubrange(variable.range, with: repeatElement(UInt8(ascii: "x"), count: variable.range.count))

@@ -15,7 +15,7 @@ struct LabText {
     let isInline: Bool
     /// The text starts on this line or, if it is a value, below it.
     let line: Int
-    /// What the text needs from the rest of its file.
+    /// The link and footnote definitions that the text needs from the rest of its file.
     private(set) var definitions = ""
 
     /// Whether the definitions of its file apply to it.

@@ -6,7 +6,7 @@ package enum ProseLiteral {
     private static let opening: Unicode.Scalar = "\u{FFF9}"
     private static let closing: Unicode.Scalar = "\u{FFFB}"
 
-    /// Words and numbers stay as they are.
+    /// Encodes a value. Plain words and numbers are unchanged.
     package static func quoted(_ value: String) -> String {
         guard !isInert(value) else { return value }
         let digits = value.utf8.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }

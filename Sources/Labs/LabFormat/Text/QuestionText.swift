@@ -1,6 +1,6 @@
 /// The text of a question.
 package struct QuestionText: Sendable, Hashable {
-    /// As it is written.
+    /// The question as written.
     package let markdown: String
     /// The text without its tables. Journals store it, so it must not change for an existing lab.
     package let title: String

@@ -59,7 +59,8 @@ extension Substitution {
         source.utf8.contains { $0 == Byte.dollar || $0 == escapedDollar.utf8.first }
     }
 
-    /// Titles and advice identify tasks and are stored with their values, which are found again by their text.
+    /// Titles and advice are stored with their variables already replaced, so the values are found by their text and
+    /// quoted.
     private func quotingValues(in text: String) -> String {
         let risky = values.values.filter(ProseLiteral.mayHaveMarkup).map { Array($0.utf8) }
             .sorted { $0.count > $1.count }

@@ -2,7 +2,7 @@
 ///
 /// YAML values lose their quotes, escapes and indentation, so their bytes are matched one by one.
 struct TextPlaces {
-    /// How far an escape or an indentation may put the next byte of a text.
+    /// The maximum distance that an escape or an indentation may add before the next byte of a text.
     private static let maxGap = 256
 
     private let start: Int
@@ -33,7 +33,7 @@ struct TextPlaces {
         }
     }
 
-    /// The lines of a list item have lost only a prefix.
+    /// Maps line by line: the lines of a list item differ from the file only by a removed prefix.
     private static func offsets(ofLines bytes: [UInt8], from first: Int, in source: LabSource) -> [Int] {
         bytes.split(separator: Byte.newline, omittingEmptySubsequences: false).enumerated().flatMap { index, text in
             let line = source.line(first + index)

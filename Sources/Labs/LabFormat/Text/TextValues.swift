@@ -6,7 +6,7 @@ package enum TextValues {
         case value(String)
     }
 
-    /// An opening without an end is text.
+    /// Splits a text into pieces. An unclosed `{{=` is treated as text.
     package static func pieces(_ text: String) -> [Piece] {
         guard text.containsBytes(of: "{{=") else { return text.isEmpty ? [] : [.text(text)] }
         let bytes = Array(text.utf8)
@@ -14,7 +14,7 @@ package enum TextValues {
             var at = start
             while at < bytes.count {
                 if bytes[at] == mark[0], bytes[at...].starts(with: mark) { return at }
-                // The brace of `${name}` closes nothing else.
+                // Skip `${name}`, so that its brace is not taken as part of `}}`.
                 at = VariableSyntax.occurrence(at, in: bytes, inTemplate: false)?.range.upperBound ?? at + 1
             }
             return nil

@@ -33,7 +33,7 @@ struct HiddenText {
         }
     }
 
-    /// Hides the value of the `key: value` on a line; false if there is none, or if it holds others.
+    /// Hides the value of the `key: value` on a line; false if there is none, or if it is a mapping or a list.
     mutating func hideValue(onLine number: Int) -> Bool {
         edit { lines in
             guard lines.indices.contains(number - 1), let value = YAMLLine(lines[number - 1]).value,
@@ -78,7 +78,7 @@ struct HiddenText {
         else { return false }
         originals.append(
             parts.enumerated().map { index, part in
-                // The lines that continue a value keep their indent, so that the text stands in the file as it is.
+                // The lines that continue a value keep their indent, so that the text matches the file verbatim.
                 let start = index == 0 ? part.range.lowerBound : 0
                 return String(String.UnicodeScalarView(lines[part.line][start..<part.range.upperBound]))
             }.joined(separator: "\n"))

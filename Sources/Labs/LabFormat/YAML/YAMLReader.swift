@@ -44,7 +44,7 @@ struct YAMLReader {
         }
     }
 
-    /// Parses again with what cannot be read corrected or hidden, until nothing is left that could be.
+    /// Parses repeatedly, correcting or hiding what cannot be read, until it succeeds or nothing more can be fixed.
     private func compose() throws -> (Yams.Node?, Parser, HiddenText) {
         let spelling = YAMLSpelling(excerpt.text)
         var hidden = HiddenText(excerpt.text)
@@ -71,7 +71,7 @@ struct YAMLReader {
         }
     }
 
-    /// Takes over the corrected text, and reports what was wrong.
+    /// Switches to the corrected text, and reports the mistakes.
     private func correct(_ hidden: inout HiddenText, _ spelling: YAMLSpelling, _ isCorrected: inout Bool) {
         hidden = HiddenText(spelling.text)
         isCorrected = true

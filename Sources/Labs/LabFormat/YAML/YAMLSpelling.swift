@@ -10,10 +10,10 @@ struct YAMLSpelling {
     private(set) var text: String
     /// The first mistake of each line and kind.
     private(set) var mistakes: [Mistake] = []
-    /// Whether YAML would take a mistake for a part of a key: before one, or in `{ key: value }`.
+    /// Whether YAML would read a mistake as part of a key: before one, or in `{ key: value }`.
     private(set) var changesKeys = false
 
-    /// Replaces every one in the place of YAML's own characters.
+    /// Corrects every such character that is used as YAML syntax.
     init(_ text: String) {
         self.text = text
         guard text.utf8.contains(where: { $0 >= 0x80 }) else { return }
@@ -73,7 +73,7 @@ struct YAMLSpelling {
         line[..<index].reduce(0) { $0 + UTF8.width($1) }
     }
 
-    /// Whether only spaces stand between an index and the line's end, or a mark of YAML before or behind it.
+    /// Whether only spaces separate an index from the start or end of the line, or from a YAML indicator.
     private static func isBesideSyntax(_ index: Int, in line: [Unicode.Scalar]) -> Bool {
         let isSpace: (Unicode.Scalar) -> Bool = { $0 == " " || InvisibleCharacter.name(of: $0) != nil }
         let before = line[..<index].last { !isSpace($0) }
@@ -82,7 +82,8 @@ struct YAMLSpelling {
         return ":-[{,".unicodeScalars.contains(before) || ":]}".unicodeScalars.contains(after)
     }
 
-    /// Whether YAML would not read the text as one value: `“Why: a question”`. Any other may be in such marks.
+    /// Whether YAML would not read the text as one value without quotes: `“Why: a question”`. Other texts may keep
+    /// their curly quotes.
     private static func needsQuotes(_ text: ArraySlice<Unicode.Scalar>) -> Bool {
         zip(text, text.dropFirst()).contains { $0 == ":" && $1 == " " || $0 == " " && $1 == "#" || $0 == "," }
     }

@@ -12,7 +12,7 @@ package struct AttemptRow: Encodable {
     package var course: String
     package var mode: String
     package var practice: Bool
-    /// From 2 where the learner started the lab over.
+    /// The attempt's number, from 2; nil for the first attempt.
     package var attempt: Int?
     package var passed: Int
     /// Nil if no step was given up.
@@ -23,14 +23,14 @@ package struct AttemptRow: Encodable {
     package var of: Int?
     package var inputs: Int
     var began: Int64
-    /// True if the folder labs has another edition of the lab than the one that was played; nil otherwise.
+    /// True if the labs folder has another edition of the lab than the one that was played; nil otherwise.
     package var otherEdition: Bool?
     /// The current step, from 1.
     package var step: Int
     /// The tasks of the current step that do not hold; nil if they are not known.
     package var openTasks: [String]?
     package var doneNotChecked: Bool
-    /// As of the last input.
+    /// Whether the learner was stuck at the last input.
     package var stuck: Bool
     /// In seconds since 1970.
     package var lastInput: Int64?

@@ -8,10 +8,13 @@ import Synchronization
 ///
 /// Each edition of a lab is read from the store and parsed once, so a server should keep one instance.
 package final class CourseRules: Sendable {
+    /// Runs `replaysInKnownEdition` in a worker. Nil if that failed; the attempt then does not count for now.
+    package typealias Replayer = (AttemptSummary) -> Bool?
+
     private struct Edition {
         /// Nil if its text is lost.
         let lab: Lab?
-        /// It is the library's file, now or before an edit, or a released edition.
+        /// Whether it is the library's file, now or before an edit, or a released edition.
         let isKnown: Bool
         /// The hash of its logic as this version computes it.
         let logic: String?
@@ -20,9 +23,9 @@ package final class CourseRules: Sendable {
     private let store: ProgressStore
     private let library: LabSearchPath
     private let known: GradingEditions
-    /// By the hash of their logic.
+    /// Caches editions by the hash of their logic.
     private let editions = Mutex<[String: Edition]>([:])
-    /// By attempt: whether its journal, up to a line, gives the same results in a known edition.
+    /// Caches, by attempt, whether its journal up to a line gives the same results in a known edition.
     private let replays = Mutex<[Int64: (line: Int, matches: Bool)]>([:])
 
     package init(store: ProgressStore, library: LabSearchPath) {
@@ -34,24 +37,26 @@ package final class CourseRules: Sendable {
     /// Whether an attempt is graded work on a lab of the course, in one of its modes, and not in a modified copy of the lab.
     ///
     /// An attempt that was started in the course was checked then, and counts even if the course has changed since.
-    package func counts(_ summary: AttemptSummary, for course: Course) throws(ProgressError) -> Bool {
+    package func counts(_ summary: AttemptSummary, for course: Course, replayer: Replayer? = nil) throws(ProgressError)
+        -> Bool
+    {
         let header = summary.attempt.header
         guard header.isGraded else { return false }
         if header.course == course.id { return true }
         guard course.contains(lab: header.lab), course.allowsMode(of: header) else { return false }
         if try edition(header).isKnown { return true }
-        return try replaysInKnownEdition(summary)
+        return try replaysInKnownEdition(summary, replayer: replayer)
     }
 
     /// `attempts` are all of the learner's.
     package func progress(
-        in course: Course, of learner: String, attempts: [AttemptSummary]
+        in course: Course, of learner: String, attempts: [AttemptSummary], replayer: Replayer? = nil
     ) throws(ProgressError) -> CourseProgress {
         var labs: [CourseProgress.LabProgress] = []
         for lab in course.labs.map(\.lab.name) {
             var rows: [(summary: AttemptSummary, row: AttemptRow)] = []
             for summary in attempts where summary.attempt.header.lab == lab {
-                guard try counts(summary, for: course) else { continue }
+                guard try counts(summary, for: course, replayer: replayer) else { continue }
                 rows.append((summary, AttemptRow(summary, of: learner, lab: try edition(summary.attempt.header).lab)))
             }
             let best = rows.best { AttemptScore($0.summary) }?.row
@@ -100,13 +105,21 @@ package final class CourseRules: Sendable {
         return edition
     }
 
-    private func replaysInKnownEdition(_ summary: AttemptSummary) throws(ProgressError) -> Bool {
+    package func replaysInKnownEdition(_ summary: AttemptSummary, replayer: Replayer? = nil) throws(ProgressError)
+        -> Bool
+    {
         let attempt = summary.attempt
         if let cached = replays.withLock({ $0[attempt.id] }), cached.line == summary.status.lines {
             return cached.matches
         }
-        let lines = try store.lines(of: attempt)
-        let matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
+        let matches: Bool
+        if let replayer {
+            guard let result = replayer(summary) else { return false }
+            matches = result
+        } else {
+            let lines = try store.lines(of: attempt)
+            matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
+        }
         // An interrupted replay proves nothing.
         if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }
         return matches

@@ -3,6 +3,9 @@ package import LabFormat
 package import SystemIO
 
 extension LabsFolder {
+    /// The bundled course for newcomers. It takes its labs from the other courses.
+    package static let introductoryCourse = "sharding"
+
     /// The names of all courses, sorted.
     package func courseNames() -> [String] { names(in: Self.courses) }
 

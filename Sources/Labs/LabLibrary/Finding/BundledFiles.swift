@@ -8,7 +8,7 @@ enum BundledFiles {
             bundled_file(index).map { (String(cString: $0.pointee.path), index) }
         })
 
-    /// Sorted.
+    /// The paths of all bundled files, sorted.
     static let paths = places.keys.sorted()
 
     static func bytes(_ path: String) -> [UInt8]? {

@@ -2,7 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 
-/// Collects the enhancement files that a lab needs: each one that defines a named enhancement first.
+/// Collects the enhancement files that a lab needs: for each named enhancement, the first file that defines it.
 struct EnhancementChoice {
     private(set) var files: [LogicTexts.NamedText] = []
     private var missing: Set<String>

@@ -14,7 +14,7 @@ struct FileStamps: Sendable, Equatable {
     /// The same files as they are now.
     var refreshed: FileStamps { FileStamps(Array(facts.keys)) }
 
-    /// Keeps the state of those paths that it has, and adds the others.
+    /// Tracks exactly these paths. Those that are already tracked keep their recorded state.
     mutating func select(_ paths: [String]) {
         let wanted = Set(paths)
         facts = facts.filter { wanted.contains($0.key) }

@@ -11,7 +11,7 @@ package struct LabEntry: Encodable {
     package var points: Int?
     package var steps: Int?
     package var modes: [String]?
-    /// The same for all copies of the lab that decide points in the same way.
+    /// The short logic hash, which is equal for all copies of the lab that grade alike.
     package var edition: String?
     /// Why it cannot be played.
     package var problem: String?

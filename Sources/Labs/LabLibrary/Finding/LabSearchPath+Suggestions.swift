@@ -4,7 +4,7 @@ package import SystemIO
 import Wording
 
 extension LabSearchPath {
-    /// For a name that is no lab's: the labs that may be meant, or the course that has this name.
+    /// The error for an unknown lab name. It suggests similar labs, or the course that has this name.
     package func unknownLab(_ name: String) -> PlainError {
         let meant = Self.meant(by: name, ids())
         let hint =

@@ -6,7 +6,7 @@ package import SystemIO
 
 /// Where labs, courses and enhancements are looked up: own labs, then installed packs, then the bundled labs.
 ///
-/// The first folder that has an id wins.
+/// The first folder that has an id takes precedence.
 package struct LabSearchPath: Sendable {
     /// In the order in which they are searched.
     package private(set) var folders: [LabsFolder]
@@ -106,10 +106,14 @@ package struct LabSearchPath: Sendable {
     /// The course that `--course` names; nil for an unknown name, which a group of learners may use as its label.
     ///
     /// - Throws: an error for a likely typo in a course's name.
-    package func course(played name: String) throws(PlainError) -> Course? {
+    package func course(played name: String, lab: String? = nil) throws(PlainError) -> Course? {
         guard !name.isEmpty else { return nil }
-        if let course = try course(named: name) { return course }
-        if let near = ShellSyntax.nearest(name, in: courseNames()) {
+        // Groups had labels such as "sharding" and "sharding-1" before the introductory course existed.
+        if let course = try course(named: name) {
+            let isIntroductory: Bool = name == LabsFolder.introductoryCourse
+            return isIntroductory && lab.map { course.contains(lab: LabPath.id(of: $0)) } == false ? nil : course
+        }
+        if let near = ShellSyntax.nearest(name, in: courseNames()), near != LabsFolder.introductoryCourse {
             throw PlainError("There is no course \"\(name)\". Did you mean \(near)?")
         }
         return nil

@@ -5,7 +5,7 @@ import SystemIO
 package struct LabWatch: Sendable {
     private var labs: FileWatch
     private var named = FileStamps()
-    /// A change that may not be complete yet.
+    /// The files as the last poll saw them, in case a change is still in progress.
     private var arriving: FileStamps?
 
     package init(_ paths: [String]) {
@@ -17,7 +17,7 @@ package struct LabWatch: Sendable {
         named.select(paths)
     }
 
-    /// True once after each change, as soon as two polls find the same files.
+    /// Returns true once after each change, as soon as two consecutive polls find the same files.
     package mutating func hasChange(_ paths: [String]) -> Bool {
         let (present, before) = (named.refreshed, arriving)
         arriving = present

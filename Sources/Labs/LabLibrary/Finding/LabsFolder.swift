@@ -4,7 +4,7 @@ package import SystemIO
 
 /// Labs, enhancements and courses with a folder for each topic: on disk, in memory, or part of the program.
 package struct LabsFolder: Sendable {
-    /// How a folder came to be on the search path.
+    /// The source of a folder on the search path.
     package enum Origin: Sendable, Hashable {
         case own
         case pack(String)
@@ -59,10 +59,10 @@ package struct LabsFolder: Sendable {
         place = .memory(Contents(prefix: name + "/", paths: files.keys.sorted()) { files[$0] })
     }
 
-    /// The labs that the program carries.
+    /// The labs that are bundled with the program.
     package static let bundled = LabsFolder(bundled: "labs/")
 
-    /// Editions of carried labs that earlier releases had, by version, the latest first.
+    /// The editions of bundled labs from earlier releases, by version, the latest first.
     static let released: [(version: String, labs: LabsFolder)] = {
         let versions = Set(
             BundledFiles.paths.filter { $0.hasPrefix("released/") }.map { String($0.split(separator: "/")[1]) })
@@ -72,7 +72,7 @@ package struct LabsFolder: Sendable {
     }()
 
     package var isBundled: Bool { origin == .bundled }
-    /// A pack that is read from a store.
+    /// Whether this is an uploaded pack, which is read from a store.
     var isUpload: Bool { diskPath == nil && origin.pack != nil }
 
     /// The folder on disk; nil for files in memory.

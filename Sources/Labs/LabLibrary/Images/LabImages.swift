@@ -8,7 +8,7 @@ package struct LabImages: Sendable {
         var enhancement: String?
     }
 
-    /// What one Markdown file names.
+    /// The images that one Markdown file names.
     struct Source: Equatable {
         let path: String
         let keys: [Key]
@@ -26,7 +26,7 @@ package struct LabImages: Sendable {
         for source in sources where !source.keys.isEmpty { add(source.keys, in: files(source.path)) }
     }
 
-    /// Each content once, sorted by name.
+    /// The distinct image files, sorted by name.
     package var files: [ImageFile] {
         Dictionary(found.values.map { ($0.name, $0) }) { first, _ in first }.values.sorted { $0.name < $1.name }
     }

@@ -23,7 +23,8 @@ extension DataOptions {
 
     package var url: URL { path.map { URL(filePath: $0, directoryHint: .isDirectory) } ?? .userDataFolder }
 
-    /// Nobody watches a service start, so a server does not choose between two stores with only a warning.
+    /// Throws if both `--data-dir` and the store variable are set. A server starts unattended, so a warning would be
+    /// missed.
     package func checkIsUnambiguous() throws {
         guard ignoresVariable else { return }
         throw PlainError(
@@ -31,7 +32,7 @@ extension DataOptions {
                 + "To use the folder, unset the variable.")
     }
 
-    /// `--store` comes first, then `--data-dir`, then the variable.
+    /// `--store` takes precedence, then `--data-dir`, then the variable.
     package func location() throws -> StoreLocation {
         if let database { return .postgres(try StoreArgument.url(database, option: "--store")) }
         if ignoresVariable { ignoredVariableWarning }
@@ -42,20 +43,33 @@ extension DataOptions {
     /// Nil if nothing has been stored yet; no folder and no tables are created then.
     package func existingStore() throws -> ProgressStore? {
         let location = try location()
-        return try location.hasStore() ? withHistory(ProgressStore(existing: location)) : nil
+        return try location.hasStore() ? prepared(ProgressStore(existing: location)) : nil
     }
 
-    /// For a command that changes nothing: an empty store where nothing has been stored yet.
-    package func storeToRead() throws -> ProgressStore { try existingStore() ?? ProgressStore() }
+    /// For a command that changes nothing: it migrates no store, and gets an empty one if nothing has been stored yet.
+    package func storeToRead() throws -> ProgressStore {
+        let location: StoreLocation = try location()
+        return try location.hasStore() ? prepared(ProgressStore(reading: location)) : ProgressStore()
+    }
 
-    package func store() throws -> ProgressStore {
-        guard case .postgres(let database) = try location() else { return try ProgressStore(folder: url) }
-        return withHistory(try ProgressStore(postgres: database))
+    /// For a command that changes existing rows. It gets an empty store in memory if nothing has been stored yet.
+    package func storeToChange() throws -> ProgressStore { try existingStore() ?? ProgressStore() }
+
+    /// Creates the store if it is missing. `report` replaces standard error for the notice of a migration.
+    package func store(report: ((String) -> Void)? = nil) throws -> ProgressStore {
+        guard case .postgres(let database) = try location() else {
+            return prepared(try ProgressStore(folder: url), report: report)
+        }
+        return prepared(try ProgressStore(postgres: database), report: report)
     }
 
     private var ignoresVariable: Bool { database == nil && path != nil && StoreArgument.isInEnvironment }
 
-    private func withHistory(_ store: ProgressStore) -> ProgressStore {
+    private func prepared(_ store: ProgressStore, report: ((String) -> Void)? = nil) -> ProgressStore {
+        if store.opening == .migrated {
+            let notice: String = "Migrated the store \(store.name). Earlier versions of shardlab can no longer open it."
+            if let report { report(notice) } else { Console.printError(notice) }
+        }
         var store = store
         if store.folder == nil { store.historyFolder = url }
         return store

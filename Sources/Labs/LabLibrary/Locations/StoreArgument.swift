@@ -9,7 +9,7 @@ package import SystemIO
 /// Its errors never quote the text, which may contain a password.
 package enum StoreArgument {
     private static let example = "postgres://user@host/database"
-    /// So that a password is asked for only once.
+    /// Caches the URLs with their passwords, so that a password is asked for only once.
     private static let completed = Mutex<[PostgresURL: PostgresURL]>([:])
 
     /// Whether the variable `SHARDLAB_STORE` is set and not empty.
@@ -26,7 +26,7 @@ package enum StoreArgument {
         completing(try check(text, option: option))
     }
 
-    /// Does not connect, or ask for a password.
+    /// Parses and validates the argument without connecting or asking for a password.
     @discardableResult
     package static func check(_ text: String, option: String) throws(PlainError) -> PostgresURL {
         guard text.hasPrefix(StoreLocation.variablePrefix) else {
@@ -43,12 +43,12 @@ package enum StoreArgument {
         return try parsed(value, from: name)
     }
 
-    /// For an argument that can also be a data folder.
+    /// Reads an argument that can be a database or a data folder.
     package static func location(_ text: String, option: String) throws(PlainError) -> StoreLocation {
         namesDatabase(text) ? .postgres(try url(text, option: option)) : .folder(text)
     }
 
-    /// For the source or the destination of a copy, which can also be named by its progress file.
+    /// Reads the source or the destination of a copy, which can also be named by its progress file.
     package static func copyLocation(_ text: String, role: String) throws(PlainError) -> StoreLocation {
         let location: StoreLocation = try Self.location(text, option: role)
         guard case .folder = location else { return location }
@@ -95,7 +95,8 @@ package enum StoreArgument {
             _ = try StoreLocation.postgres(url).hasStore()
             return url
         } catch {
-            guard error.description.contains("no password supplied"), let typed = getpass("Password for \(url): ")
+            guard error.description.contains(PostgresError.missingPassword),
+                let typed = getpass("Password for \(url): ")
             else { return url }
             return url.with(password: String(cString: typed)) ?? url
         }

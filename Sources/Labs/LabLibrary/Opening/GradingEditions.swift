@@ -8,14 +8,14 @@ package import SystemIO
 package final class GradingEditions: Sendable {
     private struct Source {
         let labs: LabsFolder
-        /// What an earlier edition was part of, such as `shardlab 0.1.0`.
+        /// The release or pack that an earlier edition was part of, such as `shardlab 0.1.0`.
         var earlier: String?
-        /// Nil for all of its labs.
+        /// The labs to use from this folder; nil for all of them.
         var ids: Set<String>?
     }
 
     private let sources: [Source]
-    /// For enhancements.
+    /// The search path in which enhancements are looked up.
     private let library: LabSearchPath
     private let found = Mutex<[String: [GradingEdition]]>([:])
 
@@ -60,7 +60,7 @@ package final class GradingEditions: Sendable {
         return editions.filter(isSame) + editions.filter { !isSame($0) }
     }
 
-    /// The current one first.
+    /// The known editions of a lab, the current one first.
     package func editions(of lab: String) -> [GradingEdition] {
         if let known = found.withLock({ $0[lab] }) { return known }
         // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.

@@ -49,7 +49,7 @@ package struct RunCall {
         return (words + dataOptions).map(Self.quoted).joined(separator: " ")
     }
 
-    /// The call that hands the work in, with a place for the name of a learner who has given none.
+    /// The command that submits the work, with a placeholder name if the learner has given none.
     package var submission: String {
         var words = ["shardlab", "submit"]
         if let lab { words.append(lab) }

@@ -53,7 +53,8 @@ extension InstalledPacks {
         }
     }
 
-    /// Waits for other processes that change the packs, and deletes what an interrupted one left.
+    /// Takes the lock on the packs folder, waiting for other processes, and deletes what an interrupted one left
+    /// behind.
     private func lock() throws(PlainError) -> Int32 {
         do {
             // As for the progress store, only the owner may read the data folder.
@@ -95,7 +96,7 @@ extension InstalledPacks {
         guard rename(source, target) == 0 else { throw failure }
     }
 
-    /// Swaps two folders in one step. Swift does not import `renameat2`.
+    /// Swaps two folders atomically. Swift does not import `renameat2`.
     private static func exchange(_ first: String, _ second: String) -> Bool {
         typealias Rename = @convention(c) (Int32, UnsafePointer<CChar>, Int32, UnsafePointer<CChar>, UInt32) -> Int32
         let renameExchange: UInt32 = 2

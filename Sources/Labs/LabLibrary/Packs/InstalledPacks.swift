@@ -76,7 +76,7 @@ package struct InstalledPacks: Sendable {
 
     func path(of name: String) -> String { "\(path)/\(name)" }
 
-    /// Without hidden files.
+    /// The sorted names in a folder, without hidden files.
     static func names(in folder: String) -> [String] {
         guard FileFacts(folder) != nil else { return [] }
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []

@@ -8,7 +8,7 @@ package struct PackChange: Sendable, Equatable {
     /// The installed pack has exactly the same files.
     package var isUnchanged = false
     package var added: [String] = []
-    /// Those whose Markdown file differs.
+    /// The labs and courses whose Markdown file differs.
     package var updated: [String] = []
     package var removed: [String] = []
     /// Enhancement files, images, data files and scripts that were added, changed or removed.
@@ -43,7 +43,7 @@ extension InstalledPacks {
         return PackChange(from: self.pack(named: pack.name), to: pack)
     }
 
-    /// "a, b, c and 4 more".
+    /// Shortens a list of more than five ids: "a, b, c, d and 4 more".
     package static func abridged(_ ids: [String]) -> String {
         listed(ids.count > 5 ? ids.prefix(4) + ["\(ids.count - 4) more"] : ids)
     }

@@ -15,11 +15,11 @@ enum PackEntries {
     /// In a zip file with 64-bit records, the usual record has this in place of the number of entries.
     private static let unknownCount = 0xFFFF
 
-    /// For any entry, also outside the labs folder. They bound the time that the names take.
+    /// These limits apply to every entry, even outside the labs folder, and bound the time spent on names.
     private static let maxNameBytes = 2 * PackLimits.maxPathBytes
     private static let maxNameParts = 3 * PackLimits.maxDepth
 
-    /// Without folders and hidden files.
+    /// Unpacks the entries, without folders and hidden files.
     static func read(_ bytes: [UInt8]) throws(PackProblem) -> [Entry] {
         guard bytes.count <= PackLimits.maxBytes else { throw .tooLarge }
         guard bytes.starts(with: "PK".utf8) else { throw .notZip }

@@ -24,7 +24,7 @@ struct PackLayout {
             let path = entry.parts.dropFirst(root.count).joined(separator: "/")
             guard files.updateValue(bytes, forKey: path) == nil else { throw .duplicate(entry.path) }
         }
-        // A link in the place of a topic's folder.
+        // Reject a link in place of a topic's folder.
         for entry in entries where entry.bytes == nil && entry.parts.starts(with: root) { throw .link(entry.path) }
     }
 

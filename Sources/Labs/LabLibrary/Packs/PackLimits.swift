@@ -7,7 +7,7 @@ package enum PackLimits {
     package static let maxMarkdownFiles = 200
     /// Including folders and hidden files. A zip file from the Finder has up to four entries for each file.
     package static let maxEntries = 10_000
-    /// The parts of a path in the labs folder.
+    /// The maximum number of components of a path in the labs folder.
     package static let maxDepth = 8
     package static let maxPathBytes = 240
     package static let maxNameBytes = 64

@@ -54,7 +54,7 @@ enum PackProblem: Error, Equatable {
 
     private static func quoted(_ text: String) -> String { "\"\(shown(text))\"" }
 
-    /// Short, and without characters that a terminal would interpret.
+    /// Truncates a text, and replaces characters that a terminal would interpret.
     private static func shown(_ text: String) -> String {
         let maxLength = 100
         let scalars = text.unicodeScalars.prefix(maxLength).map { PackPaths.isPrintable(String($0)) ? $0 : "?" }

@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// Changed copies of arrays, and what is rare.
+/// Array methods that return a modified copy, plus the rarely used `copyWithin` and `values`.
 let arrayCopies: [Method] = [
     Method("with", [.number("index"), .any("value")], .computes, "A copy with one element replaced.") {
         (machine, call) throws(Interruption) in

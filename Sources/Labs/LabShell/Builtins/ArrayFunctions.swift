@@ -39,7 +39,7 @@ extension Machine {
         return result
     }
 
-    /// A stable sort by a function, or by text with undefined last.
+    /// A stable sort using `compare`. Without it, values are compared as strings and undefined sorts last.
     mutating func sorted(_ values: [Value], by compare: Value, at span: SourceSpan) throws(Interruption) -> [Value] {
         guard values.count > 1 else { return values }
         if compare.isNullish {
@@ -52,11 +52,12 @@ extension Machine {
                     keyed.append((try text(of: value, at: span), value))
                 }
             }
-            // Comparing texts takes about twice as long as comparing other values.
+            // Comparing strings takes about twice as long as comparing other values.
             WorkMeter.spend(sorting: 2 * keyed.count)
             let meter = meter
             keyed.sort { a, b in
-                // Long texts may be equal up to their end. An input with an exhausted meter ends, so its order doesn't matter.
+                // Long strings may differ only at the end. Once the meter is exhausted the input is aborted, so the
+                // order no longer matters.
                 let bytes = min(a.text.utf8.count, b.text.utf8.count)
                 if bytes > 1_024 {
                     guard !meter.isExhausted else { return false }

@@ -4,7 +4,7 @@ extension Machine {
     /// The elements of the array that a method was called on.
     func receiverArray(_ call: Call) -> [Value] { receiverElements(call).all }
 
-    /// The same in constant time.
+    /// Like `receiverArray`, but in constant time.
     fileprivate func receiverElements(_ call: Call) -> ArrayElements {
         if case .object(let reference) = call.receiver, case .array(let values) = state.heap[reference] {
             return values
@@ -12,7 +12,7 @@ extension Machine {
         return ArrayElements()
     }
 
-    /// The first element that equals a value. Not with a closure: it would copy the machine for each element.
+    /// The index of the first equal element. Uses a loop because a closure would copy the machine for each element.
     fileprivate func place(of wanted: Value, in values: [Value]) -> Int? {
         for index in values.indices where strictlyEqual(values[index], wanted) { return index }
         return nil

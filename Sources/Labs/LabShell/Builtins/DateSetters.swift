@@ -7,7 +7,7 @@ extension Machine {
         guard case .object(let reference) = call.receiver else { return .undefined }
         var given: [Double] = []
         for argument in call.arguments { given.append(try number(of: argument).rounded(.towardZero)) }
-        // An invalid date gets its year back, as if it were 1970; nothing else can mend it.
+        // Setting the year of an invalid date starts from 1970-01-01. The other fields leave it invalid.
         let parts = DateParts(receiverDate(call)) ?? (first == 0 ? DateParts(0.0) : nil)
         var milliseconds = Double.nan
         if let parts {
@@ -25,7 +25,7 @@ extension Machine {
 
 private let fields = ["year", "month", "day", "hours", "minutes", "seconds", "milliseconds"]
 
-/// `setHours(hours[, minutes[, ...]])` and its UTC twin.
+/// Builds a setter such as `setHours(hours[, minutes[, ...]])` and its UTC variant.
 private func setter(_ name: String, _ range: Range<Int>, _ summary: String) -> [Method] {
     let parameters = fields[range].enumerated().map {
         $0.offset == 0 ? Parameter.any($0.element) : .any($0.element).optional

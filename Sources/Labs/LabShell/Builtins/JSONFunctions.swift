@@ -1,7 +1,7 @@
 import BSON
 import ShellSyntax
 
-/// Strings as JSON writes them.
+/// JSON string literals.
 enum JSONString {
     static func quoted(_ text: String) -> String { ExtendedJSON.relaxed(.string(text)) }
 }
@@ -19,7 +19,7 @@ extension Machine {
 }
 
 extension Machine {
-    /// What the reviver of `JSON.parse` makes of a value, after the values in it.
+    /// Applies the reviver of `JSON.parse` to a value, children first.
     fileprivate mutating func revived(_ value: Value, _ name: String, _ call: Call) throws(Interruption) -> Value {
         try inside(call.span) { (machine) throws(Interruption) in
             if case .object(let reference) = value, machine.isDocument(value) || machine.isArray(value) {

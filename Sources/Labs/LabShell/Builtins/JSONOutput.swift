@@ -1,19 +1,19 @@
 import BSON
 import ShellSyntax
 
-/// A JSON text being written, as `JSON.stringify` does it.
+/// The output buffer of `JSON.stringify`.
 struct JSONOutput {
     private(set) var text = ""
     /// The indentation of one level; empty to write everything on one line.
     let indent: String
-    /// A line end and the indentation of the current level.
+    /// A newline followed by the indentation of the current level.
     private var newline = "\n"
-    /// The arrays and objects that are open, to find one that contains itself.
+    /// The arrays and objects currently being written, to detect cycles.
     private var open: Set<Reference> = []
 
     /// The function that gives each field's value, if there is one.
     let replacer: Value
-    /// The only fields that are written, in their order; nil for all.
+    /// The allowlist of fields to write, in order; nil to write all.
     let names: [String]?
 
     init(indent: String, replacer: Value = .undefined, names: [String]? = nil) {
@@ -24,7 +24,7 @@ struct JSONOutput {
 
     mutating func append(_ part: String) { text += part }
 
-    /// False if the object is open already.
+    /// Opens an array or object. Returns false if it is already open, which means a cycle.
     mutating func enter(_ reference: Reference) -> Bool {
         newline += indent
         return open.insert(reference).inserted
@@ -72,7 +72,7 @@ extension Machine {
         return try call(output.replacer, [.string(name), value], at: span)
     }
 
-    /// An object's fields that are written.
+    /// The fields of an object to write, after the allowlist and the replacer are applied.
     private mutating func written(
         _ reference: Reference, _ output: JSONOutput, at span: SourceSpan
     ) throws(Interruption) -> [(String, Value)] {
@@ -157,8 +157,8 @@ extension Machine {
 }
 
 extension String {
-    /// A JSON text that stands on one line, with a line for each element and field.
-    /// Stops once the result is longer than `maxBytes`.
+    /// Pretty-prints single-line JSON, with one line per element and field. Stops once the result is longer than
+    /// `maxBytes`.
     func indentedJSON(by indent: String, maxBytes: Int) -> String {
         guard !indent.isEmpty else { return self }
         var result = ""

@@ -39,7 +39,7 @@ extension Machine {
         return result
     }
 
-    /// Counts the work of finding the place of each value among the others.
+    /// Charges the steps for looking up each value as a key.
     mutating func countKeys(_ values: [Value], at span: SourceSpan) throws(Interruption) {
         try step(values.count / 8 + values.reduce(0) { $0 + $1.textBytes } / 1_024, at: span)
     }

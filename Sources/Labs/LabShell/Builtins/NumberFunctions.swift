@@ -166,6 +166,6 @@ enum NumberReading {
 }
 
 extension Character {
-    /// 0 to 35 for digits and letters.
+    /// The digit's value in base 36: 0 to 35 for digits and letters.
     fileprivate var digit: Int? { Int(String(self), radix: 36) }
 }

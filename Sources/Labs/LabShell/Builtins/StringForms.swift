@@ -1,7 +1,7 @@
 import Foundation
 import ShellSyntax
 
-/// Methods of strings that JavaScript has for old programs, for other alphabets, or under a second name.
+/// Legacy, Unicode and locale methods of strings, and aliases.
 let stringForms: [Method] = [
     Method("codePointAt", [.number("index").optional], .computes, "The code point at an index.") {
         (machine, call) throws(Interruption) in
@@ -27,8 +27,9 @@ let stringForms: [Method] = [
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let form = call[0].isNullish ? "NFC" : try machine.text(of: call[0], at: call.span)
-        // ASCII is the same in all forms, and converting takes long.
+        // ASCII is the same in all forms, and normalizing is slow.
         if ["NFC", "NFD", "NFKC", "NFKD"].contains(form), text.utf8.allSatisfy({ $0 < 0x80 }) { return .string(text) }
+        try machine.chargeForNormalizing(text, call)
         switch form {
         case "NFC": return .string(text.precomposedStringWithCanonicalMapping)
         case "NFD": return .string(text.decomposedStringWithCanonicalMapping)

@@ -10,10 +10,11 @@ extension Machine {
         return regex
     }
 
-    /// The compiled form; `g`, `u` and `y` change nothing about what matches.
+    /// Compiles a regular expression. The flags `g`, `u` and `y` are dropped because they do not affect what matches.
     func pattern(_ regex: BSONRegex, at span: SourceSpan) throws(Interruption) -> QueryLanguage.Pattern {
         do throws(CommandError) {
-            return try QueryLanguage.Pattern(regex.pattern, options: regex.options.filter { !"guy".contains($0) })
+            return try QueryLanguage.Pattern(
+                regex.pattern, options: regex.options.filter { !"guy".contains($0) }, isJavaScript: true)
         } catch {
             throw .error(
                 ShellError(
@@ -27,15 +28,16 @@ extension Machine {
         _ regex: BSONRegex, in scalars: [UInt32], all: Bool, at span: SourceSpan
     ) throws(Interruption) -> [TextMatch] {
         let pattern = try pattern(regex, at: span)
+        let search = PatternSearch(pattern, in: scalars)
         var found: [TextMatch] = []
         var start = 0
-        while start <= scalars.count, let match = pattern.firstMatch(in: scalars, from: start) {
+        while start <= scalars.count, let match = search.firstMatch(from: start) {
             try step(1 + (match.upperBound - start) / 16 + match.count * pattern.groupNames.count / 4, at: span)
             try step(pattern.groupNames.count / 16, at: span)
             try reserve(values: 4 + 2 * pattern.groupNames.count, at: span)
             found.append(
                 TextMatch(
-                    range: match, groups: pattern.captures(in: scalars, match: match), names: pattern.groupNames))
+                    range: match, groups: search.captures(of: match), names: pattern.groupNames))
             if !all { break }
             start = match.isEmpty ? match.upperBound + 1 : match.upperBound
         }
@@ -62,14 +64,14 @@ extension Machine {
         return parts
     }
 
-    /// Where a text occurs in another.
+    /// The occurrences of a substring: all of them, or only the first.
     private static func matches(of wanted: String, in text: String, all: Bool) -> [TextMatch] {
         let bytes = Array(text.utf8)
         let search = TextSearch(Array(wanted.utf8))
         let length = wanted.unicodeScalars.count
         func isInside(_ byte: UInt8) -> Bool { byte & 0xC0 == 0x80 }
         var found: [TextMatch] = []
-        // The characters before `counted`.
+        // `place` is the number of Unicode scalars before the byte offset `counted`.
         var (start, counted, place) = (0, 0, 0)
         while let byte = search.firstPlace(in: bytes, from: start) {
             for index in counted..<byte where !isInside(bytes[index]) { place += 1 }

@@ -5,7 +5,12 @@ import ShellSyntax
 extension Machine {
     func receiverText(_ call: Call) -> String { if case .string(let text) = call.receiver { text } else { "" } }
 
-    /// The unit at the index that a call names; nil outside of the text.
+    /// Call this before normalizing, which cannot be interrupted.
+    mutating func chargeForNormalizing(_ text: String, _ call: Call) throws(Interruption) {
+        if rules.metersNormalization { try step(CombiningMarks.steps(toNormalize: text), at: call.span) }
+    }
+
+    /// The UTF-16 code unit at the index in the call's first argument; nil if it is out of range.
     fileprivate mutating func unit(_ call: Call) throws(Interruption) -> UInt16? {
         let index = call[0].isNullish ? 0 : try number(of: call[0])
         return index.magnitude < 1e9 || index.isNaN ? receiverText(call).unit(at: index.isNaN ? 0 : Int(index)) : nil
@@ -154,6 +159,8 @@ private let stringQuestions: [Method] = [
         (machine, call) throws(Interruption) in
         let other = try machine.argument(call, 0)
         let text = machine.receiverText(call)
+        try machine.chargeForNormalizing(text, call)
+        try machine.chargeForNormalizing(other, call)
         return .int(text == other ? 0 : text < other ? -1 : 1)
     },
     Method("toUpperCase", [], .computes, "In upper case.") { (machine, call) throws(Interruption) in
@@ -200,7 +207,7 @@ extension String {
         }
     }
 
-    /// The parts between the occurrences of a separator, which must not be empty. Linear.
+    /// Splits the string at a separator, which must not be empty. Runs in linear time.
     func parts(between separator: String) -> [String] {
         let bytes = Array(utf8)
         let search = TextSearch(Array(separator.utf8))

@@ -36,7 +36,7 @@ struct TextMatch {
         return result + rest
     }
 
-    /// What the characters after a dollar sign stand for, and their number.
+    /// The expansion of the characters after a dollar sign, and how many of them it consumes.
     private func reference(_ rest: Substring, in scalars: [UInt32]) -> (text: String, length: Int)? {
         switch rest.first {
         case "$": return ("$", 1)

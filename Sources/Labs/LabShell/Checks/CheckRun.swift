@@ -4,14 +4,14 @@ package import ShellSyntax
 
 /// The outcome of one assertion of a check.
 package struct AssertionOutcome: Sendable, Hashable {
-    /// As written in the check.
+    /// The assertion as written in the check.
     package var source: String
     package var holds: Bool
-    /// If it is false: the value of each side, what is missing, or where two values differ.
+    /// Why it is false: the value of each side, what is missing, or where two values differ.
     package var findings: [Finding]
     /// The author's message to the learner if it is false; may be empty.
     package var authorMessage: String
-    /// Whether it is false because a value is missing that an earlier false assertion has already named.
+    /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
 
     /// The findings as plain text.
@@ -31,7 +31,7 @@ package enum CheckRun {
         evaluate(script, measuring: [], shell: shell, sandbox: sandbox, start: start, limits: limits).outcomes
     }
 
-    /// The same, followed by expressions that may use the check's constants. They cannot change an outcome.
+    /// Evaluates the check, then `expressions`, which may use the check's constants but cannot change an outcome.
     ///
     /// `numbers` has an entry for each expression: nil if it fails or its value is not a finite number.
     package static func evaluate(
@@ -63,7 +63,7 @@ package enum CheckRun {
         return (outcomes, numbers)
     }
 
-    /// The value of one expression on copies, such as a goal's or a quiz's answer.
+    /// Evaluates one expression, such as a goal or a quiz answer, on copies of the shell and the sandbox.
     package static func value(
         of expression: Expression, shell: Shell, sandbox: Sandbox, start: Sandbox, limits: ShellLimits = .check
     ) -> ShellResult {
@@ -77,12 +77,12 @@ package enum CheckRun {
 
 /// Evaluates the lines of a check, with the constants declared so far.
 struct CheckMachine {
-    /// With the units of their values, for explanations.
+    /// The declared constants and the units of their values, for explanations.
     var constants: [(name: String, unit: String?)] = []
     /// Constants that could not be evaluated, and why.
     var failed: [String: String] = [:]
     private var missing = MissingValues()
-    /// Why an action failed. The lines after it would judge a sandbox that it has not prepared.
+    /// Why an action failed. Later lines are not evaluated, because the sandbox is not in the state they expect.
     private var actionFailure: String?
 
     mutating func run(_ line: CheckScript.Line, in machine: inout Machine) throws(Interruption) -> [AssertionOutcome] {

@@ -60,7 +60,7 @@ enum Difference {
         return "\(name) has \(counted(a.count, "element")); expected \(b.count)"
     }
 
-    /// `chunk [k, m)` for a document with the bounds of one.
+    /// `chunk [k, m)` if the document has `min` and `max` bounds, else nil.
     private static func chunkName(_ document: BSONDocument) -> String? {
         guard let min = document["min"]?.document, let max = document["max"]?.document else { return nil }
         return "chunk [\(bound(min)), \(bound(max)))"

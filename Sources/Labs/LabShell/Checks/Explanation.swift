@@ -138,7 +138,7 @@ struct Explanation {
         return parts
     }
 
-    /// Why an assertion could not be evaluated. Rethrows what ends the whole check.
+    /// Why an assertion could not be evaluated. Rethrows uncatchable errors, which end the whole check.
     static func reason(_ interruption: Interruption, in machine: inout Machine) throws(Interruption) -> String {
         switch interruption {
         case .noData(let what, _): return "no data yet: it is \(what)"

@@ -1,4 +1,4 @@
-/// What was found when an assertion turned out to be false.
+/// A reason why an assertion is false.
 package enum Finding: Sendable, Hashable {
     case comparison(Comparison)
     /// Anything else, such as "no data yet" or the first difference between two documents.
@@ -21,7 +21,7 @@ package enum Finding: Sendable, Hashable {
 /// The values on both sides of a false comparison.
 package struct Comparison: Sendable, Hashable {
     package struct Operand: Sendable, Hashable {
-        /// Rounded, with its unit: `7.2 s`.
+        /// The rounded value with its unit: `7.2 s`.
         package let text: String
         package let isNumber: Bool
 

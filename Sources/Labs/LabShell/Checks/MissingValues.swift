@@ -8,9 +8,9 @@ import ShellSyntax
 struct MissingValues {
     /// Constants that are null or undefined, or could not be evaluated.
     private var constants: Set<String> = []
-    /// The constants from which a constant was made.
+    /// For each constant, the names that it depends on, directly or indirectly.
     private var origins: [String: Set<String>] = [:]
-    /// Missing constants that a false assertion has used.
+    /// Missing constants that a false assertion has already reported.
     private var reportedConstants: Set<String> = []
     /// Expressions that a false assertion found to be null, as written.
     private var reportedExpressions: [String] = []
@@ -23,7 +23,7 @@ struct MissingValues {
         }
     }
 
-    /// Notes a false assertion; returns whether an earlier one has already said what is missing.
+    /// Records a false assertion. Returns whether an earlier one already reported the missing value.
     mutating func fails(_ assertion: CheckScript.Assertion) -> Bool {
         let used = withOrigins(assertion.expression.namesUsed)
         let isKnown =

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Numbers as explanations show them.
+/// Formats numbers for explanations.
 enum Unit {
     /// Two or three significant digits and the unit: `5.6 s`, `0.123 s`, `1,200`.
     static func text(_ number: Double, _ unit: String?) -> String {
@@ -21,12 +21,13 @@ enum Unit {
         return text
     }
 
-    /// A span of virtual time in its two largest units: `1 h 15 m`.
+    /// A span of virtual time in its two largest units: `1 h 15 min`.
     static func span(_ span: Micros) -> String {
         var rest = span / 1_000
         if rest < 1_000 { return "\(rest) ms" }
         var parts: [String] = []
-        for (length, name) in [(86_400_000, "d"), (3_600_000, "h"), (60_000, "m"), (1_000, "s")] as [(Int64, String)] {
+        for (length, name) in [(86_400_000, "d"), (3_600_000, "h"), (60_000, "min"), (1_000, "s")] as [(Int64, String)]
+        {
             if rest >= length {
                 parts.append("\(rest / length) \(name)")
                 rest %= length

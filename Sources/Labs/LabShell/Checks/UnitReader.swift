@@ -26,7 +26,7 @@ struct UnitReader {
 
     private func unit(ofCall callee: Expression, _ arguments: [Expression.Element]) -> String? {
         guard case .member(let base, let name, _, _) = callee.kind, case .identifier(let owner) = base.kind else {
-            // `start(() => load.p95())` has the unit of what it asks for.
+            // `start(() => load.p95())` has the unit of the function's body.
             guard case .identifier(let name) = callee.kind, name == "start" || name == "fork",
                 let first = arguments.first,
                 case .function(let function) = first.expression.kind, case .expression(let body) = function.body

@@ -3,8 +3,8 @@ package import LabSandbox
 import ShellSyntax
 
 extension Shell {
-    /// The names that may end the line, whole words, sorted: namespaces, methods, collections, variables, and behind an
-    /// open `{` of a collection's method the fields of a document. Nothing is changed.
+    /// The sorted completions for the last word of the line: namespaces, methods, collections, variables, and document
+    /// fields after an open `{` in a collection method. Has no side effects.
     package func complete(_ line: String, sandbox: Sandbox) -> [String] {
         complete(line) { command in
             var copy = sandbox
@@ -12,7 +12,7 @@ extension Shell {
         }
     }
 
-    /// Runs a command that only reads, on the current database.
+    /// Runs a read-only command on the current database.
     typealias Reader = (BSONDocument) -> BSONDocument
 
     func complete(_ line: String, read: Reader) -> [String] {
@@ -93,7 +93,7 @@ extension Shell {
         return (reply["cursor"]?.document?["firstBatch"]?.array ?? []).compactMap { $0.document?["name"]?.string }
     }
 
-    /// The fields of a collection's first document, when the line's last open bracket is a document given to it.
+    /// The field names of a collection's first document, if the line ends inside a document argument of its method.
     private func fields(openIn before: String, read: Reader) -> [String]? {
         let trimmed = before.trimmed(start: false, end: true)
         guard trimmed.hasSuffix("{") || trimmed.hasSuffix(","), let open = trimmed.lastIndex(of: "{"),

@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// The shell's help, made of the tables.
+/// The shell's help, generated from the method tables.
 enum HelpText {
     /// Names that `help(...)` knows.
     static let topics: [String] = Tables.all.map(\.name) + Array(aliases.keys) + CommandHelp.examples.keys.sorted()
@@ -36,7 +36,7 @@ enum HelpText {
         return lines.joined(separator: "\n")
     }
 
-    /// `sh.addShard` as a topic.
+    /// The help for one method, such as `sh.addShard`.
     private static func method(_ path: String) -> String? {
         let parts = path.split(separator: ".").map(String.init)
         let owner = parts.count > 1 ? parts.dropLast().joined(separator: ".") : "global"

@@ -1,17 +1,18 @@
 import ShellSyntax
 
-/// A function or method of the shell, with what it does.
+/// The help entry of a shell function or method.
 package struct MethodHelp: Sendable, Hashable {
-    /// As it is called: `sh.addShard(shard)`, `db.collection.countDocuments(query?)`.
+    /// The signature: `sh.addShard(shard)`, `db.collection.countDocuments(query?)`.
     package let call: String
     package let summary: String
-    /// What `help` takes: `sh.addShard`.
+    /// The argument for `help`: `sh.addShard`.
     package let topic: String
     /// What a call looks like in code: `sh.addShard`, or `.createIndex` where the receiver's name varies.
     package let callee: String
     package let mayWrite: Bool
 
-    /// The words that commands use, in order, each once. JavaScript's own methods are left out.
+    /// The functions and methods that `commands` calls, in order and without duplicates. JavaScript built-ins are
+    /// omitted.
     package static func words(in commands: String) -> [MethodHelp] {
         guard case .success(let program) = Parser.parse(commands) else { return [] }
         let types = program.variableTypes

@@ -17,7 +17,7 @@ extension Shell {
     }
 }
 
-/// Where a text of arguments ends: in which document, and whether a field's name comes next.
+/// Scans an incomplete argument list to find the open document, and whether a field name comes next.
 private enum OpenDocument {
     /// The names of the fields that lead to the innermost open document: `["behavior"]` for `"web", { behavior: { `.
     static func path(in text: Substring) -> [String]? {

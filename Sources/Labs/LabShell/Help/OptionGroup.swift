@@ -3,7 +3,7 @@ import ShellSyntax
 /// Options that several methods of a table share, so that the reference lists them once.
 struct OptionGroup {
     var methods: [String]
-    /// The method whose options these take as well; `options` holds the others.
+    /// The method whose options these methods also accept. `options` holds only the additional ones.
     let includes: String?
     let options: [MethodOption]
     private let names: [String]

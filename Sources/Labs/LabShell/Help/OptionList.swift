@@ -1,7 +1,7 @@
 import ShellSyntax
 
 extension [MethodOption] {
-    /// Every option with those of the documents in it, as a learner would name them: `behavior.scaleUp.policies[].type`.
+    /// All options including nested ones, each named by its path: `behavior.scaleUp.policies[].type`.
     var listed: [(name: String, text: String)] {
         flatMap { option in
             let prefix = if case .documents = option.kind { option.name + "[]." } else { option.name + "." }
@@ -11,7 +11,7 @@ extension [MethodOption] {
 }
 
 extension MethodOption {
-    /// What it means, its type and range, and what holds without it.
+    /// The option's summary, type, range and default.
     fileprivate var text: String {
         let type = kind.inWords
         let rest = standard.isEmpty ? "" : " Default: \(standard)."

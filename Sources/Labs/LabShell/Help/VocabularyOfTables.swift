@@ -4,7 +4,7 @@ extension Shell {
     /// The examples of all methods and functions.
     package static let examples: [String] = Tables.all.flatMap(\.methods).map(\.example).filter { !$0.isEmpty }
 
-    /// What the linter may know of the shell: every namespace with its methods, and every global.
+    /// The shell's names for the linter: every namespace with its methods, and every global.
     package static let vocabulary: Vocabulary = {
         var types: [String: Vocabulary.MemberTable] = [:]
         for table in Tables.all where table.name != "global" {
@@ -15,7 +15,7 @@ extension Shell {
         var globals: [String: Vocabulary.Member] = [:]
         for method in globalFunctions.methods { globals[method.name] = member(method, of: nil) }
         for name in Tables.namespaces {
-            // Where a name is also called, its arguments are the constructor's.
+            // If the name is also callable, it takes the constructor's arguments.
             let constructor = Tables.byName[name]?.constructor
             globals[name] = Vocabulary.Member(arity: nil, type: constructor == nil ? name : nil)
             if let constructor {
@@ -36,6 +36,5 @@ extension Shell {
 }
 
 extension Method {
-    /// JavaScript's own functions are lenient with further arguments.
     fileprivate var lintArity: ClosedRange<Int> { arity }
 }

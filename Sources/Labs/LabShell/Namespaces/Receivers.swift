@@ -33,7 +33,7 @@ extension Machine {
         return CollectionName(database: state.client.database, name: "")
     }
 
-    /// The text of a string argument.
+    /// The text of a string argument; empty for any other value.
     func string(_ value: Value) -> String { if case .string(let text) = value { text } else { "" } }
 
     /// The fields of an options argument.

@@ -1,7 +1,7 @@
 import ShellSyntax
 
 extension Method {
-    /// The same method, which warns about options that it does not declare: a misspelled one has no effect.
+    /// Wraps the method to warn about undeclared options, because a misspelled option would silently have no effect.
     var checkingOptions: Method {
         guard parameters.contains(where: { $0.options != nil }) else { return self }
         return Method(
@@ -41,7 +41,7 @@ extension Machine {
             ?? "Valid options: \(names.joined(separator: ", "))."
     }
 
-    /// Reports an argument that has no effect: as a warning, or as the error that it is under earlier rules.
+    /// Reports an argument that has no effect: as a warning, or as an error if `rules.rejectsUnknownOptions` is set.
     mutating func ignore(_ problem: ShellError) throws(Interruption) {
         if rules.rejectsUnknownOptions { throw .error(problem) }
         try warn("Warning: " + [problem.message, problem.remedy].filter { !$0.isEmpty }.joined(separator: " "))

@@ -1,16 +1,16 @@
-/// What a person reads of an input's value where the whole text would bury what matters: long lists are cut, equal documents
-/// become a table, and the cluster's time is left out of replies. `print(value)` shows everything.
+/// A shortened form of an input's value for display: long lists are truncated, similar documents become a table, and
+/// the cluster time is omitted from replies. `print(value)` shows everything.
 package enum Brief: Sendable, Hashable {
-    /// Without a line end. `hasCut` says that a list in it is shortened.
+    /// Text without a trailing newline. `hasCut` is true if a list in it was truncated.
     case text(String, hasCut: Bool)
     indirect case table(ListTable)
 
-    /// A list of documents or of long texts is cut after this many.
+    /// The maximum number of items shown for a list of documents or long strings.
     static let longItems = 20
-    /// A list of numbers and short texts, which share lines.
+    /// The maximum number of items shown for a list of numbers and short strings, which share lines.
     static let shortItems = 100
 
-    /// The fields that every reply of a cluster ends with.
+    /// The fields at the end of every cluster reply, which are not shown.
     static let hidden: Set<String> = ["$clusterTime", "operationTime"]
 
     /// How many elements are shown.
@@ -28,16 +28,19 @@ package enum Brief: Sendable, Hashable {
 }
 
 extension PropertyMap {
-    /// How many fields are shown: all, unless the object is a list by number, such as `insertedIds`.
+    /// How many fields are shown: all, unless the keys are consecutive indexes, as in `insertedIds`.
     var briefCount: Int {
         count > Brief.longItems && Self.arrayIndex(keys[count - 1]) == count - 1 ? Brief.longItems : count
     }
 }
 
 extension Machine {
-    /// The brief form of an input's value; nil if it is the whole text.
+    /// The brief form of an input's value; nil if it does not differ from the full text.
     mutating func brief(of value: Value, whole: String) throws(Interruption) -> Brief? {
         guard case .object(let reference) = value, captions[reference] == nil else { return nil }
+        if lastReply?.reference == reference, whole.utf8.contains(0x0A), let sentence = lastReply?.sentence {
+            return .text(sentence, hasCut: false)
+        }
         var ending = ""
         var shown = value
         var wideTable: ListTable?

@@ -15,9 +15,9 @@ struct Inspector {
     /// A lower bound of the text's length. An object that is referred to many times is printed each time, so a small value
     /// can have a huge text.
     private var writtenBytes = 0
-    /// Leaves out what buries the rest; see `Brief`.
+    /// Whether to print the shortened form; see `Brief`.
     var isBrief = false
-    /// Whether a list was cut.
+    /// Whether a list was truncated.
     private(set) var hasCut = false
     /// Beyond this length the rest is left out, because the caller doesn't show it.
     private let limitBytes: Int
@@ -39,7 +39,7 @@ struct Inspector {
     }
 
     mutating func text(of value: Value, level: Int, in machine: inout Machine) -> String {
-        // The text is too long to be printed, whatever follows.
+        // The text already exceeds the limit, so the rest is not needed.
         guard writtenBytes <= limitBytes else { return "" }
         writtenBytes += 1
         if case .string(let text) = value { writtenBytes += text.utf8.count }

@@ -1,5 +1,5 @@
-/// The layout rules of node's `util.inspect`: entries stand on one line if they fit, long arrays in columns, others on a
-/// line each.
+/// The layout rules of node's `util.inspect`: entries go on one line if they fit, long arrays in columns, and
+/// everything else one entry per line.
 extension Inspector {
     func combine(
         _ entries: [String], _ opening: String, _ closing: String, base: String, level: Int, isGrouped: Bool

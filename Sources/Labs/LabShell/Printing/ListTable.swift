@@ -13,7 +13,7 @@ package struct ListTable: Sendable, Hashable {
     package var fallback: Brief?
 
     static let maxRows = 40
-    /// The longest cell of a table for a terminal, and of any table.
+    /// The maximum cell widths: for a table that fits a terminal, and for any table.
     static let maxNarrowCellWidth = 40
     static let maxCellWidth = 120
     static let maxWideColumns = 10
@@ -22,8 +22,8 @@ package struct ListTable: Sendable, Hashable {
 }
 
 extension Machine {
-    /// A table of a list of documents that do not come from a collection; nil if they have no common fields or hold what
-    /// does not fit into a cell. `isWide` says that it does not suit a terminal.
+    /// A table for a list of documents that do not come from a collection; nil if they have no common fields or a value
+    /// is too long for a cell. `isWide` is true if the table is too wide for a terminal.
     mutating func table(of value: Value) throws(Interruption) -> (table: ListTable, isWide: Bool)? {
         guard case .object(let list) = value, case .array(let values) = state.heap[list], values.count > 1,
             let documents = rows(of: values.prefix(ListTable.maxRows)), let (names, rare) = Self.columns(of: documents)

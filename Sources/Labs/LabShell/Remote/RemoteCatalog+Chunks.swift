@@ -14,7 +14,7 @@ extension RemoteCatalog {
                 server: ["errmsg": .string(message), "code": 118, "codeName": "NamespaceNotSharded"], at: nil)
         }
         let shares: [Share] = try shares().filter { $0.namespace == name.text }
-        // dataSize also counts the orphans that the owner of the next chunk has.
+        // dataSize also counts orphaned documents, so it is only used if there are none.
         let hasOrphans: Bool = shares.contains { $0.orphaned.documents > 0 }
         var result: [BSONDocument] = []
         for chunk in try chunks(of: entry) {

@@ -11,7 +11,7 @@ extension RemoteCatalog {
         return [(set, set + "/" + (hello["hosts"]?.array ?? []).compactMap(\.string).joined(separator: ","))]
     }
 
-    /// The reply of the first member of a set that answers. The first connection is used if it leads to this set.
+    /// The reply of the first member of a set that answers. Uses the shell's initial connection if that is to this set.
     package func ask(_ request: BSONDocument, ofSet address: String) throws(ShellError) -> BSONDocument {
         let parts: [Substring] = address.split(separator: "/", maxSplits: 1)
         if let set = try command(["hello": 1], on: "admin")["setName"]?.string, set[...] == parts.first {

@@ -10,7 +10,7 @@ extension RemoteCatalog {
         package var data = Amount()
         /// Milliseconds since 1970.
         package let start: Int64
-        /// Nil while it is running.
+        /// Nil while the migration is running.
         package var end: Int64?
         package var error: String?
     }

@@ -1,7 +1,7 @@
 package import BSON
 package import SimKernel
 
-/// Reads a real cluster's shards and chunks through the first connection. It only sends commands that read.
+/// Reads a real cluster's shards and chunks through the shell's initial connection, using only read commands.
 package struct RemoteCatalog {
     package struct Shard: Sendable {
         package let name: String
@@ -10,7 +10,7 @@ package struct RemoteCatalog {
         package let isDraining: Bool
         package let zones: [String]
         package var chunks = 0
-        /// Without orphans.
+        /// The shard's data, excluding orphaned documents.
         package var data = Amount()
     }
 
@@ -75,7 +75,7 @@ package struct RemoteCatalog {
         return shards
     }
 
-    /// The entries of the sharded collections.
+    /// The `config.collections` entries of the sharded collections.
     package func collections() throws(ShellError) -> [BSONDocument] {
         try config("collections", sort: ["_id": 1]).filter {
             $0["unsplittable"]?.truthy != true && $0["_id"]?.string?.hasPrefix("config.") == false

@@ -6,7 +6,7 @@ package import SimKernel
 /// A `node` is nil for the connection that the shell was started with, or a name that `open` has returned. Failures,
 /// including those of the network, are replies with `ok: 0`. Every method returns soon after a `StopRequest`.
 package protocol RemoteCluster: AnyObject {
-    /// The first connection's string, without its password.
+    /// The connection string of the initial connection, without its password.
     var address: String { get }
     /// A monotonic clock.
     var now: Micros { get }
@@ -15,13 +15,13 @@ package protocol RemoteCluster: AnyObject {
 
     /// Prepares another connection and returns its node. It has only the credentials that `address` contains.
     func open(_ address: String) -> Result<String, RemoteError>
-    /// The same for one member of the cluster, with the first connection's TLS settings and without credentials.
+    /// Prepares a connection to one member, with the initial connection's TLS settings and without credentials.
     func open(member host: String) -> Result<String, RemoteError>
 
     /// Sends a command exactly once. The caller adds sessions, and decides about retries.
     func run(_ command: BSONDocument, database: String, on node: String?, timeout: Micros?) -> BSONDocument
     func logIn(_ user: String, password: String, database: String, on node: String?) -> BSONDocument
-    /// False for a standalone server, which cannot recognise a write that is sent again.
+    /// False for a standalone server, which cannot recognise a retried write.
     func supportsRetryableWrites(on node: String?) -> Bool
 
     func wait(_ span: Micros)

@@ -2,7 +2,7 @@ import BSON
 import ShellSyntax
 import SimKernel
 
-/// A shell on a real cluster. It is not a value: a copy would use transaction numbers twice, and nothing can be undone.
+/// A shell on a real cluster. It is a class because a copy would reuse transaction numbers, and nothing can be undone.
 package final class RemoteShell {
     package let cluster: any RemoteCluster
     private var shell: Shell

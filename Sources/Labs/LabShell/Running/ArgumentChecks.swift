@@ -3,8 +3,8 @@ import ShellSyntax
 import Wording
 
 extension Machine {
-    /// Refuses a call with missing, surplus or wrong arguments before it does anything. JavaScript's own functions ignore
-    /// surplus ones, as `map(parseInt)` needs.
+    /// Rejects a call with missing, extra or mistyped arguments before it runs. JavaScript built-ins ignore extra
+    /// arguments, which `map(parseInt)` relies on.
     func check(_ call: Call, against method: Method) throws(Interruption) {
         let parameters = rules.isExtended ? method.parameters : method.earlierParameters ?? method.parameters
         let arity = parameters.arity

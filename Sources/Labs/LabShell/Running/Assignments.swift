@@ -49,8 +49,8 @@ extension Machine {
         }
     }
 
-    /// Appends to the string that a place has. The place gives up its value meanwhile, since with a second reference to it
-    /// the whole text would be copied.
+    /// Appends to the string stored in `place`. The place is cleared meanwhile, because a second reference would cause
+    /// the whole string to be copied.
     private mutating func append(
         _ end: String, to old: inout Value, _ place: Place, at span: SourceSpan
     ) throws(Interruption) -> Value {

@@ -84,7 +84,7 @@ extension Machine {
         }
     }
 
-    /// `db`, its collections and methods are new objects each time they are named, and equal if they name the same.
+    /// `db`, its collections and methods are new objects on every access, so they are compared by what they refer to.
     private func sameBuiltin(_ a: Reference, _ b: Reference) -> Bool {
         var (a, b) = (a, b)
         // The receiver of a method may be a method again: `f.call.call`.

@@ -1,4 +1,4 @@
-/// How often a shell has called methods that do more than read.
+/// Counts a shell's calls of methods that may write or wait.
 ///
 /// Comparing sandboxes can't tell a read from a write: loads and replication continue while a read is answered.
 package struct CallCounts: Sendable, Hashable {

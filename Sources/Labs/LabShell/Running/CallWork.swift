@@ -1,6 +1,6 @@
 import BSON
 
-/// What built-in methods compute on large values, which counts as steps.
+/// The cost in steps of built-in methods on large values.
 extension Machine {
     /// Methods that take the same time for a value of any size.
     private static let constantTime: Set<String> = [

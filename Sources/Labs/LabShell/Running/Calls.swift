@@ -68,7 +68,7 @@ extension Machine {
     /// Checks the arguments and runs a table's method.
     mutating func invoke(_ method: Method, _ call: Call) throws(Interruption) -> Value {
         try check(call, against: method)
-        // An error may have ended the call before this one, so that its work is not counted yet.
+        // If the previous call ended with an error, its work has not been counted yet.
         try countWork(at: call.span)
         let steps = cost(of: call, to: method)
         try step(steps, at: call.span)
@@ -86,7 +86,7 @@ extension Machine {
         try countWork(at: call.span)
         if result.textBytes > 1_024 { try step(result.textBytes / 1_024, at: call.span) }
         temporaryBytes = temporary
-        // Replies and parsed texts enter the heap unchecked.
+        // Replies and parsed strings are added to the heap without a memory check.
         try checkMemory(at: call.span)
         return result
     }
@@ -169,7 +169,7 @@ extension Machine {
         }
     }
 
-    /// A terminal runs the lines of a script as inputs, so the call never gets here when it is used correctly.
+    /// The terminal handles a correct `load(...)` itself, so only incorrect uses get here.
     private static func loadMustStandAlone(at span: SourceSpan) -> ShellError {
         ShellError(
             "TypeError", "load(\"file.js\") must be on a line of its own, with the path as a string literal.", at: span,

@@ -1,7 +1,7 @@
-/// What the shell keeps about its cluster, as a driver does.
+/// The client-side state for the shell's cluster, as a driver keeps it.
 ///
-/// `fork` and `start` work on a copy of the cluster and restore all of this afterwards. What must outlive the copy belongs
-/// in `ShellState`: variables may refer to new objects, and an ObjectId must not be drawn twice.
+/// `fork` and `start` work on a copy of the cluster and restore all of this afterwards. State that must outlive the
+/// copy belongs in `ShellState`: variables may refer to new objects, and an ObjectId must not be generated twice.
 struct ClientState: Sendable {
     /// The current database; `use` changes it.
     var database: String

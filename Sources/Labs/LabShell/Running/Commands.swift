@@ -10,6 +10,8 @@ extension Machine {
         -> BSONDocument
     {
         try charge(for: command, on: database, at: span)
+        try checkMarks(in: database, at: span)
+        for field in command { if case .string(let name) = field.value { try checkMarks(in: name, at: span) } }
         try requireOpen(connection.session, at: span)
         try requirePrimary(for: command, at: span)
         // aggregate is declared as a read.
@@ -21,7 +23,7 @@ extension Machine {
         let bytes = command.bytes.count + reply.bytes.count
         if bytes > 4_096 {
             try step(bytes / 1_024, at: span)
-            // A cursor may keep the reply.
+            // A cursor may keep the reply in memory.
             state.heap.hold(bytes: reply.bytes.count)
             try checkMemory(at: span)
         }
@@ -45,7 +47,9 @@ extension Machine {
     private static let serverDatabases = ["admin", "config", "local"]
 
     /// Calls a method of the platform.
-    mutating func platform(_ method: String, _ arguments: [Value], at span: SourceSpan) throws(Interruption) -> Value {
+    mutating func platform(_ method: String, _ arguments: [Value], parameters: [Parameter] = [], at span: SourceSpan)
+        throws(Interruption) -> Value
+    {
         if method == "cluster.members", let catalog = remoteCatalog {
             let name: String = string(arguments.first ?? .undefined)
             let members = try reading(at: span) { () throws(ShellError) in try catalog.members(of: name) }
@@ -55,12 +59,17 @@ extension Machine {
         try step(50, at: span)
         var converted: [BSONValue] = []
         for argument in arguments { converted.append(try bson(of: argument, at: span)) }
+        try checkMarks(in: .array(converted), at: span)
         while let last = converted.last, last.isNull { converted.removeLast() }
+        for (index, parameter) in zip(converted.indices, parameters) where rules.isExtended {
+            converted[index] = DurationSpelling.normalized(converted[index], for: parameter)
+        }
         let answer: BSONValue
         do throws(CommandError) {
             answer = try world.call(method, converted)
         } catch {
             var refused = ShellError(error, of: method, at: span)
+            if rules.isExtended, let name = error.simulatedServiceName(of: method) { refused.name = name }
             if let unknown = error.extra?["unknownNode"]?.string,
                 let near = nearest(unknown, in: world.cluster.nodeNames)
             {
@@ -71,6 +80,9 @@ extension Machine {
         let result = value(of: answer, plain: true)
         try step(size(of: result) / 4, at: span)
         try notifyListeners(at: span)
+        if !isOnCopy, case .object(let reference) = result {
+            lastReply = PlatformReply(reference: reference, method: method, arguments: converted, value: answer)
+        }
         return result
     }
 }

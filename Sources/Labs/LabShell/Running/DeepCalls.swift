@@ -1,10 +1,10 @@
 import ShellSyntax
 import SimKernel
 
-/// Recursion through calls and through values that contain others: counted, so that it ends in an error and not at the
-/// end of the stack.
+/// Limits the recursion depth of calls and nested values, so that deep recursion throws instead of overflowing the
+/// stack.
 extension Machine {
-    /// How deep recursion may go on any thread; from there on it continues on a large stack.
+    /// The recursion depth that is safe on any thread. Deeper recursion continues on a large stack.
     static let ordinaryDepth = 150
 
     /// Runs `body` one level deeper in a call, a block or a loop.

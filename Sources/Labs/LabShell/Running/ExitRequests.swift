@@ -1,4 +1,5 @@
-/// The inputs that `quit` has ended. A terminal compares this before and after an input, so a replay never exits it.
+/// Counts the calls of `quit`. A terminal compares the count before and after an input, so a replay never makes it
+/// exit.
 package struct ExitRequests: Sendable {
     private var count = 0
     private var lastCode: Int32 = 0

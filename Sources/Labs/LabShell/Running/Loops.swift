@@ -26,7 +26,7 @@ extension Machine {
         return .normal
     }
 
-    /// nil to continue the loop.
+    /// Runs one iteration. Returns nil if the loop continues.
     private mutating func runBody(_ body: Statement) throws(Interruption) -> Completion? {
         let completion = try run(body)
         switch completion {
@@ -69,7 +69,7 @@ extension Machine {
 }
 
 extension Completion {
-    /// How a loop ends if its body ended like this.
+    /// The completion of a loop whose body ended with this completion.
     fileprivate var afterLoop: Completion {
         if case .breaks = self { .normal } else { self }
     }

@@ -8,30 +8,30 @@ struct Machine {
     var state: ShellState
     /// Where commands are sent: the session's sandbox, a copy inside `start` and `fork`, or a real cluster.
     var world: World
-    /// For `start(() => x)`.
+    /// The sandbox at the start of the step, for `start(() => x)`.
     let startSnapshot: Sandbox?
     let limits: ShellLimits
-    /// In a check, ordering and arithmetic with null or undefined end the assertion.
+    /// Whether this is a check, where ordering and arithmetic with null or undefined end the assertion.
     let isCheck: Bool
     var rules = ShellRules()
 
     var scope: Reference
     var steps = 0
-    /// The insert commands so far, for the advice at the step limit.
+    /// The number of insert commands so far, for the hint in the step limit error.
     var insertCount = 0
-    /// Counts what commands and methods compute.
+    /// Measures the work done by commands and methods.
     let meter: WorkMeter
     let stop = StopRequest.current
-    /// What the meter had left when its work was last added to the steps.
+    /// The meter's remaining budget when its work was last added to `steps`.
     private var granted = 0
-    /// Work that is less than a step.
+    /// Leftover work units that do not add up to a full step.
     private var remainder = 0
-    /// How much the shell's values may grow until their memory is measured.
+    /// How many bytes the shell's values may grow by before memory is measured again.
     var memoryAllowance = 1 << 20
     /// The memory of values that unfinished expressions and built-in methods hold outside of the heap.
     var temporaryBytes = 0
     var depth = 0
-    /// Whether the current thread has room for calls that nest up to the limit.
+    /// Whether the current thread's stack is large enough for the maximum call depth.
     var isOnLargeStack = false
     /// The nesting level in the document that is being converted.
     var bsonDepth = 0
@@ -40,21 +40,23 @@ struct Machine {
     /// The arrays that are being converted to text.
     var joining: Set<Reference> = []
     var outputs: [Output] = []
-    /// Receives outputs at once, instead of `outputs`.
+    /// If set, receives each output immediately instead of `outputs`.
     var show: ((Output) -> Void)?
     private var outputBytes = 0
-    /// The warnings among the outputs.
+    /// The warnings printed so far, to avoid repeating them.
     var warnings: Set<String> = []
     /// The value of the last expression statement.
     var completion: Value = .undefined
     /// What the prompt shows instead of a result's document: "Load is running. ..."
     var captions: [Reference: String] = [:]
-    /// The documents of the page that was made last of a cursor.
+    /// The last platform reply. It is shown as a sentence if it is the value of the input.
+    var lastReply: PlatformReply?
+    /// The documents of the cursor page that was printed last.
     var shownPage: Value?
     var waiting = WaitRecord()
-    /// Inside `start` and `fork`, where no second counts for `keep` checks.
+    /// True inside `start` and `fork`, where elapsed time does not count for `keep` checks.
     var isOnCopy = false
-    /// Looks at the cluster beside the running command.
+    /// The monitor of the running `meanwhile` call.
     var monitor: Monitor?
     /// A listener is being called.
     var isNotifying = false
@@ -62,7 +64,7 @@ struct Machine {
     var connection: Connection
     let eachSecond: ((borrowing Sandbox) -> Void)?
     var spectator: Spectator?
-    /// How the spectator is told about a second of the current sandbox; nil on a copy that it does not see.
+    /// The kind of event that the spectator gets for each second; nil on a copy that it does not observe.
     var spectatedSecond: Spectator.Moment? = .second
 
     init(
@@ -112,12 +114,12 @@ struct Machine {
         }
     }
 
-    /// Adds what was computed since the last call to the steps.
+    /// Adds the work metered since the last call to `steps`.
     mutating func countWork(at span: SourceSpan?) throws(Interruption) {
         remainder += granted - meter.left
         steps += remainder / ShellLimits.unitsPerStep
         remainder %= ShellLimits.unitsPerStep
-        // Work that was broken off has no result, so that the input must end.
+        // Aborted work has no result, so the input must end.
         if meter.isExhausted { steps = max(steps, limits.steps + 1) }
         granted = max(0, limits.steps - steps) * ShellLimits.unitsPerStep
         meter.left = granted
@@ -180,9 +182,9 @@ struct Machine {
     }
 }
 
-/// Text that an input printed, without a line end.
+/// Text that an input printed, without a trailing newline.
 package struct Output: Sendable, Hashable {
     package var text: String
-    /// What a person reads instead, if that is shorter.
+    /// The shortened form for display, if there is one.
     package var brief: Brief?
 }

@@ -64,6 +64,7 @@ extension Machine {
         let name = try text(of: key, at: span)
         // Finding the field reads the whole name.
         if name.utf8.count > 1_024 { try step(name.utf8.count / 512, at: span) }
+        try checkMarks(in: name, at: span)
         return name
     }
 
@@ -195,7 +196,7 @@ extension Machine {
 
     /// What `for ... of` and `...` iterate over.
     mutating func elements(of value: Value, at span: SourceSpan?) throws(Interruption) -> [Value] {
-        // Each character of a text becomes a text.
+        // Each character of a string becomes a separate string.
         try step(size(of: value) / 32 + value.textBytes / 128, at: span)
         try reserve(values: size(of: value) + value.textBytes, at: span)
         switch value {

@@ -33,7 +33,7 @@ extension Machine {
     /// The error that ends an input. At the step limit it replaces whatever error the interrupted work has caused.
     mutating func finalError(_ interruption: Interruption) -> ShellError {
         let isAtStepLimit = steps > limits.steps || meter.isExhausted
-        let error = shellError(interruption)
+        let error = shellError(interruption).abridged
         guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !stop.isMade else { return error }
         var limit = stepLimitError(at: error.span)
         limit.remedy = "The input was undone. " + limit.remedy

@@ -1,7 +1,7 @@
 import LabSandbox
 
 extension Machine {
-    /// Runs `body` on a copy of a sandbox, which is then discarded. Variables, outputs and drawn ids stay.
+    /// Runs `body` on a copy of a sandbox, which is then discarded. Variables, outputs and id generator state are kept.
     mutating func onCopy(
         of other: Sandbox, isFork: Bool = false, _ body: (inout Machine) throws(Interruption) -> Value
     ) throws(Interruption) -> Value {

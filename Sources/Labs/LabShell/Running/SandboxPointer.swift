@@ -48,10 +48,10 @@ struct SandboxPointer {
 
     var rules: SimulationRules { sandbox.pointee.rules }
 
-    /// Processes beside the cluster that do not run.
+    /// The processes outside the MongoDB cluster that are down or paused.
     var stopped: (down: [String], paused: [String]) { sandbox.pointee.platform.stopped }
 
-    /// For `fork`.
+    /// A copy of the sandbox, for `fork`.
     var copy: Sandbox { sandbox.pointee }
 
     /// See `Sandbox.memoryForShell`.
@@ -65,7 +65,7 @@ struct SandboxPointer {
         sandbox.pointee.run(command, database: database, on: node)
     }
 
-    /// Calls `look` at `first` and then at every interval until the reply is there.
+    /// Runs a command, calling `look` at time `first` and then every `interval` until the reply arrives.
     func run(
         _ command: BSONDocument, database: String, on node: String?, every interval: Micros, from first: Micros,
         _ look: (borrowing Sandbox) -> Void

@@ -3,20 +3,20 @@ import QueryLanguage
 import ShardCluster
 package import ShellSyntax
 
-/// An error in an input, with its place and a remedy.
+/// An error in an input, with its source location and a remedy.
 package struct ShellError: Error, Sendable, Hashable {
     /// "TypeError", "MongoServerError", ...; empty if the message needs none.
     package var name: String
     package var message: String
     package var span: SourceSpan?
-    /// May be empty.
+    /// A hint for fixing the error; may be empty.
     package var remedy: String = ""
     /// Set if a command failed.
     package var code: Int32?
     package var codeName: String?
     /// The server's error labels, which tell a driver what to retry: "TransientTransactionError".
     package var labels: [String] = []
-    /// What the error has beside these: `keyValue`, `errInfo`, `writeErrors`, ...
+    /// The error's other properties: `keyValue`, `errInfo`, `writeErrors`, ...
     package var properties = BSONDocument()
     /// Printed below the message; may be several lines.
     package var details = ""
@@ -76,10 +76,22 @@ package struct ShellError: Error, Sendable, Hashable {
         return error
     }
 
-    /// Stands in a replay for the error of an input that was undone.
+    /// The error that a replay reports for an input that was undone.
     package static var undoneEarlier: ShellError {
         var error = limit("This input exceeded the step or memory limit and was undone.", remedy: "")
         error.undoesInput = true
+        return error
+    }
+
+    private static let maxTextBytes = 64 << 10
+
+    /// A copy with truncated strings. Used for uncaught errors, which can quote values of any size.
+    package var abridged: ShellError {
+        let cut: (String) -> String = { $0.abridged(maxBytes: Self.maxTextBytes) }
+        var error: ShellError = self
+        (error.name, error.codeName) = (cut(name), codeName.map(cut))
+        (error.message, error.remedy, error.details) = (cut(message), cut(remedy), cut(details))
+        error.labels = labels.prefix(8).map(cut)
         return error
     }
 
@@ -108,11 +120,29 @@ package struct ShellError: Error, Sendable, Hashable {
 }
 
 extension CommandError {
+    /// The error's name in the namespaces whose errors were `MongoServerError` up to 0.4.0. They keep their codes.
+    func simulatedServiceName(of method: String) -> String? {
+        switch method.prefix(while: { $0 != "." }) {
+        case "traffic": "TrafficError"
+        case "stress": "StressTestError"
+        case "cost": "CostError"
+        case "nodes": "NodeError"
+        case "rebalancer": "RebalancerError"
+        case "scaler": "ScalerError"
+        case "elastic": "ElasticError"
+        case "events": "EventError"
+        case "cluster" where !isOfNoCluster: "ClusterError"
+        case "pools" where !isOfNoCluster: "PoolError"
+        case "regions" where !isOfNoCluster: "RegionError"
+        default: nil
+        }
+    }
+
     /// The cluster can't be reached: there is none, or not yet.
     fileprivate var isOfNoCluster: Bool { codeName == "HostUnreachable" }
 }
 
-/// What ends an evaluation early.
+/// Anything that ends an evaluation early.
 enum Interruption: Error {
     case error(ShellError)
     /// A value that the learner's `throw` threw.

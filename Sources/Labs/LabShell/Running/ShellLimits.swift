@@ -1,7 +1,7 @@
 /// Limits on one input. Exceeding one ends the input with an error that names it.
 package struct ShellLimits: Sendable, Hashable {
-    /// Expressions and statements evaluated. What commands and methods compute is added, so that
-    /// every input ends.
+    /// The number of expressions and statements evaluated, plus the work of commands and methods, so that every input
+    /// ends.
     package var steps: Int
     /// UTF-8 bytes printed.
     package var outputBytes: Int
@@ -24,11 +24,11 @@ package struct ShellLimits: Sendable, Hashable {
     static let unitsPerStep = 4
     /// The fixed cost of a command.
     static let commandSteps = 50
-    /// The same for a query or a write, whose work on documents is metered separately.
+    /// The fixed cost of a query or a write, whose work on documents is metered separately.
     static let documentCommandSteps = 8
 
-    /// For what a learner types or a lab's block runs.
+    /// The limits for a learner's input or a lab's block.
     package static let command = ShellLimits(steps: 5_000_000, outputBytes: 1 << 20, objects: 2_000_000)
-    /// For one check block.
+    /// The limits for one check block.
     package static let check = ShellLimits(steps: 5_000_000, outputBytes: 1 << 16, objects: 2_000_000)
 }

@@ -1,9 +1,10 @@
 import ShellSyntax
 
-/// The memory limit of an input: the heap, and the values that are on their way into it.
+/// Enforces an input's memory limit, which covers the heap and temporary values.
 ///
-/// `temporaryBytes` follows the call stack. An expression replaces the bytes of its operands by those of its result, and a
-/// statement or a call restores the count that it began with. A built-in method therefore only adds what it collects.
+/// `temporaryBytes` follows the call stack. An expression replaces the bytes of its operands by those of its result,
+/// and a statement or a call restores the count that it began with. A built-in method therefore only adds what it
+/// collects.
 extension Machine {
     /// Temporary values up to this size do not count, so that a full sandbox can still be cleaned up.
     private static let freeTemporaryBytes = 32 << 20
@@ -43,7 +44,7 @@ extension Machine {
         if temporaryBytes > Self.freeTemporaryBytes { try checkMemory(at: span) }
     }
 
-    /// The same for a list of values.
+    /// Counts the memory of a list of values until the running expression ends.
     mutating func reserve(values count: Int, at span: SourceSpan?) throws(Interruption) {
         try reserve(count * MemoryLayout<Value>.stride, at: span)
     }

@@ -9,12 +9,15 @@ package struct ShellRules: Sendable, Hashable {
     /// Whether `runCommand` and `ec2.exec` count as reads when their command only reads.
     package var recognisesReadCommands = true
     /// Whether inputs can use the `additions` of tables, arguments beyond `earlierParameters`, the parser's extended syntax,
-    /// further date formats and `quit`. An input that failed for lack of them must fail again in a replay.
+    /// further date and duration formats, error names and `quit`.
+    /// An input that failed for lack of them must fail again in a replay.
     package var isExtended = true
     /// Whether commands on documents cost fewer steps than others.
     package var discountsDocumentCommands = true
     /// Whether an input that reaches the limit on objects is undone like one at the step limit.
     package var undoesAtObjectLimit = true
+    /// Whether a long run of combining marks costs steps to normalise, and is refused in a name.
+    package var metersNormalization = true
 
     package init(rejectsUnknownOptions: Bool = false, undoesAtStepLimit: Bool = true) {
         self.rejectsUnknownOptions = rejectsUnknownOptions

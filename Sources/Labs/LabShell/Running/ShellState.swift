@@ -5,12 +5,12 @@ struct ShellState: Sendable {
     var heap = Heap()
     /// The scope of the learner's variables.
     var globals: Reference
-    /// Built-in objects that were used before, so that they keep their identity.
+    /// A cache of built-in objects, so that they keep their identity.
     var builtins: [String: Reference] = [:]
     /// For `Math.random()` and new ObjectIds.
     var generator = Generator(seed: 0x5368_6172_644C_6162)
     var objectIDCounter: UInt32 = 0
-    /// The random part of this shell's ObjectIds; drawn with the first.
+    /// The random part of this shell's ObjectIds, generated with the first one.
     var objectIDMaker: UInt64?
     var client: ClientState
     var exits = ExitRequests()

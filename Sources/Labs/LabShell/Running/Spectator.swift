@@ -1,11 +1,11 @@
 package import LabSandbox
 
-/// Sees the sandbox while an input runs, and changes nothing.
+/// A read-only observer of the sandbox while an input runs.
 package struct Spectator {
     package enum Moment: Sendable {
         /// A virtual second has passed in the learner's sandbox.
         case second
-        /// The copy of a `fork`. Forks within a fork are not reported.
+        /// Events of the sandbox copy in a `fork`. Nested forks are not reported.
         case forkBegan, forkSecond, forkEnded
     }
 
@@ -20,7 +20,7 @@ package struct Spectator {
 }
 
 extension Machine {
-    /// Reports a second to the spectator; nil if nobody wants to see the current sandbox.
+    /// Reports a second to the spectator; nil if no spectator observes time in the current sandbox.
     var reportSecond: ((borrowing Sandbox) -> Void)? {
         guard let spectator, spectator.seesTime, let moment = spectatedSecond else { return nil }
         return { spectator.see(moment, $0) }

@@ -31,7 +31,7 @@ extension Machine {
         defer { temporaryBytes = before }
         switch statement.kind {
         case .expression(let expression):
-            // The last statement's value would be a second reference to a text that this one appends to.
+            // The previous statement's value could be a second reference to a string that this one appends to.
             completion = .undefined
             completion = try evaluate(expression)
         case .declaration(let kind, let declarators):
@@ -153,7 +153,7 @@ extension Machine {
         case .noData: return nil
         case .error(let error):
             guard error.isCatchable else { return nil }
-            // Its message may have described a value, on a copy of the heap.
+            // Building the message may have copied the heap to describe a value.
             try step(state.heap.count / 256 + error.message.utf8.count / 256)
             try countWork(at: nil)
             var fields = PropertyMap()

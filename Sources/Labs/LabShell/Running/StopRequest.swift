@@ -5,7 +5,7 @@ import Synchronization
 /// The input then ends with an error that no `catch` sees. What it did so far must be discarded, because that depends on
 /// how fast the machine was.
 package final class StopRequest: Sendable {
-    /// Stops the inputs that do not run under a request of their own.
+    /// The default request, for inputs that do not run inside `watch`.
     package static let process = StopRequest()
     @TaskLocal package static var current = process
 
@@ -15,12 +15,12 @@ package final class StopRequest: Sendable {
 
     package var isMade: Bool { requested.load(ordering: .relaxed) }
 
-    /// Returns false if it was made before. Safe in a signal handler.
+    /// Requests the stop. Returns false if it was already requested. Safe in a signal handler.
     package func make() -> Bool { !requested.exchange(true, ordering: .relaxed) }
 
-    /// Before an input begins.
+    /// Clears the request. Call this before an input begins.
     package func reset() { requested.store(false, ordering: .relaxed) }
 
-    /// Runs `body`, whose inputs only this request stops.
+    /// Runs `body` with this as the current request, so that no other request stops its inputs.
     package func watch<Result>(_ body: () -> Result) -> Result { Self.$current.withValue(self) { body() } }
 }

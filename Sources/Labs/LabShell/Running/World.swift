@@ -5,7 +5,7 @@ import QueryLanguage
 import ShellSyntax
 import SimKernel
 
-/// What an input works on. Both kinds run commands and have a clock; everything else needs the `simulation`.
+/// The target of an input. Both kinds run commands and have a clock; everything else needs the `simulation`.
 enum World {
     case sandbox(SandboxPointer)
     case remote(any RemoteCluster)
@@ -61,7 +61,7 @@ enum World {
 }
 
 extension Machine {
-    /// The sandbox, for a function that a real cluster cannot answer.
+    /// The sandbox, for a function that needs the simulation. Throws on a real cluster.
     func simulation(for name: String, at span: SourceSpan?) throws(Interruption) -> SandboxPointer {
         guard let simulation = world.simulation else {
             throw .error(

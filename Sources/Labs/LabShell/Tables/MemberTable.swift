@@ -5,7 +5,7 @@ struct MemberTable: Sendable {
     let methods: [Method]
     /// What calling the name itself does, as in `Date()` and `ObjectId()`.
     let constructor: Method?
-    /// What a member is that the table does not hold: `db.orders` is a collection.
+    /// The type of members that are not in the table: `db.orders` is a collection.
     let others: String?
     /// The methods that exist only if `ShellRules.isExtended`.
     let additions: Set<String>

@@ -1,16 +1,16 @@
 import ShellSyntax
 
-/// A method, function or property that the shell gives: declared once, it is dispatched, completed, explained, linted
-/// and documented from this declaration.
+/// A method, function or property of the shell. Dispatch, completion, help, linting and the reference all use this
+/// declaration.
 final class Method: Sendable {
     let name: String
     let parameters: [Parameter]
-    /// What it accepts unless `ShellRules.isExtended`; nil if that is the same.
+    /// The parameters without `ShellRules.isExtended`; nil if they are the same.
     let earlierParameters: [Parameter]?
     let effect: Effect
     let summary: String
     let example: String
-    /// The table of what it returns, where that has one.
+    /// The name of the result's member table, if it has one.
     let result: String?
     /// The unit of the number that it returns, for explanations: "s".
     let unit: String?
@@ -71,7 +71,7 @@ final class Method: Sendable {
     }
 }
 
-/// What a call brought along.
+/// The receiver, arguments and source location of a call.
 struct Call {
     var receiver: Value
     var arguments: [Value]

@@ -11,7 +11,7 @@ enum Tables {
 
     static let functions: MemberTable = globalFunctions
 
-    /// Names that stand for a table's object.
+    /// The global names that refer to a table.
     static let namespaces: [String] =
         Platform.namespaces.map(\.name) + [
             "sh", "rs", "faults", "servers", "saga", "Math", "JSON", "EJSON", "Object", "Array", "String", "Number",
@@ -34,7 +34,7 @@ extension Machine {
         Tables.isBuiltin(name) && (rules.isExtended || !Tables.functions.additions.contains(name))
     }
 
-    /// What a built-in name stands for; nil when there is none of that name.
+    /// The value of a built-in name; nil if there is no such built-in.
     mutating func builtin(_ name: String) throws(Interruption) -> Value? {
         switch name {
         case "undefined": return .undefined

@@ -1,6 +1,6 @@
 /// The elements of a JavaScript array. Adding and removing at either end takes constant time on average.
 struct ArrayElements: RandomAccessCollection, MutableCollection, RangeReplaceableCollection, Sendable {
-    /// `start` free places, then the elements.
+    /// `start` unused slots, followed by the elements.
     private var storage: [Value]
     private var start = 0
 
@@ -19,10 +19,10 @@ struct ArrayElements: RandomAccessCollection, MutableCollection, RangeReplaceabl
     /// All elements as an array, which shares their memory unless elements were removed at the front.
     var all: [Value] { start == 0 ? storage : Array(storage[start...]) }
 
-    /// The places that are allocated.
+    /// The number of allocated slots.
     var capacity: Int { storage.capacity }
 
-    /// Where the elements are, to notice copies.
+    /// The address of the storage, to detect copies.
     var address: UInt { storage.withUnsafeBufferPointer { UInt(bitPattern: $0.baseAddress) } }
 
     mutating func append(_ value: Value) { storage.append(value) }
@@ -48,7 +48,7 @@ struct ArrayElements: RandomAccessCollection, MutableCollection, RangeReplaceabl
         }
     }
 
-    /// Doubles the memory when the free places are used up.
+    /// Doubles the storage when the unused slots at the front run out.
     private mutating func prepend(_ values: some Collection<Value>) {
         if start < values.count {
             let free = count + values.count

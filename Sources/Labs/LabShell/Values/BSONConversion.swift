@@ -64,6 +64,7 @@ extension Machine {
                 guard !key.utf8.contains(0) else {
                     throw .error(ShellError("", "A field name contains a null byte.", at: span, remedy: "Remove it."))
                 }
+                try checkMarks(in: key, at: span)
                 pairs.append((key, try bson(of: value, at: span)))
             }
             let document = BSONDocument(pairs)
@@ -96,6 +97,7 @@ extension Machine {
             for (key, value) in zip(map.keys, map.values) {
                 let name = try text(of: key, at: span)
                 try count(bsonBytes: name.utf8.count, at: span)
+                try checkMarks(in: name, at: span)
                 document.append(name, try bson(of: value, at: span))
             }
             return .document(document)
@@ -111,7 +113,7 @@ extension Machine {
             try count(bsonBytes: regex.pattern.utf8.count, at: span)
             return .regex(regex)
         case .cursor: throw .error(notStorable("A cursor", "Get its documents with toArray().", at: span))
-        // As in mongosh these two need no call.
+        // As in mongosh, these two can be used without calling them.
         case .namespace("MinKey"): return .minKey
         case .namespace("MaxKey"): return .maxKey
         case .function, .method, .namespace: throw .error(notStorable("A function", "Call it: f().", at: span))

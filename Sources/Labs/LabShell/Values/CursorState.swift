@@ -6,11 +6,11 @@ struct CursorState: Sendable {
     var collection: String
     /// `find` or `aggregate` with its fields; sent when the first document is read.
     var command: BSONDocument
-    /// The server's cursor; nil before the first batch, 0 after the last.
+    /// The server's cursor id; nil before the first batch, 0 after the last.
     var id: Int64?
     var buffer: [BSONDocument] = []
     var position = 0
-    /// Where it was opened.
+    /// The connection on which the cursor was opened.
     var connection = Connection()
     /// The functions given to `map`.
     var transforms: [Value] = []
@@ -22,7 +22,7 @@ struct CursorState: Sendable {
 
     var isFind: Bool { command.first?.key == "find" }
 
-    /// Takes the batch of a reply.
+    /// Stores the batch of a reply.
     mutating func receive(_ reply: BSONDocument) {
         let body = reply["cursor"]?.document
         if let token = body?["postBatchResumeToken"] {

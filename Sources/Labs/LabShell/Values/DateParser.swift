@@ -88,14 +88,14 @@ struct DateParser {
 
     var digitCount: Int { rest.prefix(while: Self.isDigit).count }
 
-    /// Reads exactly `count` digits; nothing if there are fewer, or more than a date can have.
+    /// Reads exactly `count` digits; nil if there are fewer, or if `count` is more than a date can have.
     mutating func digits(_ count: Int) -> Int? {
         guard (1...9).contains(count), digitCount >= count else { return nil }
         defer { rest.removeFirst(count) }
         return Int(String(decoding: rest.prefix(count), as: UTF8.self))
     }
 
-    /// Reads a separator and two digits, or nothing.
+    /// Reads a separator and two digits. Consumes nothing and returns nil if they are missing.
     private mutating func field(after separator: Unicode.Scalar) -> Int? {
         var ahead = self
         guard ahead.take(separator), let number = ahead.digits(2) else { return nil }

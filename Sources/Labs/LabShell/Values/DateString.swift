@@ -43,7 +43,7 @@ enum DateString {
         return "\(weekdays[Int(parts.weekday)]), \(day) \(clock(parts)) GMT"
     }
 
-    /// `1/31/2026, 1:05:00 PM`, or one half of it.
+    /// `1/31/2026, 1:05:00 PM`, or only its date or time.
     static func local(_ milliseconds: Double, hasDay: Bool, hasTime: Bool) -> String {
         guard let parts = DateParts(milliseconds) else { return invalid }
         let day = "\(parts.month)/\(parts.day)/\(parts.year)"

@@ -4,21 +4,21 @@ struct Heap: Sendable {
     private var firstFree: Int?
     /// Cells in use.
     private(set) var count = 0
-    /// Counts changes of objects that earlier inputs made, and objects that reuse the cell of one.
+    /// Counts changes to objects created by earlier inputs, and to objects that reuse their cells.
     private(set) var changes = 0
     /// The number of cells when the last input ended; those beyond belong to the current one.
     private var keptCells: Int { wasInUse.count }
-    /// Counts assignments to objects that earlier inputs made. Reading a cursor or a reply is none.
+    /// Counts assignments to objects created by earlier inputs. Reading a cursor or a reply does not count.
     private(set) var assignments = 0
     /// Which cells were in use when the last input ended.
     private var wasInUse: [Bool] = []
     /// Inside `fork` and `start`, the state of cursors before they were read from the copy of the cluster.
     private var cursorsBefore: [Reference: HeapObject]?
-    /// Bytes that were added since `measuredBytes` was set, with those of values that nothing refers to any more.
+    /// Bytes added since `measuredBytes` was set, including those of values that are no longer referenced.
     private(set) var grownBytes = 0
     private(set) var measuredBytes = 0
-    /// Bytes that writes have copied because there was another reference, or no room. Each input copies what it changes once,
-    /// since the state before it is kept for undo.
+    /// Bytes copied by writes, because of copy-on-write or reallocation. Each input copies what it changes once, since
+    /// the previous state is kept for undo.
     private(set) var copiedBytes = 0
     var unsharedStrings = UnsharedStrings()
     /// An upper bound of the memory of all objects.
@@ -28,7 +28,8 @@ struct Heap: Sendable {
         get { cells[reference.index] }
         set {
             note(reference)
-            // An open cursor is set for each document that is read; its batches are counted as they arrive.
+            // An open cursor is stored again for each document read, so skip it here; its batches are counted on
+            // arrival.
             if case .cursor(let cursor) = newValue, cursor.id != nil {} else { grownBytes += newValue.bytes }
             cells[reference.index] = newValue
         }
@@ -47,13 +48,13 @@ struct Heap: Sendable {
         }
     }
 
-    /// Begins to remember cursors that are read; returns what an outer fork has remembered.
+    /// Starts saving the state of cursors before they are read. Returns the states saved by an outer fork.
     mutating func rememberCursors() -> [Reference: HeapObject]? {
         defer { cursorsBefore = [:] }
         return cursorsBefore
     }
 
-    /// Restores cursors that were read from a copy of the cluster, where their server's side has ended.
+    /// Restores cursors that were read from a copy of the cluster, because their server-side state there is gone.
     mutating func restoreCursors(outer: [Reference: HeapObject]?) {
         for (reference, cursor) in cursorsBefore ?? [:] { cells[reference.index] = cursor }
         cursorsBefore = outer
@@ -71,7 +72,7 @@ struct Heap: Sendable {
         return Reference(index: cells.count - 1)
     }
 
-    /// Begins to count changes of the present objects.
+    /// Marks the current objects as created by earlier inputs, so that changes to them are counted.
     mutating func settle(inUse: [Bool]? = nil) { wasInUse = inUse ?? Array(repeating: true, count: cells.count) }
 
     /// Frees an object that nothing refers to.
@@ -81,8 +82,8 @@ struct Heap: Sendable {
         count -= 1
     }
 
-    /// Changes an array in place, which copies nothing: it leaves its cell meanwhile. A caller must hold no copy of it,
-    /// such as the subject of a `switch`.
+    /// Changes an array in place. It is moved out of its cell meanwhile to avoid a copy, so the caller must not hold
+    /// another reference to it, such as the subject of a `switch`.
     mutating func withArray<T>(_ reference: Reference, _ body: (inout ArrayElements) -> T) -> T? {
         guard var elements = takeArray(reference) else { return nil }
         let (capacity, address) = (elements.capacity, elements.address)
@@ -93,7 +94,7 @@ struct Heap: Sendable {
         return result
     }
 
-    /// The same for an object's fields.
+    /// Like `withArray`, for an object's fields.
     mutating func withFields<T>(_ reference: Reference, _ body: (inout PropertyMap) -> T) -> T? {
         let isError = if case .error = cells[reference.index] { true } else { false }
         guard var fields = takeFields(reference) else { return nil }
@@ -105,7 +106,7 @@ struct Heap: Sendable {
         return result
     }
 
-    /// The same for a scope.
+    /// Like `withArray`, for a scope.
     mutating func withScope<T>(_ reference: Reference, _ body: (inout Scope) -> T) -> T? {
         guard var scope = takeScope(reference) else { return nil }
         let result = body(&scope)
@@ -113,7 +114,7 @@ struct Heap: Sendable {
         return result
     }
 
-    /// The same for a `Map` or a `Set`.
+    /// Like `withArray`, for a `Map` or a `Set`.
     mutating func withEntries<T>(_ reference: Reference, _ body: (inout MapEntries) -> T) -> T? {
         let isSet = if case .set = cells[reference.index] { true } else { false }
         guard var entries = takeEntries(reference) else { return nil }
@@ -125,7 +126,7 @@ struct Heap: Sendable {
         return result
     }
 
-    /// Stores a converted field of a lazy document; returns how many it has.
+    /// Caches a converted field of a lazy document. Returns the number of cached fields.
     mutating func keep(_ value: Value, as name: String, of reference: Reference) -> Int {
         guard var lazy = takeLazyDocument(reference) else { return 0 }
         lazy.known[name] = value
@@ -161,7 +162,7 @@ struct Heap: Sendable {
 }
 
 extension Heap {
-    /// Notes a text that a variable, a field or an element now holds.
+    /// Accounts for a string that was stored in a variable, a field or an element.
     mutating func hold(_ value: Value) {
         guard case .string(let text) = value else { return }
         grownBytes += text.utf8.count
@@ -170,13 +171,13 @@ extension Heap {
 
     mutating func hold(bytes: Int) { grownBytes += bytes }
 
-    /// Notes that a text was copied to be changed.
+    /// Records the bytes of a string that was copied on write.
     mutating func noteCopy(_ bytes: Int) { copiedBytes += bytes }
 
-    /// The memory of the cells, which the first change after a copy of the heap copies.
+    /// The size of the cell array, which is copied on the first write after a snapshot of the heap.
     var cellBytes: Int { cells.count * MemoryLayout<HeapObject>.stride }
 
-    /// Notes that a text is no longer held.
+    /// Accounts for a string that is no longer stored.
     mutating func release(_ value: Value) { grownBytes -= value.textBytes }
 
     /// Sets `measuredBytes` to the memory of all objects. O(cells and their contents).
@@ -186,10 +187,11 @@ extension Heap {
         grownBytes = 0
     }
 
-    /// Measures if much may have been counted that nothing refers to any more.
+    /// Measures again if the estimate has grown so much that it may include a lot of garbage.
     mutating func measureIfUncertain() { if grownBytes > 32 << 20 { measure() } }
 
-    // Each of these returns the only reference to the contents, since all others end with the call.
+    // Moves an object out of its cell. The `take` methods return a unique reference, so it can be changed without a
+    // copy.
 
     private mutating func take(_ reference: Reference) -> HeapObject {
         note(reference)

@@ -1,12 +1,12 @@
 import BSON
 import QueryLanguage
 
-/// Long texts that were counted already: many values may share one.
+/// Tracks the long strings that were already counted, because many values may share one buffer.
 struct SharedTexts {
     private static let shortBytes = 1_024
     private var seen: Set<UInt> = []
 
-    /// The bytes of a text; none if it was counted before.
+    /// The bytes of a string; 0 if it was counted before.
     mutating func bytes(of text: String) -> Int {
         let count = text.utf8.count
         guard count > Self.shortBytes else { return count }
@@ -17,9 +17,9 @@ struct SharedTexts {
 
 /// Estimates of the memory that objects take, for the sandbox's limit.
 extension HeapObject {
-    /// A field's name, value and place in the dictionary.
+    /// The size of a field: its name, value and dictionary slot.
     static let fieldBytes = 64
-    /// An entry of a `Map` or `Set`.
+    /// The size of an entry of a `Map` or `Set`.
     static let entryBytes = 96
     private static let cellBytes = 48
 

@@ -26,7 +26,7 @@ enum HeapObject: Sendable {
     indirect case linkedCollection(CollectionName, Connection)
     /// A client session, by its position in `ClientState.sessions`.
     case session(Int)
-    /// What `Mongo(...)` gives.
+    /// The result of `Mongo(...)`.
     indirect case connection(Connection)
     /// `sh`, `load`, `Math`, ..., by the name of its table.
     case namespace(String)
@@ -60,7 +60,7 @@ struct Scope: Sendable {
     var bindings: [Binding] = []
     var parent: Reference?
     var isFunction: Bool
-    /// A closure refers to it, so it outlives its block.
+    /// Whether a closure has captured the scope, so that it outlives its block.
     var isCaptured = false
 
     init(parent: Reference? = nil, isFunction: Bool = false) {

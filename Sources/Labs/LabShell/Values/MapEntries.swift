@@ -1,7 +1,7 @@
 /// The entries of a `Map` in insertion order; those of a `Set` have no values. Reading, setting and removing one takes
 /// constant time.
 struct MapEntries: Sendable {
-    /// A removed entry is nil until many are removed.
+    /// A removed entry stays as nil until the array is compacted.
     private var entries: [(key: Value, value: Value)?] = []
     private var places: [Key: Int] = [:]
 
@@ -10,7 +10,7 @@ struct MapEntries: Sendable {
     var keys: [Value] { entries.compactMap { $0?.key } }
     var values: [Value] { entries.compactMap { $0?.value } }
 
-    /// Where the entries are, to notice copies.
+    /// The address of the storage, to detect copies.
     var address: UInt { entries.withUnsafeBufferPointer { UInt(bitPattern: $0.baseAddress) } }
 
     subscript(key: Value) -> Value? {

@@ -61,7 +61,7 @@ enum NumberText {
         return (isNegative || (number < 0 && !digits.contains { $0 != 0x30 }) ? "-" : "") + whole + fraction
     }
 
-    /// `toExponential`: one digit before the point; as many as needed after it where none are asked for.
+    /// `toExponential`: one digit before the point and `places` after it, or as many as needed if `places` is nil.
     static func exponential(_ number: Double, _ places: Int?) -> String {
         let (digits, exponent) = significant(number.magnitude, places.map { $0 + 1 })
         return (number < 0 ? "-" : "") + scientific(digits, exponent)
@@ -127,7 +127,7 @@ enum NumberText {
         return sign + groups.joined(separator: ",") + (fraction.isEmpty ? "" : "." + fraction)
     }
 
-    /// JavaScript's `Number(text)`; NaN if the text is no number.
+    /// JavaScript's `Number(text)`; NaN if the text is not a number.
     static func parse(_ text: String) -> Double {
         let trimmed = text.trimmed(start: true, end: true)
         if trimmed.isEmpty { return 0 }

@@ -2,21 +2,34 @@
 ///
 /// Reading, setting and removing a field take constant time. The order is restored when all fields are read.
 struct PropertyMap: Sendable {
-    /// Fields in insertion order. A removed one keeps its place until many are removed; `positions` no longer has it.
+    /// Compares names by their bytes. Unlike with `String`, canonically equivalent names are different keys.
+    private struct Name: Hashable {
+        let text: String
+
+        static func == (first: Name, second: Name) -> Bool { first.text.hasSameBytes(as: second.text) }
+
+        func hash(into hasher: inout Hasher) {
+            var text: String = text
+            text.withUTF8 { hasher.combine(bytes: UnsafeRawBufferPointer($0)) }
+        }
+    }
+
+    /// Fields in insertion order. A removed field stays here until compaction, but is removed from `positions`.
     private var names: [String] = []
     private var contents: [Value] = []
-    private var positions: [String: Int]?
+    private var positions: [Name: Int]?
     private var removed: Int32 = 0
     private var lastIndex = Self.noIndex
 
-    /// The greatest array index among the names, or one of these values. 32 bits keep a heap cell small.
+    /// `lastIndex` is the greatest array index among the names, or one of the three markers below. 32 bits keep a heap
+    /// cell small.
     private static let noIndex: Int32 = -1
-    /// Another name follows the indexes.
+    /// The last name is not an array index.
     private static let otherName = Int32.max
-    /// The insertion order isn't JavaScript's.
+    /// The insertion order differs from JavaScript's order.
     private static let disordered: Int32 = -2
 
-    /// With more fields than this, a dictionary finds them.
+    /// With more fields than this, lookups use a dictionary.
     private static let linearLimit = 8
 
     init() {}
@@ -33,14 +46,14 @@ struct PropertyMap: Sendable {
 
     private var isPlain: Bool { lastIndex != Self.disordered && removed == 0 }
 
-    /// Where the values are, to notice copies.
+    /// The address of the storage, to detect copies.
     var address: UInt { contents.withUnsafeBufferPointer { UInt(bitPattern: $0.baseAddress) } }
 
     /// The positions of the present fields in JavaScript's order.
     private var places: [Int] {
         var indexes: [(number: Int, place: Int)] = []
         var others: [Int] = []
-        for place in names.indices where removed == 0 || positions?[names[place]] == place {
+        for place in names.indices where removed == 0 || positions?[Name(text: names[place])] == place {
             if let number = Self.arrayIndex(names[place]) {
                 indexes.append((number, place))
             } else {
@@ -52,8 +65,8 @@ struct PropertyMap: Sendable {
     }
 
     private func position(of key: String) -> Int? {
-        if let positions { return positions[key] }
-        return names.firstIndex(of: key)
+        if let positions { return positions[Name(text: key)] }
+        return names.firstIndex { $0.hasSameBytes(as: key) }
     }
 
     subscript(key: String) -> Value? {
@@ -76,10 +89,10 @@ struct PropertyMap: Sendable {
         names.append(key)
         contents.append(value)
         if positions != nil {
-            positions?[key] = names.count - 1
+            positions?[Name(text: key)] = names.count - 1
         } else if names.count > Self.linearLimit {
             positions = Dictionary(
-                names.enumerated().map { ($0.element, $0.offset) }, uniquingKeysWith: { first, _ in first })
+                names.enumerated().map { (Name(text: $0.element), $0.offset) }, uniquingKeysWith: { first, _ in first })
         }
     }
 
@@ -90,7 +103,7 @@ struct PropertyMap: Sendable {
             contents.remove(at: position)
             return
         }
-        positions?[key] = nil
+        positions?[Name(text: key)] = nil
         contents[position] = .undefined
         removed += 1
         if Int(removed) > names.count / 2 { self = PropertyMap(Array(zip(keys, values))) }

@@ -1,7 +1,8 @@
 import Glibc
 
 extension String {
-    /// The UTF-16 unit at an index; nil beyond the end. Constant time, or that of 64 units in a text that isn't ASCII.
+    /// The UTF-16 unit at an index; nil beyond the end. Constant time; a non-ASCII string needs a scan of up to 64
+    /// units.
     func unit(at index: Int) -> UInt16? {
         guard index >= 0, let place = utf16.index(utf16.startIndex, offsetBy: index, limitedBy: utf16.endIndex),
             place < utf16.endIndex
@@ -54,7 +55,7 @@ extension String {
         }
     }
 
-    /// Whether JavaScript takes both for the same text. Swift's `==` also compares equal what Unicode calls equivalent.
+    /// String equality as in JavaScript. Swift's `==` also treats canonically equivalent strings as equal.
     func hasSameBytes(as other: String) -> Bool {
         guard utf8.count == other.utf8.count else { return false }
         let isSame = utf8.withContiguousStorageIfAvailable { mine -> Bool? in
@@ -68,16 +69,16 @@ extension String {
 }
 
 extension Value {
-    /// UTF-8 bytes of a string; none for other values.
+    /// The number of UTF-8 bytes of a string; 0 for other values.
     var textBytes: Int { if case .string(let text) = self { text.utf8.count } else { 0 } }
 
-    /// Where a string's bytes are; nil for a short one, which is in the value itself.
+    /// The address of a string's bytes; nil for a short string, which is stored inline.
     var textAddress: UInt? {
         guard case .string(let text) = self, text.utf8.count > 15 else { return nil }
         return text.utf8.withContiguousStorageIfAvailable { UInt(bitPattern: $0.baseAddress) }
     }
 
-    /// Of a longer string, the first bytes.
+    /// Truncates a string to `count` bytes. Other values are returned unchanged.
     func shortened(to count: Int) -> Value {
         guard case .string(let text) = self, text.utf8.count > count else { return self }
         return .string(String(decoding: text.utf8.prefix(count), as: UTF8.self))

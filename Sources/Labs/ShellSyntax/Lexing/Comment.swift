@@ -1,7 +1,7 @@
 package struct Comment: Sendable, Hashable {
     /// Including `//` or `/*` and `*/`.
     package var span: SourceSpan
-    /// Without these marks and the whitespace around.
+    /// The text without the comment markers and surrounding whitespace.
     package var text: String
     package var isLine: Bool
     /// True if only whitespace comes before it on its line.

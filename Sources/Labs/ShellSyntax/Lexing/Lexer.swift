@@ -1,5 +1,5 @@
-/// Makes tokens on demand in one pass over the bytes. Only the parser knows where `/` begins a regular expression or `}`
-/// continues a template string, and asks for the token again there.
+/// Produces tokens on demand in one pass over the bytes. Only the parser knows where `/` begins a regular expression or
+/// `}` continues a template string, so it asks the lexer to rescan there.
 struct Lexer: Sendable {
     let bytes: [UInt8]
     var position = 0

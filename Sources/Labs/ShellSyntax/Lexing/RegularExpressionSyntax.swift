@@ -1,5 +1,6 @@
 extension Lexer {
-    /// Refuses what JavaScript refuses when it reads a pattern: unclosed groups and classes, nothing to repeat.
+    /// Rejects the patterns that JavaScript rejects: unclosed groups and classes, and quantifiers with nothing to
+    /// repeat.
     func checkRegularExpression(_ pattern: Range<Int>) throws(SyntaxDiagnostic) {
         var groups: [Int] = []
         var index = pattern.lowerBound
@@ -47,11 +48,12 @@ extension Lexer {
         if let open = groups.last { throw bad(open, "This group is not closed.", "Close it with ).") }
     }
 
-    /// The offset of the last byte of `(?:`, `(?=`, `(?!` or `(?<name>`.
+    /// The offset of the last byte of `(?:`, `(?=`, `(?!`, `(?<=`, `(?<!` or `(?<name>`.
     private func groupKind(_ index: Int, _ end: Int) throws(SyntaxDiagnostic) -> Int {
         if index < end, [UInt8(ascii: ":"), UInt8(ascii: "="), UInt8(ascii: "!")].contains(bytes[index]) {
             return index
         }
+        if index + 1 < end, bytes[index] == UInt8(ascii: "<"), "=!".utf8.contains(bytes[index + 1]) { return index + 1 }
         if index + 1 < end, bytes[index] == UInt8(ascii: "<"), bytes[index + 1].isNamePart,
             let close = bytes[index..<end].firstIndex(of: UInt8(ascii: ">"))
         {
@@ -59,10 +61,10 @@ extension Lexer {
         }
         throw bad(
             index - 2, "This kind of group is not supported.",
-            "Use (...), (?<name>...), (?:...), (?=...) and (?!...).")
+            "Use (...), (?<name>...), (?:...), (?=...), (?!...), (?<=...) or (?<!...).")
     }
 
-    /// The offset of the `}` in `{n}`, `{n,}` or `{n,m}`; in anything else the brace stands for itself.
+    /// The offset of the `}` in `{n}`, `{n,}` or `{n,m}`; nil for anything else, where the brace is a literal.
     private func counts(_ start: Int, _ end: Int) throws(SyntaxDiagnostic) -> Int? {
         var numbers: [[UInt8]] = [[]]
         var index = start + 1

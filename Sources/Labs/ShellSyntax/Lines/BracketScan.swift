@@ -1,4 +1,4 @@
-/// Finds the brackets, template strings and comments that are open behind a line, in one pass over each line.
+/// Finds the brackets, template strings and comments that are still open after a line, in one pass over each line.
 struct BracketScan: Sendable {
     /// What would close each open bracket; a backquote for a template string.
     private var closing: [UInt8] = []
@@ -10,14 +10,14 @@ struct BracketScan: Sendable {
     private enum Last {
         case nothing
         case value
-        /// `)` or `}`, behind which both are possible.
+        /// `)` or `}`, after which both are possible.
         case bracket
         /// An operator or a comma: a value must follow.
         case mark
     }
 
-    /// Whether a slash after a bracket, or a string over several lines, leaves the count in doubt: only the parser knows
-    /// then.
+    /// Whether a slash after a bracket, or a multi-line string, makes the count unreliable, so that the parser must
+    /// decide.
     private(set) var isUncertain = false
 
     /// Whether the lines so far end with an operator or a comma.
@@ -42,7 +42,7 @@ struct BracketScan: Sendable {
         }
     }
 
-    /// Reads one token outside of strings and comments; returns the offset behind it.
+    /// Reads one token outside of strings and comments; returns the offset after it.
     private mutating func code(_ bytes: [UInt8], _ start: Int) -> Int {
         let byte = bytes[start]
         switch byte {
@@ -143,7 +143,7 @@ struct BracketScan: Sendable {
         return nil
     }
 
-    /// The offset behind the comment's end; nil if the line has none.
+    /// The offset after the comment's end; nil if the line has none.
     private static func commentEnd(_ bytes: [UInt8], _ start: Int) -> Int? {
         var position = start
         while position + 1 < bytes.count {

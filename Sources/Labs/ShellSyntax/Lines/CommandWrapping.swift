@@ -1,4 +1,4 @@
-/// Breaks a long command over several lines that are the same command when they are copied back.
+/// Wraps a long command so that the lines still form the same command when they are pasted back.
 package enum CommandWrapping {
     private static let indent = "  "
 
@@ -56,7 +56,7 @@ package enum CommandWrapping {
         return places
     }
 
-    /// Only the parser can read on behind a template string's `${`, or where a slash begins a regular expression.
+    /// Only the parser can continue past a template string's `${`, or past a slash that may begin a regular expression.
     private static func isUncertain(_ token: Token, after last: Token?) -> Bool {
         switch token.kind {
         case .template(_, let closes): return !closes
@@ -78,7 +78,7 @@ extension Punctuator {
         }
     }
 
-    /// Whether a command goes on behind it; a semicolon only ends one outside of brackets.
+    /// Whether a command continues after this token. A semicolon only ends a command outside of brackets.
     fileprivate func continues(at depth: Int) -> Bool {
         switch self {
         case .semicolon: depth > 0

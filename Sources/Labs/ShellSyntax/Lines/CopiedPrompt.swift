@@ -3,7 +3,7 @@ package enum CopiedPrompt {
     /// The line without the prompt that it begins with: `sh.status()` for `[direct: mongos] test> sh.status()`. Nil if it
     /// begins with none.
     ///
-    /// `a> 5` compares if `a` is a variable; only its owner knows.
+    /// `a> 5` is a comparison if `a` is a variable, which only the caller knows.
     package static func removed(from line: String, isVariable: (String) -> Bool = { _ in false }) -> String? {
         let text = line.drop { $0.isWhitespace }
         guard let mark = text.firstIndex(of: ">") else { return nil }
@@ -14,7 +14,7 @@ package enum CopiedPrompt {
         return String(rest.drop { $0.isWhitespace })
     }
 
-    /// A following line without the dots of a prompt that asked for more.
+    /// A continuation line without its leading `...` prompt.
     package static func dotsRemoved(from line: String) -> String {
         let text = line.drop { $0.isWhitespace }
         guard text.hasPrefix("...") else { return line }

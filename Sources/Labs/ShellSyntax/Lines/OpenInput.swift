@@ -5,13 +5,13 @@
 package struct OpenInput: Sendable {
     private var text = ""
     private var brackets = BracketScan()
-    /// How many bytes the parser has read for the answers.
+    /// The total bytes that have been passed to the parser.
     package private(set) var parsedBytes = 0
 
     package init() {}
 
-    /// True for a text that breaks off: where a value, a name or a body must follow (`1 +`, `if (ready)`), or inside of a
-    /// bracket, a template string or a comment.
+    /// True for an incomplete text: one that ends where a value, a name or a body must follow (`1 +`, `if (ready)`), or
+    /// inside a bracket, a template string or a comment.
     ///
     /// A mismatched closing bracket is an error that further lines cannot correct.
     package static func isOpen(_ text: String) -> Bool {
@@ -21,7 +21,7 @@ package struct OpenInput: Sendable {
         return isOpen
     }
 
-    /// Adds a line; whether the input is open behind it.
+    /// Adds a line, and returns whether the input is still incomplete.
     package mutating func append(_ line: some StringProtocol) -> Bool {
         let isFirst = text.isEmpty
         if !isFirst { text += "\n" }
@@ -29,11 +29,11 @@ package struct OpenInput: Sendable {
         brackets.scan(line)
         if !brackets.isUncertain {
             if brackets.isOpen { return true }
-            // The lines before broke off too, so nothing else can be wrong with them.
+            // The earlier lines were incomplete too, so nothing else can be wrong with them.
             if !isFirst, brackets.needsValue { return true }
         }
         parsedBytes += text.utf8.count
-        // The parser points at the end when it is the end that can't stand there.
+        // A diagnostic at the very end of the text means that the input is incomplete.
         guard case .failure(let diagnostic) = Parser.parse(text) else { return false }
         return diagnostic.span.start == text.utf8.count || brackets.isOpen
     }
@@ -46,7 +46,7 @@ package struct OpenInput: Sendable {
 }
 
 extension Token {
-    /// Whether no statement begins with it.
+    /// Whether no statement can begin with this token.
     var onlyContinues: Bool {
         switch kind {
         case .punctuator(let mark): mark.onlyContinues
@@ -57,8 +57,8 @@ extension Token {
 }
 
 extension Punctuator {
-    /// Whether no statement begins with it. A colon is missing, as it begins a word of the session, and so is `>`, which
-    /// may be a copied prompt.
+    /// Whether no statement can begin with this token. The list omits `:`, which begins a session command, and `>`,
+    /// which may be a copied prompt.
     fileprivate var onlyContinues: Bool {
         switch self {
         case .dot, .optionalDot, .question, .comma, .assign, .star, .percent, .power, .and, .or, .xor, .logicalAnd,

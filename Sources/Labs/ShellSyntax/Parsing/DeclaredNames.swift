@@ -1,4 +1,4 @@
-/// The names of one scope. JavaScript refuses to declare a name twice before it runs anything.
+/// The names declared in one scope. JavaScript rejects a duplicate declaration before it runs anything.
 struct DeclaredNames {
     var lexical: Set<String> = []
     var hoisted: Set<String> = []
@@ -32,7 +32,7 @@ extension Parser {
         SyntaxDiagnostic(span, "\(name) is already declared here.", remedy: "Use another name, or assign without let.")
     }
 
-    /// Refuses names that JavaScript reserves.
+    /// Rejects names that JavaScript reserves.
     func checkBindable(_ name: String, _ span: SourceSpan) throws(SyntaxDiagnostic) {
         if ["undefined", "NaN", "Infinity", "eval", "arguments", "this"].contains(name) {
             throw SyntaxDiagnostic(span, "\(name) can't be declared.", remedy: "Use another name.")

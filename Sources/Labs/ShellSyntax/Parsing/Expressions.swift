@@ -153,7 +153,7 @@ extension Parser {
         }
     }
 
-    /// JavaScript refuses `a ?? b || c` without brackets.
+    /// JavaScript rejects `a ?? b || c` without parentheses.
     private func checkMixing(
         _ logical: LogicalOperator, _ left: Expression, _ right: Expression
     ) throws(SyntaxDiagnostic) {

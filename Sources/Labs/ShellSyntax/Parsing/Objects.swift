@@ -56,7 +56,7 @@ extension Parser {
         return .shorthand(name, span, defaultValue: value)
     }
 
-    /// The key, and its name where `{ name }` alone would do.
+    /// The key, and its name if the shorthand `{ name }` is allowed.
     private mutating func propertyKey() throws(SyntaxDiagnostic) -> (PropertyKey, shorthand: String?) {
         switch token.kind {
         case .identifier(let name):

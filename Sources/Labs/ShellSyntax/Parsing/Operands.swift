@@ -140,7 +140,7 @@ extension Parser {
         return elements
     }
 
-    /// A missing element: a pattern skips it, anywhere else it is refused.
+    /// A missing element, which a pattern skips and which is an error anywhere else.
     private mutating func hole(mayBePattern: Bool) throws(SyntaxDiagnostic) -> Expression {
         let missing = SyntaxDiagnostic(
             token.span, "A value is missing before the comma.", remedy: "Write undefined, or remove the comma.")

@@ -156,7 +156,7 @@ struct ParsingContext {
     var inFunction = false
     var inLoop = false
     var inSwitch = false
-    /// False in the head of `for (x in ...)`, where `in` is no operator.
+    /// False in the head of `for (x in ...)`, where `in` is not an operator.
     var allowsIn = true
     /// In a check, a line end outside brackets ends the assertion.
     var newlineEnds = false

@@ -94,7 +94,7 @@ extension Parser {
     }
 
     private func unexpectedAfterParameters() -> SyntaxDiagnostic {
-        // Not at the end, as the arrow can't stand on the next line either.
+        // Do not point at the end, which would ask for another line: the arrow is not allowed on the next line either.
         let span = token.kind == .end ? SourceSpan(start: previousEnd - 1, end: previousEnd) : token.span
         return SyntaxDiagnostic(span, "=> is missing after the parameters.", remedy: "For example: () => 1.")
     }

@@ -21,7 +21,7 @@ package struct Expression: Sendable {
         case member(Expression, name: String, nameSpan: SourceSpan, optional: Bool)
         case index(Expression, Expression, optional: Bool)
         case call(Expression, [Element], optional: Bool)
-        /// The part that a `?.` can end early: if one in it meets null or undefined, the whole is undefined.
+        /// An optional chain: if a `?.` in it finds null or undefined, the whole chain is undefined.
         case chain(Expression)
         case new(Expression, [Element])
         case unary(UnaryOperator, Expression)

@@ -37,7 +37,7 @@ extension VocabularyReader {
         case .array(let elements): for element in elements { read(element.expression) }
         case .object(let properties): for property in properties { read(property) }
         case .unary(.typeof, let operand):
-            // typeof of an undeclared name is no error.
+            // `typeof` of an undeclared name is not an error.
             if case .identifier = operand.kind { return }
             read(operand)
         case .unary(_, let operand): read(operand)
@@ -139,7 +139,7 @@ extension VocabularyReader {
 }
 
 extension ClosedRange<Int> {
-    /// "2", "1 to 3", "at least 1".
+    /// The range in words: "2", "1 to 3", "at least 1".
     package var inWords: String {
         if upperBound == Int.max { return "at least \(lowerBound)" }
         return lowerBound == upperBound ? "\(lowerBound)" : "\(lowerBound) to \(upperBound)"

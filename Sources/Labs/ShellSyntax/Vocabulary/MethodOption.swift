@@ -7,7 +7,7 @@ package struct MethodOption: Sendable {
     package let kind: Kind
     /// One line of help.
     package let summary: String
-    /// What holds when the option is left out, as a learner would type it; empty if nothing does or it depends.
+    /// The default value, as a learner would type it; empty if there is none or it varies.
     package let standard: String
 
     package indirect enum Kind: Sendable {
@@ -22,9 +22,9 @@ package struct MethodOption: Sendable {
         case texts
         case document([MethodOption])
         case documents([MethodOption])
-        /// A document whose fields the learner names, such as tags; the words say what it holds.
+        /// A document whose fields the learner names, such as tags; the string describes its contents.
         case names(String)
-        /// Several forms; the words say which, and the options belong to the documents among them.
+        /// One of several forms. The string describes them, and the options apply to those that are documents.
         case other(String, [MethodOption] = [])
     }
 
@@ -35,7 +35,7 @@ package struct MethodOption: Sendable {
         self.standard = standard
     }
 
-    /// The options of a document or of a list of documents that stands in this option.
+    /// The nested options, if this option takes a document or a list of documents.
     package var inner: [MethodOption] {
         switch kind {
         case .document(let options), .documents(let options), .other(_, let options): options
@@ -77,7 +77,7 @@ extension MethodOption.Kind {
         Int64(exactly: value).map(String.init) ?? value.description
     }
 
-    /// In the largest unit that gives a whole number.
+    /// Formats a duration in the largest unit that gives a whole number.
     private static func span(_ micros: Int64) -> String {
         let units: [(Int64, String)] = [
             (86_400_000_000, "d"), (3_600_000_000, "h"), (60_000_000, "min"), (1_000_000, "s"), (1_000, "ms"),

@@ -1,12 +1,13 @@
-/// The candidate nearest to a word by edit distance (a swap of neighbours counts one), without regard to case; nil when
-/// none is near: the distance may be 1 for words of 2 to 4 letters, 2 up to 8, 3 beyond. Of equals the first wins.
+/// The candidate nearest to a word by edit distance, ignoring case; a transposition counts as one edit. Nil if none is
+/// within the limit: 1 for words of 2 to 4 letters, 2 for up to 8, and 3 for longer ones. The first candidate wins a
+/// tie.
 package func nearest(_ word: String, in candidates: [String]) -> String? {
     let letters = Array(word.lowercased().utf8.prefix(64))
     let allowed = letters.count < 2 ? 0 : letters.count <= 4 ? 1 : letters.count <= 8 ? 2 : 3
     var best: (distance: Int, candidate: String)?
-    for candidate in candidates where candidate != word {
+    for candidate in candidates {
         let other = Array(candidate.lowercased().utf8.prefix(64))
-        guard abs(other.count - letters.count) <= allowed else { continue }
+        guard abs(other.count - letters.count) <= allowed, candidate != word else { continue }
         let distance = editDistance(letters, other)
         if distance <= allowed, distance < best?.distance ?? Int.max { best = (distance, candidate) }
     }

@@ -2,7 +2,7 @@ extension VocabularyReader {
     /// Reports options that a method does not take, in the documents that are written out in a call.
     mutating func checkOptions(in arguments: [Expression.Element], for method: Vocabulary.Member) {
         for (argument, parameter) in zip(arguments, method.parameters) {
-            // What a spread brings is not known, nor which argument comes after it.
+            // A spread's contents are unknown, and so are the positions of the arguments after it.
             guard case .value(let expression) = argument else { return }
             if let options = parameter.options { check(expression, against: options) }
         }

@@ -4,7 +4,7 @@ package struct Parameter: Sendable {
     package var kind: Kind
     package var isOptional: Bool
     package var isRest = false
-    /// What a document given here may hold; nil where its fields are the learner's own, as in a filter.
+    /// The options that a document passed here may have; nil if the learner chooses its fields, as in a filter.
     package var options: [MethodOption]?
 
     package enum Kind: String, Sendable {

@@ -12,7 +12,8 @@ package struct Vocabulary: Sendable {
 
     package struct MemberTable: Sendable {
         package var members: [String: Member]
-        /// The type of a member that the table does not hold (db's are collections); nil makes such a member an error.
+        /// The type of a member that the table does not list, such as a collection of `db`; nil makes such a member an
+        /// error.
         package var others: String?
         /// True if JavaScript adds members that the table does not list.
         package var isOpen: Bool
@@ -31,7 +32,7 @@ package struct Vocabulary: Sendable {
         package var type: String?
         /// How the method is called, for messages: `sh.addShard(shard)`.
         package var signature: String
-        /// What a method takes, for the options of its documents.
+        /// The method's parameters, used to check the options in its documents.
         package var parameters: [Parameter]
 
         package init(
@@ -55,14 +56,14 @@ package struct Vocabulary: Sendable {
         return reader.problems.sorted { $0.span.start < $1.span.start }
     }
 
-    /// The same for one expression.
+    /// The problems in a single expression.
     package func problems(in expression: Expression, declared: Set<String> = []) -> [SyntaxDiagnostic] {
         problems(
             in: Program(statements: [Statement(kind: .expression(expression), span: expression.span)], comments: []),
             declared: declared)
     }
 
-    /// The type of what an expression gives where it has a table: then it gives an object, never null.
+    /// The name of an expression's type, if the vocabulary has a table for it. Such a value is an object, never null.
     package func type(of expression: Expression, declared: Set<String> = []) -> String? {
         var reader = VocabularyReader(vocabulary: self, declared: declared)
         return reader.type(of: expression)

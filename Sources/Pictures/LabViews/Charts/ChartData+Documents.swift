@@ -22,7 +22,7 @@ extension ChartData {
     /// From a learner's chart `{title, type, x, y, points: [{x, y, series?}]}`; dates become virtual time.
     package init(chart: BSONDocument, epochMs: Int64) {
         let points = chart["points"]?.array ?? []
-        // One name among the values makes names of all.
+        // If any x value is a string, all of them are treated as names.
         let isNamed = points.contains { $0.document?["x"]?.string != nil }
         var names: [String] = []
         var places: [String: Int] = [:]

@@ -1,12 +1,14 @@
 extension ChartData {
-    /// Series that a picture or a table shows. Exported data has them all.
+    /// The maximum number of series in a picture or a table. Exported data has all of them.
     static let maxSeries = 20
-    /// Characters of a name or a title, which tooltips repeat for every bar.
+    /// The maximum length of a name or a title, because tooltips repeat it for every bar.
     private static let maxNameLength = 120
 
     /// The chart as it is shown: its first series, with names of bounded length.
     package var limited: ChartData {
-        let short = { (name: String) in String(name.prefix(Self.maxNameLength + 1)).cut(to: Self.maxNameLength) }
+        let short = { (name: String) in
+            String(name.unicodeScalars.prefix(4 * Self.maxNameLength)).cut(to: Self.maxNameLength)
+        }
         let shown = lines.prefix(Self.maxSeries)
         var axis = axis
         if case .names(let names) = axis { axis = .names(names.map(short)) }
@@ -18,7 +20,7 @@ extension ChartData {
         return data
     }
 
-    /// Says that series are missing; nil if none is.
+    /// A note on the omitted series; nil if there are none.
     package var omissionNote: String? {
         guard omittedSeries > 0 else { return nil }
         return "Showing \(lines.count) of \(Figure.grouped(Double(lines.count + omittedSeries))) series."

@@ -29,13 +29,13 @@ package struct ChartData: Sendable, Hashable {
         package let name: String
         package let points: [Point]
 
-        /// Sorts the points by x and drops those that have no place on an axis.
+        /// Sorts the points by x and drops those that are not finite or too large for an axis.
         package init(name: String, points: [Point]) {
             self.name = TerminalText.cleanLine(name)
             self.points = points.filter { ChartScale.holds($0.x) && ChartScale.holds($0.y) }.sorted { $0.x < $1.x }
         }
 
-        /// For a part of another line.
+        /// For a subset of another line, whose name is already cleaned and whose points are sorted.
         init(cleanName: String, sortedPoints: [Point]) {
             name = cleanName
             points = sortedPoints

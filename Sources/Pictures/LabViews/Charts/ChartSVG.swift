@@ -19,7 +19,7 @@ package enum ChartSVG {
         ).embedded(id: id)
     }
 
-    /// Points drawn per line, and bars per chart.
+    /// The maximum number of points per line, and of bars per chart.
     static let maxPoints = 600
     static let colours = ["s-blue", "s-yellow", "s-pink", "s-green", "s-sky", "s-red"]
 }
@@ -30,7 +30,7 @@ private struct Sheet: SVGSheet {
     let data: ChartData
     let description: String
     let hasTitle: Bool
-    /// Of the part between the axes.
+    /// The height of the plot area.
     let height: Double
     var drawing: SVGDrawing
 
@@ -92,7 +92,7 @@ private struct Sheet: SVGSheet {
         }
     }
 
-    /// A dashed line for each event. Above it stands its text, or where there is no room its number.
+    /// Draws a dashed line for each event, labelled with its text, or only its number if the text does not fit.
     private mutating func draw(_ marks: [ChartData.Mark], place: (Double) -> Double) {
         var free = 0.0
         for (index, mark) in marks.enumerated() {

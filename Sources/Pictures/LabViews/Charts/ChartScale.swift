@@ -4,16 +4,16 @@ struct ChartScale: Hashable {
     let high: Double
     let ticks: [Double]
 
-    /// The greatest number that has a place on an axis: the span between two of them is still finite.
+    /// The largest magnitude on an axis, chosen so that the difference of two values is still finite.
     private static let limit = 1e300
 
-    /// Whether a number has a place on an axis.
+    /// Whether a number can be plotted.
     static func holds(_ number: Double) -> Bool { number.magnitude <= limit }
 
     /// At most `count` steps of 1, 2 or 5 times a power of ten, or of round seconds, minutes and hours.
     init(covering range: ClosedRange<Double>, steps count: Int, isTime: Bool = false) {
         var range = range
-        // A range that is narrower than the numbers are exact has no steps.
+        // Widen a range that is too narrow to divide at floating-point precision.
         let minimum = max(max(abs(range.lowerBound), abs(range.upperBound)) * 1e-12, 1 / Self.limit)
         if range.upperBound - range.lowerBound <= minimum {
             let half = max(0.5, minimum)

@@ -72,6 +72,6 @@ struct DotCanvas {
         }
     }
 
-    /// Braille's dots are numbered down the left column, then the right; 7 and 8 came later, at the bottom.
+    /// The bit of each dot. Braille numbers the dots down the left column, then the right, with 7 and 8 at the bottom.
     private static let bits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 }

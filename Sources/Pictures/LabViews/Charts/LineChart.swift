@@ -2,7 +2,7 @@
 struct LineChart {
     let data: ChartData
     let surface: Surface
-    /// Rows between the axes.
+    /// The height of the plot area in rows.
     let height: Int
 
     private static let marks: [Character] = ["*", "o", "+", "x", "#", "@"]

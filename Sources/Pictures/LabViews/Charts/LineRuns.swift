@@ -1,9 +1,9 @@
 extension ChartData.Line {
     private static let maxRuns = 50
 
-    /// The parts of a line over time, without the pauses in which nothing was measured, such as minutes without load.
+    /// Splits a time series at gaps without samples, such as minutes without load.
     ///
-    /// A pause is longer than eight times the median distance of two points. A line with very many pauses stays whole.
+    /// A gap is longer than eight times the median distance between points. A line with very many gaps is not split.
     var runs: [ChartData.Line] {
         let distances = zip(points, points.dropFirst()).map { $1.x - $0.x }.filter { $0 > 0 }.sorted()
         guard distances.count >= 3 else { return [self] }

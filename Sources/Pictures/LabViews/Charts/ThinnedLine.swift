@@ -1,6 +1,6 @@
 extension ChartData.Line {
-    /// At most `limit` of its points: the first, the last, and the lowest and highest of equal
-    /// groups between them, so that every peak stays.
+    /// Downsamples to at most `limit` points: the first, the last, and the minimum and maximum of each equal-sized
+    /// bucket between them, so that peaks are kept.
     package func thinned(to limit: Int) -> ChartData.Line {
         let groups = max((limit - 2) / 2, 1)
         guard points.count > limit, points.count > 2 else { return self }

@@ -1,7 +1,7 @@
 /// A collection's key range as a row of cells, each marked with the owning shard.
 struct ChunkStrip {
     let chunks: [ClusterPicture.Chunk]
-    /// In the order of their marks.
+    /// The shard names; a shard's index selects its mark.
     let shards: [String]
     let surface: Surface
 

@@ -60,7 +60,7 @@ extension MigrationPicture {
         }
     }
 
-    /// The balancer's rule that asked for a move.
+    /// Describes the balancer's reason for a move.
     private static func words(_ reason: Migration.Reason?, from: String, to: String) -> String {
         switch reason {
         case .draining: "\(from) is being removed"
@@ -70,7 +70,7 @@ extension MigrationPicture {
         }
     }
 
-    /// Zero in phases that do not know it yet.
+    /// The amount transferred so far; zero in phases that do not record it.
     private static func transferred(_ phase: Migration.Phase) -> (documents: Int, bytes: Int64) {
         switch phase {
         case .cloning(let documents, let bytes), .releasing(let documents, let bytes): (documents, bytes)

@@ -6,7 +6,7 @@ package enum SVGStyle {
         ("green", "#009e73", "10 3 2 3"), ("sky", "#56b4e9", "5 2"), ("red", "#d55e00", "1 3"),
     ]
 
-    /// For light and dark backgrounds.
+    /// The style sheet, for light and dark backgrounds.
     static func lines(_ name: String) -> [Markup] {
         let series = colours.map { name, colour, dashes -> Markup in
             """

@@ -2,7 +2,7 @@ extension Markup {
     /// A program message in which backticks enclose code.
     package static func prose(_ text: String) -> Markup {
         let parts = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
-        // An odd number of backticks encloses nothing.
+        // Unbalanced backticks are left as they are.
         guard parts.count > 1, parts.count % 2 == 1 else { return code(text) }
         var markup: Markup = ""
         for (index, part) in parts.enumerated() {
@@ -25,15 +25,17 @@ extension Markup {
         return markup.isEmpty ? .text(text) : "\(markup)\(String(Substring(text.utf8[start...])))"
     }
 
-    /// Characters that fit into a line on a phone.
+    /// The number of characters that fit on a line on a phone.
     private static let maxWordLength = 24
 
     private static func breakable(_ word: Substring) -> Markup {
         var markup: Markup = ""
         var piece = ""
+        var quote: Character?
         for character in word {
             piece.append(character)
-            guard ".,;:=/([{".contains(character) else { continue }
+            if character == "\"" || character == "'" { quote = quote == character ? nil : quote ?? character }
+            guard quote == nil || piece.utf8.count > maxWordLength, ".,;:=/([{".contains(character) else { continue }
             markup += "\(piece)<wbr>"
             piece = ""
         }

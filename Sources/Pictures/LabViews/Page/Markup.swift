@@ -85,7 +85,7 @@ extension Markup: ExpressibleByStringInterpolation {
             for part in parts { utf8 += part.utf8 }
         }
 
-        /// An element or an attribute that is not always there.
+        /// Inserts an element or an attribute only if the condition is true.
         package mutating func appendInterpolation(if condition: Bool, _ markup: @autoclosure () -> Markup) {
             if condition { utf8 += markup().utf8 }
         }

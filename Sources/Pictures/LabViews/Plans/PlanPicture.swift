@@ -75,7 +75,7 @@ package struct PlanPicture: Sendable, Hashable {
             root: Stage(tree, shard: nil, plans: planner["winningPlan"]?.document, depth: 0), totals: run)
     }
 
-    /// No server's plan is deeper.
+    /// The maximum depth that is read. Real plans are never deeper.
     static let deepest = 64
 }
 

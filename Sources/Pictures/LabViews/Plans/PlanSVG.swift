@@ -7,7 +7,7 @@ package enum PlanSVG {
         Sheet(picture: picture, title: title, drawing: SVGDrawing(width: max(width, 480))).document()
     }
 
-    /// Later stages are counted, not drawn.
+    /// The maximum number of stages drawn. Further stages are only counted.
     static let maxStages = 120
 }
 
@@ -45,7 +45,9 @@ private struct Sheet: SVGRows {
 
     private static func count(_ stage: PlanPicture.Stage) -> Int { 1 + stage.inputs.reduce(0) { $0 + count($1) } }
 
-    /// - Returns: The middle of the box's left edge, where the line to the stage above it ends.
+    /// Draws a stage and its inputs.
+    ///
+    /// - Returns: The y of the box's middle, where the line from its parent ends; nil if it was not drawn.
     @discardableResult
     private mutating func draw(_ stage: PlanPicture.Stage, depth: Int) -> Double? {
         guard drawnStages < PlanSVG.maxStages else { return nil }

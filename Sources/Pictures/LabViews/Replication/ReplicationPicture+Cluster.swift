@@ -9,7 +9,8 @@ extension ReplicationPicture {
         self.init(sets: Self.sets(in: cluster).map { Self.read($0, in: cluster) })
     }
 
-    /// Without the sets whose primary reaches all members, which is quick to find out, except for the named one.
+    /// Only the named set and the unhealthy ones. Sets whose primary reaches all members are skipped, which is a cheap
+    /// test.
     init(troubledIn cluster: Cluster, and name: String?) {
         let shown = Self.sets(in: cluster).filter { cluster[$0].name == name || !Self.isQuiet($0, in: cluster) }
         self.init(sets: shown.map { Self.read($0, in: cluster) })

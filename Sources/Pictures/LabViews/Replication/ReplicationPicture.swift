@@ -13,7 +13,7 @@ package struct ReplicationPicture: Sendable, Hashable {
         package let source: String
         package let votes: Int
         package let priority: Double
-        /// Where it runs; nil where members have no tag for it.
+        /// The member's region tag; nil if it has none.
         package let region: String?
         /// Notes such as hidden, arbiter, a delay, or the last heartbeat's message.
         package let remarks: [String]
@@ -75,7 +75,7 @@ extension ReplicationPicture.Member {
         state = TerminalText.cleanLine(status["stateStr"]?.string ?? "?")
         isHealthy = status["health"]?.double == 1
         let point = isHealthy ? status["optimeDate"]?.date : nil
-        // A member without any entry reports the year 1970.
+        // A member with an empty oplog reports the year 1970.
         behind = point.flatMap { $0 > 0 ? $0 : nil }.flatMap { point in
             newest.map { max(Double($0 &- point) / 1_000, 0) }
         }

@@ -4,7 +4,7 @@ package struct TextTable: Sendable, Hashable {
         package let title: String
         /// Whether cells are right-aligned.
         package let isNumeric: Bool
-        /// Whether cells are never cut, as for names that somebody has to type.
+        /// Whether cells are never truncated, as for names that the user has to type.
         package let isWhole: Bool
 
         package init(_ title: String, isNumeric: Bool = false, isWhole: Bool = false) {

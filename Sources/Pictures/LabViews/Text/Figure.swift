@@ -1,4 +1,4 @@
-/// Numbers as people read them.
+/// Formats numbers for display.
 package enum Figure {
     /// At most `places` decimals, without trailing zeros: 4.20 is `4.2`.
     package static func decimal(_ value: Double, places: Int = 2) -> String {
@@ -18,7 +18,7 @@ package enum Figure {
         return text
     }
 
-    /// Three digits and a unit of a thousand: `812`, `40.9 M`, `1.27 G`.
+    /// Three significant digits with an SI prefix: `812`, `40.9 M`, `1.27 G`.
     package static func compact(_ value: Double) -> String {
         scaled(value, units: ["", "k", "M", "G", "T", "P"])
     }

@@ -14,7 +14,7 @@ package enum Paint: String, Sendable, CaseIterable {
     case boldGreen = "1;32"
     case boldCyan = "1;36"
 
-    /// Distinct also for colour-blind readers, and never the only difference.
+    /// Colours that colour-blind readers can tell apart. Series never differ by colour alone.
     package static let seriesPaints: [Paint] = [.cyan, .yellow, .magenta, .green, .blue, .red]
 
     package static func series(_ index: Int) -> Paint {

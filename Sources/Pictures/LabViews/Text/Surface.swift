@@ -1,4 +1,4 @@
-/// The width and abilities of a text output.
+/// The width and capabilities of a text output.
 package struct Surface: Sendable, Hashable {
     package enum Glyphs: Sendable, Hashable {
         /// Block elements, Braille patterns, arrows.
@@ -12,7 +12,7 @@ package struct Surface: Sendable, Hashable {
     package let glyphs: Glyphs
     /// For screen readers: sentences and tables instead of drawings.
     package let isPlain: Bool
-    /// Whether longer lines would be broken anywhere, even within words: in a terminal's window, not in a file.
+    /// Whether the output is a terminal window, which wraps long lines even within words, rather than a file.
     package let isWindow: Bool
 
     package init(

@@ -49,7 +49,7 @@ extension StringProtocol {
         String(repeating: " ", count: Swift.max(width - TextWidth.of(self), 0)) + String(self)
     }
 
-    /// Cuts a text to `width` cells and marks the cut with dots.
+    /// Truncates a text to `width` cells, ending it with "...".
     package func cut(to width: Int) -> String {
         guard TextWidth.of(self) > width else { return String(self) }
         guard width > 3 else { return String(prefix(Swift.max(width, 0))) }

@@ -8,7 +8,7 @@ package enum ValueText {
         case .null, .undefined: "-"
         case .string(let text): text
         case .bool(let flag): flag ? "yes" : "no"
-        // A date of the sandbox as the time since it began.
+        // A sandbox date is shown as the time since the start.
         case .date(let ms): Figure.clock(seconds: Int64(VirtualDate.time(ms: ms).inSeconds))
         case .array(let values): values.map(of).joined(separator: ", ")
         default: value.double.map { Figure.decimal($0) } ?? ExtendedJSON.relaxed(value)

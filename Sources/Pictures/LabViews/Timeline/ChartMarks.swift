@@ -1,10 +1,10 @@
 extension TimelinePicture {
-    /// The most events that charts mark.
+    /// The maximum number of events marked in a chart.
     private static let maxMarks = 40
 
-    /// The events that explain a bend in a chart: shards that joined, faults, elections, and those with one of `names`.
+    /// The events that explain changes in a chart: shards that joined, faults, elections, and those named in `names`.
     ///
-    /// If there are too many, the last ones of this order are left out.
+    /// If there are too many, they are kept in this order of priority.
     package func marks(joined: [Event], others names: Set<String>) -> [ChartData.Mark] {
         let faults = lanes.filter { $0.group == .faults }.flatMap { lane in
             lane.bars.map { Fact(time: $0.start, text: Self.words(of: $0, in: lane)) }

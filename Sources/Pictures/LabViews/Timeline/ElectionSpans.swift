@@ -63,7 +63,7 @@ struct ElectionSpans {
         primary = member
     }
 
-    /// Spans that are still open have no end.
+    /// Adds a bar without an end if the set still has no primary.
     mutating func finish() {
         guard let lostAt else { return }
         bars.append(.init(start: lostAt, end: nil, text: "no primary"))

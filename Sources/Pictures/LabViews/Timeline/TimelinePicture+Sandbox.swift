@@ -3,8 +3,8 @@ package import LabSandbox
 import SimKernel
 
 extension TimelinePicture {
-    /// A sandbox's history: its cluster's, and that of the processes beside it. Optionally only its last `last` seconds and
-    /// only one collection's migrations.
+    /// The history of a sandbox's cluster and of its other processes. Optionally only the last `last` seconds and only
+    /// one collection's migrations.
     package init(_ sandbox: Sandbox, last: Double? = nil, namespace: String? = nil) {
         let platform = sandbox.platform
         let cluster = platform.hasCluster ? Self.lanes(of: sandbox.cluster, namespace: namespace) : []
@@ -39,7 +39,7 @@ extension TimelinePicture {
         }
     }
 
-    /// Without what was over before the last `last` seconds.
+    /// Drops the bars and marks that ended before the last `last` seconds.
     init(_ lanes: [Lane], now: Double, last: Double?) {
         let from = last.map { max(now - $0, 0) }
         let recent = lanes.map { lane in

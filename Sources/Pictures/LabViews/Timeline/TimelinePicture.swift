@@ -14,7 +14,7 @@ package struct TimelinePicture: Sendable, Hashable {
         }
     }
 
-    /// Something that lasts. It has no end while it is still running.
+    /// An interval. `end` is nil while it is ongoing.
     package struct Bar: Sendable, Hashable {
         /// A phase; it begins where the previous one ended.
         package struct Phase: Sendable, Hashable {
@@ -124,7 +124,7 @@ package struct TimelinePicture: Sendable, Hashable {
         let times = lanes.flatMap { $0.bars.map(\.start) + $0.marks.map(\.time) }.sorted(by: >)
         guard times.count > limit else { return lanes }
         let border = times[limit - 1]
-        // Of several items at the cutoff time only as many stay as fit.
+        // Of several items exactly at the cutoff time, keep only as many as fit.
         var available = limit - times.prefix { $0 > border }.count
         return lanes.map { lane in
             var lane = lane

@@ -2,7 +2,7 @@
 package enum TimelineText {
     static let nothing = "No elections, faults or migrations yet."
 
-    /// - Parameter limit: The greatest number of sentences. A plain surface gets sentences only.
+    /// - Parameter limit: The maximum number of sentences. A plain surface gets sentences only.
     package static func lines(_ picture: TimelinePicture, on surface: Surface, limit: Int = 12) -> [String] {
         guard !picture.isEmpty else { return [nothing] }
         let heading = "\(picture.period): \(picture.summary)"

@@ -1,11 +1,11 @@
 import CloudPlatform
 import SimKernel
 
-/// What lies between a balancer and its servers: lanes, health checks and queues.
+/// Draws the lanes, health checks and queues between a balancer and its servers.
 extension BalancersDrawing {
-    private static let bendEnd = 322.0
+    private var bendEnd: Double { canvas.pick(322, narrow: 132) }
 
-    func lane(_ from: Point, _ to: Point) -> Path { .lane(from, to, bend: Self.bendEnd - from.x) }
+    func lane(_ from: Point, _ to: Point) -> Path { .lane(from, to, bend: bendEnd - from.x) }
 
     func drawLanes(of balancer: TrafficSnapshot.Balancer, from start: Point) {
         let members = Dictionary(grouping: balancer.members, by: \.server)
@@ -26,14 +26,14 @@ extension BalancersDrawing {
                 if isOpen, isSending {
                     let checks = balancer.settings.check.map { $0.isRequest ? 1 / $0.interval.inSeconds : 0 } ?? 0
                     // Travelling requests stop before a queue, so that the two cannot be confused.
-                    let end = own.contains { $0.queued > 0 } ? Point(Self.bendEnd, box.centre.y) : box.left
+                    let end = own.contains { $0.queued > 0 } ? Point(bendEnd, box.centre.y) : box.left
                     let isSlow = seen.allSatisfy { service.slowPaths.contains(balancer.settings.routes[$0.route].path) }
                     let request: TrafficSnapshot.Request = isSlow && routeInk != nil ? .slow : .ordinary
                     let rate = own.reduce(0) { $0 + $1.rate - checks }
                     canvas.traffic(lane(start, end), rate: rate, request.dot.ink, key: "flow")
                 }
                 if own.count == 1, let member = seen.first, let check = balancer.settings.check {
-                    drawCheck(member, fall: check.fall, at: Point(Self.bendEnd, box.centre.y))
+                    drawCheck(member, fall: check.fall, hasQueue: own[0].queued > 0, at: Point(bendEnd, box.centre.y))
                 }
             }
         }
@@ -44,22 +44,11 @@ extension BalancersDrawing {
         scene.traffic.services.first { $0.name == route.services.first }?.ink ?? .dim
     }
 
-    /// Above the first lane of each route that has room.
-    func labelRoutes(of balancer: TrafficSnapshot.Balancer) {
-        for route in balancer.settings.routes.prefix(6) {
-            for (row, box) in servers.rows where route.services.contains(row.servers?.service.name ?? "") {
-                let label = TextStyle.small.fitting(route.match, in: box.x - Self.bendEnd - 8)
-                let point = Point(Self.bendEnd, box.centre.y - min(15, box.height / 2 - 2))
-                if canvas.textIfFree(label, at: point, .small, ink(of: route)) { break }
-            }
-        }
-    }
-
-    /// Failed health checks count up on the lane, and then close it.
-    private func drawCheck(_ member: TrafficSnapshot.Member, fall: Int, at gate: Point) {
+    /// Shows the count of failed health checks on the lane, or a failure mark once the server is taken out.
+    private func drawCheck(_ member: TrafficSnapshot.Member, fall: Int, hasQueue: Bool, at gate: Point) {
         if member.isTakenOut { return canvas.failureMark(at: gate, radius: 8) }
-        guard member.isUp, member.checksAgainst > 0 else { return }
-        let box = Rect(centre: gate.moved(-8, 0), 36, 17)
+        guard member.isUp, member.checksAgainst > 0, !(canvas.isNarrow && hasQueue) else { return }
+        let box = Rect(centre: gate.moved(canvas.pick(-8, narrow: 12), 0), 36, 17)
         canvas.rect(box, .tinted, .failure, radius: 8, key: "check")
         guard balancers.count == 1 else { return }
         canvas.text(
@@ -74,11 +63,11 @@ extension BalancersDrawing {
         canvas.group("queue-" + row.key) {
             canvas.queue(
                 own.flatMap(\.waiting).prefix(24).map(\.dot), of: total, head: box.left.moved(-1, 0),
-                length: box.x - Self.bendEnd - 12, maxRadius: box.height / 2 - 1)
+                length: box.x - bendEnd - canvas.pick(12, narrow: 2), maxRadius: box.height / 2 - 1)
         }
     }
 
-    /// A worker asks the first server of the store that is up.
+    /// Links each server to the first server of its session store that is up.
     func drawStoreLinks() {
         for (row, box) in servers.rows {
             guard let (own, service) = row.servers, let store = service.store else { continue }
@@ -87,7 +76,8 @@ extension BalancersDrawing {
             guard let end = (live ?? candidates.first)?.box else { continue }
             let isUsed = live != nil && own.contains { $0.state == .up || $0.state == .draining }
             canvas.stroke(
-                .lane(box.right, end.left), .rule, isUsed ? .solid : .dashed, width: 2, key: "store-" + row.key)
+                canvas.pick(.lane(box.right, end.left), narrow: .bracket(box.right, end.right, x: 351)), .rule,
+                isUsed ? .solid : .dashed, width: 2, key: "store-" + row.key)
         }
     }
 }

@@ -20,6 +20,8 @@ package struct BalancersScene: Scene {
         planned = Array(focus.missing(from: Self.subjects(in: sandbox)).prefix(3))
     }
 
+    package var extents: [Scale: Double] { [.failures: Double(heap.total)] }
+
     package func draw(on canvas: Canvas, target: Self?) {
         guard !traffic.services.isEmpty || !planned.isEmpty else {
             return canvas.placeholder("There are no servers yet. traffic.service creates some.")
@@ -31,12 +33,12 @@ package struct BalancersScene: Scene {
     var heap: FailureHeap { FailureHeap(traffic.clients.flatMap(\.failures).map(\.reason)) }
     var waiting: Int { servers.reduce(0) { $0 + $1.queued } }
 
-    /// The clients whose figures are shown: a stress test, or else the oldest that still send.
+    /// The clients whose figures are shown: the latest stress test, or else the oldest that are still sending.
     var mainClient: TrafficSnapshot.Client? {
         traffic.clients.last { $0.test != nil } ?? traffic.clients.first(where: \.isRunning) ?? traffic.clients.last
     }
 
-    /// The first balancer that has a server, and how it sees the server.
+    /// The first balancer that has this server, and its member state for it.
     func membership(of server: String) -> (balancer: TrafficSnapshot.Balancer, member: TrafficSnapshot.Member)? {
         for balancer in traffic.balancers {
             if let member = balancer.members.first(where: { $0.server == server }) { return (balancer, member) }
@@ -80,13 +82,16 @@ package struct BalancersScene: Scene {
         guard let client = mainClient, client.isRunning || client.waitMs != nil else { return nil }
         let name = "p\(client.percentile)"
         return Level(
-            "Response time, \(name)", client.waitMs ?? 0, unit: "ms",
+            "\(name) latency", client.waitMs ?? 0, unit: "ms",
             isFailing: traffic.clients.contains(where: \.isFailing), measure: name)
     }
 
     package var tables: [SceneTable] {
         let clients = traffic.clients.map { client in
-            [client.name, client.loadText, listed(client.balancers), "\(client.answered)", "\(client.failed)"]
+            [
+                client.name, client.loadAndAttemptsText, listed(client.balancers), "\(client.answered)",
+                "\(client.failed)",
+            ]
         }
         let balancers = traffic.balancers.filter { !$0.isDirect }.map { balancer in
             [balancer.name, balancer.detail, balancer.routesText, balancer.checkText ?? "none"]

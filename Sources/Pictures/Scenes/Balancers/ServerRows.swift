@@ -23,7 +23,8 @@ struct ServerRows {
     private static let maxRows = 14
     private static let maxStoreRows = 6
 
-    init(_ scene: BalancersScene, planned: [String], target: BalancersScene?) {
+    /// - Parameter band: The part of a narrow scene that the notes and the legend leave free; nil in a wide scene.
+    init(_ scene: BalancersScene, planned: [String], target: BalancersScene?, band: Rect?) {
         let services = scene.traffic.services
         let existing = Set(scene.servers.map(\.name))
         func goals(areStores: Bool) -> [ServerRow] {
@@ -33,14 +34,29 @@ struct ServerRows {
         let outlined = Set(target?.traffic.services.map(\.name) ?? [])
         let extra: [ServerRow] =
             planned.filter { !outlined.contains($0) }.map { .planned($0) } + goals(areStores: false)
-        let main = Self.rows(of: services.filter { !$0.isStore }, limit: Self.maxRows - extra.count, scene) + extra
-        let side = Self.rows(of: services.filter(\.isStore), limit: Self.maxStoreRows, scene) + goals(areStores: true)
+        let storeLimit: Int = band == nil ? Self.maxStoreRows : 2
+        let side = Self.rows(of: services.filter(\.isStore), limit: storeLimit, scene) + goals(areStores: true)
+        let limit: Int = band.map { Int($0.height / 21) - side.count } ?? Self.maxRows
+        let main = Self.rows(of: services.filter { !$0.isStore }, limit: limit - extra.count, scene) + extra
 
+        if let band {
+            // The stores are below the servers, and their links to the right of both.
+            let count: Int = main.count + side.count
+            let gap: Double = count > 4 ? 2 : 5
+            let isHigh: Bool = band.height / Double(max(count, 1)) - gap >= Canvas.twoLineHeight
+            showsSessions = side.isEmpty && isHigh && services.contains(where: \.keepsSessionsInMemory)
+            leavesRoomForChart = false
+            let (left, right): (Double, Double) = side.isEmpty ? (showsSessions ? 168 : 204, 350) : (194, 340)
+            let boxes = Rect(left, band.y, right - left, band.height).rows(count, gap: gap, maxHeight: 48)
+            rows = zip(main, boxes).map { ($0, $1) }
+            stores = zip(side, boxes.dropFirst(main.count)).map { ($0, $1) }
+            return
+        }
         showsSessions = side.isEmpty && main.count <= 7 && services.contains(where: \.keepsSessionsInMemory)
         let width: Double = showsSessions ? 304 : 216
         let right: Double = side.isEmpty ? 716 : 592
         leavesRoomForChart = scene.mainClient?.test != nil && side.isEmpty && main.count <= 8
-        // Up to two servers stay level with the balancer.
+        // Up to two servers are vertically aligned with the balancer.
         let (top, bottom): (Double, Double) = !leavesRoomForChart ? (2, 300) : main.count <= 2 ? (80, 222) : (2, 222)
         let spacing = (bottom - top) / Double(max(1, main.count))
         let gap: Double = spacing < 40 ? 3 : spacing < 55 ? 6 : 10
@@ -49,7 +65,7 @@ struct ServerRows {
         stores = zip(side, Rect(616, 2, 102, 298).rows(side.count, gap: 5, maxHeight: 124)).map { ($0, $1) }
     }
 
-    /// Gives the services one row after the other until the rows are used up. Servers in trouble come first.
+    /// Distributes `limit` rows among the services round-robin. Down and overloaded servers get their own rows first.
     private static func rows(of services: [TrafficSnapshot.Service], limit: Int, _ scene: BalancersScene) -> [ServerRow]
     {
         var quotas = services.map { _ in 1 }

@@ -4,9 +4,9 @@ import LabViews
 /// A server's condition and its health check, in shape and words.
 struct ServerStatus {
     let condition: Condition
-    /// What is unusual about the server itself.
+    /// The server's own abnormal state, such as "down"; nil if there is none.
     let own: String?
-    /// What its balancer thinks of it, if that is unusual.
+    /// The balancer's health check status; nil unless it is abnormal.
     private let check: String?
 
     init(
@@ -37,10 +37,10 @@ struct ServerStatus {
         return server.isFailing ? "overloaded" : nil
     }
 
-    /// Nil for a server that simply works.
+    /// Nil for a healthy server.
     var words: String? { own.flatMap { own in check.map { "\(own), \($0)" } } ?? own ?? check }
 
-    /// For a narrow box.
+    /// A shorter status for a narrow box.
     var shortWords: String? { own ?? check }
 
     var ink: Ink { condition == .normal && words != nil ? .warning : condition.ink }

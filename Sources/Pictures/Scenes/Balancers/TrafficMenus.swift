@@ -30,7 +30,7 @@ enum TrafficMenus {
     static func balancer(_ balancer: TrafficSnapshot.Balancer) -> [SceneCommand] {
         let (name, settings) = (balancer.name, balancer.settings)
         guard !balancer.isDown else { return [SceneCommand("Start it again", "traffic.restart(\(name))")] }
-        // These options belong to one algorithm, and the others refuse them.
+        // These options belong to one algorithm, and the others reject them.
         let resets: ShellCode =
             !settings.weights.isEmpty ? ", weights: {}" : settings.slack != nil ? ", slack: null" : ""
         let others = BalancingAlgorithm.allCases.filter { $0 != settings.algorithm && $0 != .weighted }

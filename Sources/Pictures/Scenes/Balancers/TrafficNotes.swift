@@ -17,19 +17,26 @@ struct TrafficNotes {
     let scene: BalancersScene
     let canvas: Canvas
 
-    private static let maxLines = 5
-    private static let width = 268.0
+    private var pitch: Double { canvas.pick(17, narrow: 15.5) }
+
+    private var shown: [Line] {
+        let test: [Line] = scene.mainClient?.test.map(lines(of:)) ?? []
+        guard canvas.isNarrow else { return Array((omitted + test + alerts).prefix(5)) }
+        return Array((omitted + test.prefix(max(2, 3 - omitted.count - alerts.count)) + alerts).prefix(3))
+    }
+
+    /// The y coordinate at which the rest of a narrow scene begins.
+    var bottom: Double { shown.isEmpty ? 2 : Double(shown.count) * pitch + 5 }
 
     func draw() {
-        let test = scene.mainClient?.test
-        let lines = omitted + (test.map(lines(of:)) ?? []) + alerts
+        let width: Double = canvas.pick(268, narrow: canvas.bounds.width)
         canvas.group("notes") {
-            for (row, line) in lines.prefix(Self.maxLines).enumerated() {
-                let start = Point(0, 8 + Double(row) * 17)
+            for (row, line) in shown.enumerated() {
+                let start = Point(0, 8 + Double(row) * pitch)
                 if let mark = line.mark { draw(mark, at: start.moved(7, 0)) }
                 let indent: Double = line.mark == nil ? 0 : 20
                 canvas.text(
-                    line.text, at: start.moved(indent, 0), line.style, line.ink, maxWidth: Self.width - indent,
+                    line.text, at: start.moved(indent, 0), line.style, line.ink, maxWidth: width - indent,
                     key: "\(row)")
             }
         }
@@ -68,7 +75,7 @@ struct TrafficNotes {
     }
 
     private var alerts: [Line] {
-        // A quiet alert is noise beside a stress test, or without clients.
+        // Quiet alerts are hidden during a stress test and when there are no clients.
         let showsQuiet = scene.mainClient.map { $0.test == nil } ?? false
         return scene.traffic.alerts.filter { showsQuiet || $0.state != .quiet }.prefix(2).map { alert in
             let text = "Alert \(TextStyle.bold.fitting(alert.name, in: 70)): \(alert.stateText)"

@@ -6,7 +6,7 @@ import Wording
 enum TrafficWords {
     static func time(ms: Double) -> String { Figure.span(seconds: ms / 1_000) }
 
-    /// Rounded down near the top, so that "100 %" means all.
+    /// Rounded down above 90 %, so that "100 %" is only shown for exactly 100 %.
     static func share(_ share: Double) -> String {
         share < 0.9 ? Figure.percent(share) : "\(Figure.decimal((share * 1_000).rounded(.down) / 10, places: 1)) %"
     }
@@ -16,10 +16,10 @@ enum TrafficWords {
         names.count > 2 ? "\(names[0]) and \(names.count - 1) more" : listed(names)
     }
 
-    static func rate(_ perSecond: Double) -> String {
+    static func rate(_ perSecond: Double, of noun: String = "req") -> String {
         let figure =
             perSecond < 1_000 ? Figure.decimal(perSecond, places: perSecond < 10 ? 1 : 0) : Figure.compact(perSecond)
-        return "\(figure) a second"
+        return "\(figure) \(noun)/s"
     }
 }
 
@@ -51,7 +51,7 @@ extension BalancingAlgorithm {
 }
 
 extension BalancerSettings.Route {
-    /// The requests that it takes.
+    /// Describes the requests that the route matches.
     var match: String { header.map { "\($0.name): \($0.value)" } ?? (path == "/" ? "other paths" : path) }
 
     var text: String { "\(match) to \(services.joined(separator: ", "))" }
@@ -91,6 +91,11 @@ extension TrafficSnapshot.Client {
         guard isRunning else { return test == nil ? "stopped" : "ended" }
         return users.map { counted($0, "user") } ?? TrafficWords.rate(rate)
     }
+
+    /// The rate of attempts; nil unless the client has recently retried.
+    var attemptsText: String? { attemptRate.map { TrafficWords.rate($0, of: "attempts") } }
+
+    var loadAndAttemptsText: String { loadText + (attemptsText.map { ", " + $0 } ?? "") }
 }
 
 extension TrafficSnapshot.Balancer {

@@ -13,13 +13,18 @@ struct LegendKey {
         case cell(Fill, Ink)
     }
 
-    let symbol: Symbol
+    /// One symbol for each colour in which the scene draws this item.
+    let symbols: [Symbol]
     let words: String
+}
+
+extension LegendKey {
+    init(symbol: Symbol, words: String) { self.init(symbols: [symbol], words: words) }
 }
 
 /// Queues, and the traffic that leads to them.
 extension Canvas {
-    /// One dot for each request, from `head` to the left. A queue that is too long ends with its length.
+    /// Draws one dot per request, leftwards from `head`. A queue that does not fit ends with its total count.
     ///
     /// - Returns: Where the queue ends.
     @discardableResult
@@ -52,14 +57,17 @@ extension Canvas {
     func legend(_ keys: [LegendKey], at point: Point, width: Double) {
         var left = point.x
         for key in keys {
-            let needed = 19 + min(TextStyle.small.width(of: key.words), 110)
+            let extra: Double = 11 * Double(key.symbols.count - 1)
+            let needed = 19 + extra + min(TextStyle.small.width(of: key.words), 110)
             guard left + needed <= point.x + width else { continue }
-            let centre = Point(left + 7, point.y)
-            switch key.symbol {
-            case .dot(let dot): circle(centre, radius: dot.isLarge ? 7 : 4.2, .solid, dot.ink)
-            case .cell(let fill, let ink): rect(Rect(centre: centre, 9, 11), fill, ink, radius: 2)
+            for (index, symbol) in key.symbols.enumerated() {
+                let centre = Point(left + 7 + 11 * Double(index), point.y)
+                switch symbol {
+                case .dot(let dot): circle(centre, radius: dot.isLarge ? 7 : 4.2, .solid, dot.ink)
+                case .cell(let fill, let ink): rect(Rect(centre: centre, 9, 11), fill, ink, radius: 2)
+                }
             }
-            text(key.words, at: centre.moved(12, 0), .small, maxWidth: 110)
+            text(key.words, at: Point(left + 19 + extra, point.y), .small, maxWidth: 110)
             left += needed + 8
         }
     }

@@ -1,12 +1,12 @@
-/// The state of a machine. Each differs in shape, and scenes add a word, so that colour is never the only sign.
+/// The state of a machine. Each has its own shape, and scenes add a label, so that colour is never the only cue.
 package enum Condition: Sendable, Hashable {
     case normal
     /// Not built yet.
     case planned
     case starting
-    /// Alive, but unreachable for some others.
+    /// Running, but unreachable from some other machines.
     case cutOff
-    /// Alive, but its requests fail.
+    /// Running, but its requests fail.
     case overloaded
     case down
 
@@ -22,6 +22,9 @@ package enum Condition: Sendable, Hashable {
 
 /// Shapes that several scenes share.
 extension Canvas {
+    /// The minimum box height for both lines of `labels`.
+    static let twoLineHeight: Double = 32
+
     /// The box of a server or a shard.
     package func frame(_ box: Rect, _ condition: Condition = .normal) {
         let radius = min(9, box.height / 3)
@@ -48,7 +51,9 @@ extension Canvas {
     /// A box with a centred title and a line of detail: a client, a router, a balancer.
     package func node(_ box: Rect, _ title: String, _ detail: String = "", border: Ink = .rule, fill: Fill = .outline) {
         rect(box, fill, border, radius: 9, key: "box")
-        labels(title, detail, at: box.centre, anchor: .middle, maxWidth: box.width - 10)
+        let hasDetail: Bool = !isNarrow || box.height >= Self.twoLineHeight
+        labels(
+            title, hasDetail ? detail : "", at: box.centre, anchor: .middle, maxWidth: box.width - pick(10, narrow: 2))
     }
 
     /// A bold title over a small line of detail, centred vertically on `point`.
@@ -56,7 +61,7 @@ extension Canvas {
         _ title: String, _ detail: String, at point: Point, detailInk: Ink = .dim, anchor: Anchor = .start,
         maxWidth: Double
     ) {
-        let offset: Double = detail.isEmpty ? 0 : 8
+        let offset: Double = detail.isEmpty || options.isThumbnail ? 0 : 8
         text(title, at: point.moved(0, -offset), .bold, anchor: anchor, maxWidth: maxWidth, key: "title")
         text(detail, at: point.moved(0, 8.5), .small, detailInk, anchor: anchor, maxWidth: maxWidth, key: "detail")
     }
@@ -103,8 +108,9 @@ extension Canvas {
 
     /// For a scene whose subject does not exist yet.
     package func placeholder(_ sentence: String) {
-        let box = Rect(centre: Self.bounds.centre, 420, 90)
+        let box = Rect(centre: bounds.centre, pick(420, narrow: 320), 90)
         rect(box, .dashed, .dim, radius: 12)
-        paragraph(sentence, at: box.centre.moved(0, -6), .body, .dim, anchor: .middle, width: 390, maxLines: 2)
+        let start: Point = box.centre.moved(0, -6)
+        paragraph(sentence, at: start, .body, .dim, anchor: .middle, width: box.width - 30, maxLines: 2)
     }
 }

@@ -5,30 +5,63 @@ import LabViews
 /// An element with a `key` keeps its id from frame to frame, and the playback animates its position and size. A key
 /// only has to be unique within the enclosing group.
 package final class Canvas {
-    /// The area for the scene. The headlines are to the right of it.
-    package static let bounds = Rect(0, 0, 720, 300)
-
     private(set) var markup: Markup = ""
     private(set) var parts: [Part] = []
     private(set) var texts: [DrawnText] = []
+    /// Everything that a `scene:` link can name.
+    private(set) var names: Set<String> = []
 
     let options: RenderOptions
     private var ids: ElementIDs
     private var isInsidePart = false
+    /// The names of the elements that are being drawn, without those of the groups around them.
+    private var currentNames: [String] = []
+
+    /// The keys of the texts that a thumbnail keeps. It shows a solved step, so figures and settings could reveal
+    /// answers.
+    private static let thumbnailKeys: Set<String> = ["title", "letter"]
 
     init(_ options: RenderOptions) {
         self.options = options
         ids = ElementIDs(prefix: options.idPrefix)
     }
 
+    var layout: SceneLayout { options.layout }
+    var bounds: Rect { layout.bounds }
+    var isNarrow: Bool { layout == .narrow }
+
+    func pick<Value>(_ wide: Value, narrow: Value) -> Value { layout.pick(wide, narrow: narrow) }
+
     /// The step's goal for one of the scene's measures.
     package func goal(for measure: String) -> SceneGoal? { options.goals.first { $0.measure == measure } }
 
+    /// The maximum of a scale: `needed`, or the largest value in any frame of the playback if that is greater.
+    func extent(of scale: Scale, needed: Double) -> Double { max(needed, options.extents[scale] ?? 0) }
+
     // MARK: Groups
 
-    package func group(_ key: String, _ body: () -> Void) {
-        markup += "<g id=\"\(ids.push(key))\">"
+    /// Tags everything that `body` draws with names for the spotlight. A part also has its own name.
+    func named(_ more: [String], _ body: () -> Void) {
+        let usable: [String] = more.filter { !$0.isEmpty && !$0.utf8.contains(UInt8(ascii: " ")) }
+        names.formUnion(usable)
+        drawing(as: currentNames + usable, body)
+    }
+
+    private func drawing(as names: [String], _ body: () -> Void) {
+        let outer: [String] = currentNames
+        currentNames = names
         body()
+        currentNames = outer
+    }
+
+    private var nameAttribute: Markup {
+        guard options.isInteractive, !currentNames.isEmpty else { return "" }
+        return " data-part=\"\(currentNames.joined(separator: " "))\""
+    }
+
+    package func group(_ key: String, _ body: () -> Void) {
+        markup += "<g id=\"\(ids.push(key))\"\(nameAttribute)>"
+        drawing(as: [], body)
         ids.pop()
         markup += "</g>"
     }
@@ -41,11 +74,13 @@ package final class Canvas {
         let offered = isInsidePart ? [] : commands.filter(options.offers)
         parts.append(Part(id: id, name: name ?? key, label: label, ink: ink, commands: offered))
         let isLink = options.isInteractive && !offered.isEmpty
-        markup +=
-            isLink ? "<a id=\"\(id)\" class=\"part\" href=\"#menu-\(id)\" aria-label=\"\(label)\">" : "<g id=\"\(id)\">"
+        named([name ?? key]) {
+            let link: Markup = "\(if: isLink, " class=\"part\" href=\"#menu-\(id)\" aria-label=\"\(label)\"")"
+            markup += "<\(isLink ? "a" : "g") id=\"\(id)\"\(link)\(nameAttribute)>"
+        }
         let wasInsidePart = isInsidePart
         isInsidePart = true
-        body()
+        drawing(as: [], body)
         isInsidePart = wasInsidePart
         ids.pop()
         markup += isLink ? "</a>" : "</g>"
@@ -70,15 +105,15 @@ package final class Canvas {
 
     private func shape(_ name: Markup, _ geometry: Markup, _ fill: Fill, _ ink: Ink, _ key: String?) {
         let style = fill == .hatched ? Fill.solid : fill
-        markup += "<\(name)\(id(key)) class=\"\(style.rawValue) \(ink.className)\" \(geometry)/>"
+        markup += "<\(name)\(identity(key)) class=\"\(style.rawValue) \(ink.className)\" \(geometry)/>"
         guard fill == .hatched else { return }
-        markup += "<\(name)\(id(key)) fill=\"url(#\(options.idPrefix)-hatch)\" \(geometry)/>"
+        markup += "<\(name)\(identity(key)) fill=\"url(#\(options.idPrefix)-hatch)\" \(geometry)/>"
     }
 
     package func stroke(_ path: Path, _ ink: Ink, _ stroke: Stroke = .solid, width: Double = 1.5, key: String? = nil) {
         guard !path.data.isEmpty else { return }
         markup += """
-            <path\(id(key)) class="\(stroke.rawValue) \(ink.className)" stroke-width="\(px: width)" d="\(path.data)"/>
+            <path\(identity(key)) class="\(stroke.rawValue) \(ink.className)" stroke-width="\(px: width)" d="\(path.data)"/>
             """
     }
 
@@ -86,7 +121,7 @@ package final class Canvas {
     package func hatch(_ path: Path, width: Double, key: String? = nil) {
         guard !path.data.isEmpty else { return }
         markup += """
-            <path\(id(key)) fill="none" stroke="url(#\(options.idPrefix)-hatch)" stroke-width="\(px: width)"
+            <path\(identity(key)) fill="none" stroke="url(#\(options.idPrefix)-hatch)" stroke-width="\(px: width)"
               d="\(path.data)"/>
             """
     }
@@ -96,7 +131,7 @@ package final class Canvas {
         // The animation repeats after 240 units, so the spacing must divide that.
         let gap = [12, 16, 20, 24, 30, 40, 48, 60, 80, 120].first { Double($0) >= spacing } ?? 240
         markup += """
-            <path\(id(key)) class="flow \(ink.className)" stroke-width="\(px: size)" stroke-dasharray="0 \(gap)"
+            <path\(identity(key)) class="flow \(ink.className)" stroke-width="\(px: size)" stroke-dasharray="0 \(gap)"
               d="\(path.data)"/>
             """
     }
@@ -113,10 +148,10 @@ package final class Canvas {
         let box = Self.box(of: shown, at: point, style, anchor: anchor)
         guard !shown.isEmpty else { return box }
         texts.append(DrawnText(text: shown, box: box))
-        guard options.showsText else { return box }
+        if options.isThumbnail, !Self.thumbnailKeys.contains(key ?? ""), text != parts.last?.name { return box }
         let ink = ink ?? (style == .small ? .dim : .text)
         markup += """
-            <text\(id(key)) class="\(style.rawValue) \(ink.className) \(anchor.rawValue)" x="\(px: point.x)"
+            <text\(identity(key)) class="\(style.rawValue) \(ink.className) \(anchor.rawValue)" x="\(px: point.x)"
               y="\(px: point.y + style.size * 0.35)">\(shown)</text>
             """
         return box
@@ -129,12 +164,13 @@ package final class Canvas {
         key: String? = nil
     ) -> Bool {
         let box = Self.box(of: TerminalText.cleanLine(text), at: point, style, anchor: anchor)
-        guard Self.bounds.contains(box), !texts.contains(where: { $0.box.intersects(box.inset(-4, 0)) }) else {
-            return false
-        }
+        guard bounds.contains(box), isFree(box.inset(-4, 0)) else { return false }
         self.text(text, at: point, style, ink, anchor: anchor, maxWidth: .infinity, key: key)
         return true
     }
+
+    /// Whether no text has been drawn in a box.
+    func isFree(_ box: Rect) -> Bool { !texts.contains { $0.box.intersects(box) } }
 
     static func box(of text: String, at point: Point, _ style: TextStyle, anchor: Anchor) -> Rect {
         let width = style.width(of: text)
@@ -142,13 +178,13 @@ package final class Canvas {
         return Rect(left, point.y - style.height / 2, width, style.height)
     }
 
-    private func id(_ key: String?) -> Markup {
-        guard let key else { return "" }
-        return " id=\"\(ids.make(key))\""
+    private func identity(_ key: String?) -> Markup {
+        guard let key else { return nameAttribute }
+        return " id=\"\(ids.make(key))\"\(nameAttribute)"
     }
 }
 
-/// A text in a scene, and the box that it occupies at most.
+/// A text in a scene, and its bounding box.
 package struct DrawnText: Sendable, Hashable {
     package let text: String
     package let box: Rect

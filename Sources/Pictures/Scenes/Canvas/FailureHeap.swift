@@ -7,7 +7,7 @@ struct FailureHeap: Equatable {
         let count: Int
     }
 
-    /// The most frequent first.
+    /// The reasons, most frequent first.
     let reasons: [Reason]
 
     static let height = 58.0
@@ -34,10 +34,11 @@ struct FailureHeap: Equatable {
             "Failed requests", columns: ["reason", "requests"], rows: reasons.map { [$0.words, "\($0.count)"] })
     }
 
-    /// Draws into an area of 260 by `height` units, whose lower left corner is `origin`.
+    /// Draws into an area of 260 by `height` units, whose lower left corner is `origin`. The narrow layout has one line.
     func draw(on canvas: Canvas, at origin: Point) {
         guard total > 0 else { return }
-        let unit = Self.unit(for: total, cells: Self.maxDots)
+        guard !canvas.isNarrow else { return drawLine(on: canvas, at: origin.moved(0, -7)) }
+        let unit = Self.unit(for: Int(canvas.extent(of: .failures, needed: Double(total))), cells: Self.maxDots)
         canvas.group("heap") {
             for (index, place) in Self.places((total + unit - 1) / unit).enumerated() {
                 canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")
@@ -51,7 +52,22 @@ struct FailureHeap: Equatable {
         }
     }
 
-    /// The smallest of 1, 2, 5, 10, 20 and so on with which a count fits into some cells.
+    private func drawLine(on canvas: Canvas, at start: Point) {
+        canvas.group("heap") {
+            for place in Self.places(3) {
+                canvas.circle(start.moved(9 + place.x, place.y + 3), radius: 3.9, .solid, .failure)
+            }
+            let width: Double = canvas.bounds.maxX - start.x - 23
+            var texts: [String] = reasons.prefix(3).map { "\(Figure.whole($0.count)) \($0.words)" }
+            while texts.count > 1, TextStyle.small.width(of: texts.joined(separator: ", ")) > width {
+                texts.removeLast()
+            }
+            canvas.text(
+                texts.joined(separator: ", "), at: start.moved(23, 0), .small, .failure, maxWidth: width, key: "line")
+        }
+    }
+
+    /// The smallest unit of 1, 2, 5, 10, 20 and so on at which `count` fits into `cells` cells.
     static func unit(for count: Int, cells: Int) -> Int {
         var power = 1
         while true {
@@ -60,7 +76,7 @@ struct FailureHeap: Equatable {
         }
     }
 
-    /// A triangle that grows by one slope at a time, centred on x = 0.
+    /// The dot positions of a triangle that grows one diagonal at a time, centred on x = 0.
     private static func places(_ count: Int) -> [Point] {
         let cells = (0..<maxRows).flatMap { slope in (0...slope).map { (slope: slope, row: $0) } }.prefix(count)
         let middle = Double(cells.last?.slope ?? 0) / 2

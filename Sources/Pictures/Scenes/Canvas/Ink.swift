@@ -1,4 +1,4 @@
-/// A colour, by its meaning.
+/// A semantic colour.
 package enum Ink: Sendable, Hashable {
     /// The colour of a shard, a node or a term, by its position in creation order. It is never red.
     case owner(Int)
@@ -52,12 +52,13 @@ package enum Stroke: String, Sendable {
 }
 
 package enum TextStyle: String, Sendable {
-    case body, bold, small, big
+    case body, bold, small, medium, big
 
     var size: Double {
         switch self {
         case .body, .bold: 13
         case .small: 12
+        case .medium: 18
         case .big: 26
         }
     }

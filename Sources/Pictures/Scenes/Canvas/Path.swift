@@ -43,7 +43,28 @@ package struct Path: Sendable, Hashable {
         return path
     }
 
-    /// Clockwise, in turns from the top.
+    /// From one point sideways to a vertical line at `x`, along it, and sideways to the other point.
+    static func bracket(_ from: Point, _ to: Point, x: Double) -> Path {
+        rounded([from, Point(x, from.y), Point(x, to.y), to])
+    }
+
+    /// Straight lines with rounded corners.
+    static func rounded(_ points: [Point]) -> Path {
+        guard points.count > 2 else { return line(points) }
+        var path = line(points[0])
+        for index in 1..<points.count - 1 {
+            let corner: Point = points[index]
+            let ends: [Point] = [points[index - 1], points[index + 1]].map { other in
+                let length: Double = abs(other.x - corner.x) + abs(other.y - corner.y)
+                return corner.toward(other, distance: min(8, length / 2))
+            }
+            path.data += "L\(ends[0])Q\(corner) \(ends[1])"
+        }
+        path.data += "L\(points[points.count - 1])"
+        return path
+    }
+
+    /// A clockwise arc. `from` and `to` are in turns from the top.
     package static func arc(_ centre: Point, radius: Double, from: Double, to: Double) -> Path {
         let end = min(to, from + 1)
         var path = Path()

@@ -1,6 +1,6 @@
 /// Text widths in DejaVu Sans, the widest font that the page falls back to. What fits in it fits in the others.
 extension TextStyle {
-    /// Printable ASCII, in hundredths of the font size.
+    /// The widths of the printable ASCII characters, in hundredths of the font size.
     private static let regular: [UInt8] = [
         32, 41, 46, 84, 64, 96, 78, 28, 40, 40, 50, 84, 32, 37, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 34, 34,
         84, 84, 84, 54, 100, 69, 69, 70, 78, 64, 58, 78, 76, 30, 30, 66, 56, 87, 75, 79, 61, 79, 70, 64, 62, 74, 69, 99,
@@ -20,7 +20,7 @@ extension TextStyle {
     package func width(of text: String) -> Double { text.unicodeScalars.reduce(0) { $0 + width(of: $1) } }
 
     private func width(of scalar: Unicode.Scalar) -> Double {
-        let widths = self == .bold || self == .big ? Self.heavy : Self.regular
+        let widths = self == .body || self == .small ? Self.regular : Self.heavy
         return switch scalar.value {
         case 32...126: size * Double(widths[Int(scalar.value) - 32]) / 100
         case 0xB7: size * 0.4

@@ -1,7 +1,7 @@
 import CloudPlatform
 import LabViews
 
-/// Each measurement as a point: further right costs more, further up handles more.
+/// Plots each measurement as a point, with cost on the x axis and throughput on the y axis.
 struct CapacityChart {
     private let scene: CapacityScene
     private let canvas: Canvas
@@ -19,8 +19,9 @@ struct CapacityChart {
         let cost = (costs.compactMap { $0 } + data.measurements.map(\.perHour)).max() ?? 0
         let rate = (rates.compactMap { $0 } + data.measurements.map(\.throughput)).max() ?? 10_000
         grid = ChartGrid(
-            area: Rect(50, 32, 420, 228), maxX: ChartGrid.end(above: max(cost * 1.12, 1.9)),
-            maxY: ChartGrid.end(above: rate * 1.15))
+            area: canvas.pick(Rect(50, 32, 420, 228), narrow: Rect(44, 29, 288, 128)),
+            maxX: ChartGrid.end(above: max(cost * 1.12, 1.9)),
+            maxY: ChartGrid.end(above: canvas.extent(of: .throughput, needed: rate) * 1.15))
     }
 
     func draw() {
@@ -46,7 +47,7 @@ struct CapacityChart {
         canvas.textIfFree("goal", at: Point(box.x + 8, box.y + 12), .small, .good)
     }
 
-    /// What the cheapest measurement would give if throughput grew like the price.
+    /// A line from the origin through the cheapest measurement: throughput if it scaled linearly with price.
     private func drawProportion() {
         let priced = scene.data.measurements.filter { $0.perHour > 0 && $0.throughput > 0 }
         guard priced.count > 1, let base = priced.min(by: { $0.perHour < $1.perHour }) else { return }
@@ -81,7 +82,7 @@ struct CapacityChart {
 
     private func draw(_ measurement: CapacityMeasurement) {
         let point = grid.point(measurement.perHour, measurement.throughput)
-        // Single machines and groups of them differ in shape, because that is the comparison.
+        // Single machines are squares and groups are circles, because the chart compares the two.
         let ink: Ink = measurement.size > 1 ? .owner(1) : .owner(2)
         canvas.group("point-" + measurement.label) {
             if measurement.size > 1 {
@@ -93,7 +94,7 @@ struct CapacityChart {
         }
     }
 
-    /// Tries the places around a point, then those further away with a line to it. Gives up if all are taken.
+    /// Tries positions next to the point, then further ones with a leader line. Omits the label if none is free.
     private func label(_ text: String, near point: Point, _ style: TextStyle, _ ink: Ink) {
         let shown = style.fitting(text, in: 130)
         let width = style.width(of: shown)
@@ -114,7 +115,7 @@ struct CapacityChart {
         }
     }
 
-    /// What a label must not cover.
+    /// The bounding boxes of all points, which labels must not cover.
     private var dots: [Rect] {
         let measured: [Point] = scene.data.measurements.map { grid.point($0.perHour, $0.throughput) }
         let now: [Point] = scene.throughput.map { [grid.point(scene.data.perHour, $0)] } ?? []

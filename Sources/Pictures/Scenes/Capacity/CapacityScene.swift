@@ -12,7 +12,7 @@ package struct CapacityScene: Scene {
 
     let data: CapacitySnapshot
     let load: InsertLoadSnapshot?
-    /// The share of the time in which each shard works; empty without a load.
+    /// The fraction of time that each shard is busy; empty without a load.
     let utilisation: [String: Double]
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
@@ -24,6 +24,8 @@ package struct CapacityScene: Scene {
         load = sandbox.platform.loadTargets.last.flatMap { sandbox.platform.insertLoadSnapshot(of: $0.namespace) }
         utilisation = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
     }
+
+    package var extents: [Scale: Double] { [.throughput: throughput ?? 0] }
 
     package func draw(on canvas: Canvas, target: CapacityScene?) {
         CapacityChart(scene: self, canvas: canvas).draw()

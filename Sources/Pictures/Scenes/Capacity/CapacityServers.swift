@@ -3,32 +3,41 @@ import LabViews
 import Wording
 
 /// The programs that send batches, and below them each shard with its processors and how busy it is.
+///
+/// The narrow layout has the programs above the chart, and the shards in a row below it.
 struct CapacityServers {
     let scene: CapacityScene
     let canvas: Canvas
 
     private static let programs = Rect(520, 2, 200, 44)
     private static let shards = Rect(520, 78, 200, 220)
-    private static let maxRows = 9
 
     func draw() {
         let servers = scene.data.servers
         guard !servers.isEmpty else { return }
         let clients = scene.load?.clients ?? 0
-        let link = Path.line(Self.programs.bottom, Self.shards.top)
-        canvas.stroke(link, .rule, clients > 0 ? .solid : .dashed, key: "link")
-        if clients > 0 { canvas.flow(link, spacing: clients > 1 ? 12 : 30, key: "batches") }
+        if !canvas.isNarrow {
+            let link = Path.line(Self.programs.bottom, Self.shards.top)
+            canvas.stroke(link, .rule, clients > 0 ? .solid : .dashed, key: "link")
+            if clients > 0 { canvas.flow(link, spacing: clients > 1 ? 12 : 30, key: "batches") }
+        }
         let title = clients > 0 ? counted(clients, "program") : "No load"
         let commands = [SceneCommand("Show the loads", "load.status()")]
         canvas.part("programs", label: title, commands: commands) {
-            canvas.node(Self.programs, title, clients > 0 ? "one batch at a time\(clients > 1 ? " each" : "")" : "")
+            let box: Rect = canvas.pick(Self.programs, narrow: Rect(240, -2, 112, 20))
+            canvas.node(box, title, clients > 0 ? "one batch at a time\(clients > 1 ? " each" : "")" : "")
         }
-        let count = min(servers.count, Self.maxRows)
+        let count = min(servers.count, canvas.pick(9, narrow: 6))
         var area = Self.shards
         area.height = min(area.height, Double(count) * 60)
-        for (index, box) in area.rows(count, gap: count > 5 ? 3 : 6).enumerated() {
+        let boxes: [Rect] = canvas.pick(
+            area.rows(count, gap: count > 5 ? 3 : 6),
+            narrow: Rect(0, 199, 352, 33).columns(count, gap: 4, maxWidth: 174))
+        for (index, box) in boxes.enumerated() {
             if index == count - 1, servers.count > count {
-                canvas.group("others") { canvas.node(box, "\(servers.count - index) more") }
+                canvas.group("others") {
+                    canvas.node(box, canvas.pick("\(servers.count - index) more", narrow: "+\(servers.count - index)"))
+                }
             } else {
                 draw(servers[index], in: box, ink: .owner(index))
             }
@@ -45,14 +54,26 @@ struct CapacityServers {
         ]
         canvas.part(server.name, label: "\(server.name), \(server.tier), \(state)", ink: ink, commands: commands) {
             canvas.frame(box)
+            guard !canvas.isNarrow else {
+                let inner: Rect = box.inset(7, 0)
+                canvas.text(server.tier, at: Point(inner.x, box.y + 11), .bold, maxWidth: inner.width, key: "title")
+                let corner = Point(inner.maxX, box.y + 11)
+                if !canvas.textIfFree(state, at: corner, .small, anchor: .end, key: "state"), box.width > 80 {
+                    canvas.textIfFree(busy.map(Figure.percent) ?? "", at: corner, .small, anchor: .end, key: "state")
+                }
+                return drawMeter(Rect(inner.x, box.y + 21, inner.width, 7), share: busy ?? 0, ink)
+            }
             let isTall = box.height >= 38
             let processors = isTall ? counted(server.cpus, "CPU") : ""
             canvas.labels(server.tier, processors, at: box.left.moved(10, 0), maxWidth: 58)
-            let meter = Rect(box.x + 72, box.centre.y + (isTall ? 4 : -4), isTall ? 118 : 44, 8)
-            canvas.rect(meter, .solid, .rule)
-            canvas.rect(Rect(meter.x, meter.y, meter.width * (busy ?? 0), meter.height), .solid, ink, key: "busy")
+            drawMeter(Rect(box.x + 72, box.centre.y + (isTall ? 4 : -4), isTall ? 118 : 44, 8), share: busy ?? 0, ink)
             canvas.text(
                 state, at: box.right.moved(-9, isTall ? -8 : 0), .small, anchor: .end, maxWidth: 74, key: "state")
         }
+    }
+
+    private func drawMeter(_ box: Rect, share: Double, _ ink: Ink) {
+        canvas.rect(box, .solid, .rule)
+        canvas.rect(Rect(box.x, box.y, box.width * share, box.height), .solid, ink, key: "busy")
     }
 }

@@ -16,7 +16,7 @@ struct ChartGrid {
         return (steps.first { $0 * power >= value } ?? 10) * power
     }
 
-    /// An upper end that divides into four round parts.
+    /// An axis maximum that divides into four round steps.
     static func end(above value: Double) -> Double {
         4 * roundedUp(value / 4, steps: [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10])
     }

@@ -2,7 +2,7 @@ import CloudPlatform
 package import LabSandbox
 import LabViews
 
-/// What a bought and a rented server cost in a month, by the hours of use a day.
+/// The monthly cost of a bought and a rented server, by hours of use per day.
 package struct PurchaseScene: Scene {
     package static let kind = "purchase"
     package static let title = "Buy or rent"
@@ -18,7 +18,8 @@ package struct PurchaseScene: Scene {
 
     package func draw(on canvas: Canvas, target: PurchaseScene?) {
         let most = data.map { max($0.owned, $0.rentedAllDay) } ?? 1_000
-        let grid = ChartGrid(area: Rect(58, 32, 580, 228), maxX: 24, maxY: ChartGrid.end(above: most))
+        let area: Rect = canvas.pick(Rect(58, 32, 580, 228), narrow: Rect(54, 29, 282, 164))
+        let grid = ChartGrid(area: area, maxX: 24, maxY: ChartGrid.end(above: most))
         if let data { drawAreas(data, grid, on: canvas) }
         grid.draw(
             on: canvas, xTitle: "hours of use a day", yTitle: "Dollars a month",
@@ -31,12 +32,22 @@ package struct PurchaseScene: Scene {
         let (owned, rented) = (grid.point(24, data.owned), grid.point(24, data.rentedAllDay))
         canvas.stroke(.line(grid.point(0, data.owned), owned), .owner(2), width: 3, key: "owned")
         canvas.stroke(.line(grid.point(0, 0), rented), .owner(1), width: 3, key: "rented")
-        canvas.textIfFree("bought", at: owned.moved(10, 0), .bold, .owner(2))
-        canvas.textIfFree("rented", at: rented.moved(10, 0), .bold, .owner(1))
+        let anchor: Anchor = canvas.pick(.start, narrow: .end)
+        canvas.textIfFree(
+            "bought", at: canvas.pick(owned.moved(10, 0), narrow: owned.moved(-3, owned.y > rented.y ? 12 : -12)),
+            .bold, .owner(2), anchor: anchor)
+        canvas.textIfFree(
+            "rented", at: canvas.pick(rented.moved(10, 0), narrow: rented.moved(-3, -12)), .bold, .owner(1),
+            anchor: anchor)
         guard data.breakEvenUse < 1 else { return }
         let crossing = grid.point(24 * data.breakEvenUse, data.owned)
         canvas.stroke(.line(crossing, Point(crossing.x, grid.area.maxY)), .text, .dashed, width: 1, key: "drop")
         canvas.circle(crossing, radius: 6, .outline, .text, key: "crossing")
+        guard !canvas.isNarrow else {
+            canvas.textIfFree("rent", at: Point(crossing.x - 8, area.maxY - 10), .small, .owner(1), anchor: .end)
+            canvas.textIfFree("buy", at: Point(crossing.x + 8, area.maxY - 10), .small, .owner(2))
+            return
+        }
         canvas.textIfFree("the same price", at: crossing.moved(-8, -16), .small, .text, anchor: .end)
         canvas.textIfFree(
             "renting is cheaper", at: Point(crossing.x - 10, grid.area.y + 14), .small, .owner(1), anchor: .end)

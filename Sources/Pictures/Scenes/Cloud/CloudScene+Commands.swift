@@ -1,7 +1,7 @@
 import CloudPlatform
 
 extension CloudScene {
-    /// What the learner has to work out is left blank.
+    /// The menu of a station. Values that the learner has to work out are left blank.
     func commands(at station: CloudStation) -> [SceneCommand] {
         switch station {
         case .firewall:

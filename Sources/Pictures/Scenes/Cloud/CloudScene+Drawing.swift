@@ -2,29 +2,17 @@ import CloudPlatform
 import LabViews
 import Wording
 
+extension Canvas {
+    fileprivate var places: CloudPlaces { CloudPlaces(layout: layout) }
+}
+
 extension CloudScene {
-    private static let you = Rect(0, 68, 52, 52)
-    private static let aws = Rect(64, 0, 286, 258)
-    private static let atlas = Rect(360, 0, 360, 258)
-    private static let pathY = 94.0
     private static let maxDetails = 5
-
-    private static func column(_ station: CloudStation) -> Rect {
-        let columns = aws.inset(4, 0).columns(2, gap: 0) + atlas.inset(4, 0).columns(3, gap: 0)
-        return columns[station.rawValue]
-    }
-
-    /// The part of the path that a station covers.
-    private static func body(_ station: CloudStation) -> Rect {
-        let column = column(station)
-        return Rect(
-            centre: Point(column.centre.x, pathY), station.isGate ? 12 : column.width - 16, station.isGate ? 76 : 60)
-    }
 
     package func draw(on canvas: Canvas, target: Self?) {
         drawZones(on: canvas)
         drawPath(on: canvas)
-        canvas.group("you") { canvas.node(Self.you, "You") }
+        canvas.group("you") { canvas.node(canvas.places.you, "You") }
         for station in CloudStation.allCases {
             let state: String = obstacle(at: station)?.reason ?? "open"
             canvas.part(
@@ -32,42 +20,49 @@ extension CloudScene {
                 commands: commands(at: station)
             ) {
                 if station.isGate { drawGate(station, on: canvas) } else { drawMachine(station, on: canvas) }
-                drawDetails(of: station, on: canvas)
+                if canvas.isNarrow { drawRow(of: station, on: canvas) } else { drawDetails(of: station, on: canvas) }
             }
             if !exists(station), target?.exists(station) == true {
-                canvas.rect(Self.body(station).inset(-5, -5), .dashed, .accent, radius: 10)
+                canvas.rect(canvas.places.body(station).inset(-5, -5), .dashed, .accent, radius: 10)
             }
         }
-        drawResult(on: canvas)
+        // The narrow layout omits the result, because the caption repeats it.
+        if !canvas.isNarrow { drawResult(on: canvas) }
     }
 
     private func drawZones(on canvas: Canvas) {
         let region: String? = snapshot.host?.region ?? snapshot.firewall?.region
         let zones: [(Rect, String, String?, Ink)] = [
-            (Self.aws, "AWS", region, .owner(0)), (Self.atlas, "Atlas", snapshot.project?.name, .owner(1)),
+            (canvas.places.aws, "AWS", region, .owner(0)),
+            (canvas.places.atlas, "Atlas", snapshot.project?.name, .owner(1)),
         ]
         for (box, title, detail, ink) in zones {
             canvas.rect(box, detail == nil ? .dashed : .wash, detail == nil ? .rule : ink, radius: 14, key: title)
-            let name = canvas.text(title, at: Point(box.x + 14, 20), .bold, detail == nil ? .dim : ink, maxWidth: 60)
-            canvas.text(detail ?? "", at: name.right.moved(6, 0), .small, ink, maxWidth: 130)
+            let width: Double = min(TextStyle.small.width(of: detail ?? ""), canvas.pick(130, narrow: 72))
+            let start: Point = canvas.pick(
+                Point(box.x + 14, 20),
+                narrow: Point(box.maxX - 12 - width - TextStyle.bold.width(of: title), box.y + 12))
+            let name = canvas.text(title, at: start, .bold, detail == nil ? .dim : ink, maxWidth: 60)
+            canvas.text(detail ?? "", at: name.right.moved(6, 0), .small, ink, maxWidth: width)
         }
         guard let project = snapshot.project, project.apiKeys > 0 else { return }
         let text = project.mayChangeClusters ? "API key: manager" : "API key: read-only"
         let commands = [SceneCommand("List the API keys", "atlas.apiKeys(\(projectName))")]
         canvas.part("key", name: "API key", label: text, commands: commands) {
-            canvas.rect(Rect(574, 9, 136, 22), .outline, .rule, radius: 11)
+            let box: Rect = canvas.pick(Rect(574, 9, 136, 22), narrow: Rect(216, 0, 136, 21))
+            canvas.rect(box, .outline, .rule, radius: 11)
             canvas.text(
-                text, at: Point(642, 20), .small, project.mayChangeClusters ? .dim : .warning, anchor: .middle,
+                text, at: box.centre, .small, project.mayChangeClusters ? .dim : .warning, anchor: .middle,
                 maxWidth: 126)
         }
     }
 
     private func drawPath(on canvas: Canvas) {
-        var start = Self.you.right
+        var start: Point = canvas.places.exit(of: canvas.places.you)
         for station in CloudStation.allCases {
-            let body = Self.body(station)
+            let body = canvas.places.body(station)
             let isReached = station.rawValue <= passed
-            let end = station.isGate && station.rawValue != passed ? body.centre : body.left
+            let end = station.isGate && station.rawValue != passed ? body.centre : canvas.places.entry(of: body)
             let line = Path.line(start, end)
             canvas.stroke(
                 line, isReached ? .accent : .dim, isReached ? .solid : .dashed, width: isReached ? 2.5 : 1.2,
@@ -75,12 +70,13 @@ extension CloudScene {
             if isReached, station.rawValue > CloudStation.host.rawValue, snapshot.script?.state == .inserting {
                 canvas.flow(line, spacing: 20)
             }
-            start = station.isGate ? body.centre : body.right
+            start = station.isGate ? body.centre : canvas.places.exit(of: body)
         }
         guard let obstacle else { return }
-        let stop = Self.body(obstacle.station).left.moved(obstacle.station.isGate ? -11 : -8, 0)
+        let stop: Point = canvas.places.entry(
+            of: canvas.places.body(obstacle.station), distance: obstacle.station.isGate ? 11 : 8)
         if obstacle.isRefusal {
-            canvas.failureMark(at: stop)
+            canvas.failureMark(at: stop, radius: canvas.pick(9, narrow: 7))
         } else {
             canvas.circle(stop, radius: 6, .solid, .accent, key: "probe")
         }
@@ -88,20 +84,24 @@ extension CloudScene {
 
     /// Two posts with a gap if it is open, and a bar between them if it is closed.
     private func drawGate(_ station: CloudStation, on canvas: Canvas) {
-        let body = Self.body(station)
+        let body = canvas.places.body(station)
         guard exists(station) else { return canvas.rect(body, .dashed, .dim, radius: 5) }
-        let obstacle = obstacle(at: station)
-        let ink: Ink = obstacle == nil ? .good : obstacle?.isRefusal == true ? .failure : .dim
-        let length: Double = obstacle == nil ? 22 : body.height / 2 + 4
+        let isOpen: Bool = obstacle(at: station) == nil
+        let (word, ink) = status(of: station)
+        guard !canvas.isNarrow else {
+            let length: Double = isOpen ? 17 : body.width / 2 + 4
+            canvas.rect(Rect(body.x, body.y, length, body.height), .solid, ink, key: "upper")
+            return canvas.rect(Rect(body.maxX - length, body.y, length, body.height), .solid, ink, key: "lower")
+        }
+        let length: Double = isOpen ? 22 : body.height / 2 + 4
         canvas.rect(Rect(body.x, body.y, body.width, length), .solid, ink, key: "upper")
         canvas.rect(Rect(body.x, body.maxY - length, body.width, length), .solid, ink, key: "lower")
-        canvas.text(
-            obstacle == nil ? "open" : "closed", at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 60)
+        canvas.text(word, at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 60)
     }
 
     private func drawMachine(_ station: CloudStation, on canvas: Canvas) {
-        let body = Self.body(station)
-        let isStarting = station == .host ? snapshot.host?.isRunning == false : snapshot.cluster?.state == .creating
+        let body = canvas.places.body(station)
+        let isStarting: Bool = isStarting(station)
         let ink: Ink = station == .host ? .owner(0) : .owner(1)
         if exists(station), !isStarting {
             canvas.rect(body, .outline, ink, radius: 9, key: "box")
@@ -113,15 +113,25 @@ extension CloudScene {
             return
         }
         let units: Int = station == .host ? 1 : min(snapshot.cluster?.replicas ?? 1, 3)
-        for unit in Rect(body.x + 12, body.y + 11, body.width - 24, 18).columns(units, gap: 4, maxWidth: 56) {
+        let rack: Rect = canvas.pick(Rect(body.x + 12, body.y + 11, body.width - 24, 18), narrow: body.inset(5, 6))
+        for unit in rack.columns(units, gap: canvas.pick(4, narrow: 2), maxWidth: 56) {
             canvas.rect(unit, isStarting ? .hatched : .solid, ink)
-            canvas.circle(unit.left.moved(7, 0), radius: 2, .solid, .card)
+            canvas.circle(unit.left.moved(canvas.pick(7, narrow: 4), 0), radius: 2, .solid, .card)
         }
-        let (text, textInk) = isStarting ? ("starting", Ink.dim) : status(of: station)
+        guard !canvas.isNarrow else { return }
+        let (text, textInk) = status(of: station)
         canvas.text(text, at: body.bottom.moved(0, -16), .small, textInk, anchor: .middle, maxWidth: body.width - 6)
     }
 
+    private func isStarting(_ station: CloudStation) -> Bool {
+        station == .host ? snapshot.host?.isRunning == false : snapshot.cluster?.state == .creating
+    }
+
     private func status(of station: CloudStation) -> (String, Ink) {
+        if station.isGate {
+            return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
+        }
+        if isStarting(station) { return ("starting", .dim) }
         guard station == .host else { return (snapshot.cluster?.state == .idle ? "ready" : "changing", .dim) }
         guard let script = snapshot.script else { return (snapshot.host?.type ?? "", .dim) }
         if script.running > 1 { return ("\(script.running) scripts run", .warning) }
@@ -134,13 +144,12 @@ extension CloudScene {
     }
 
     private func drawDetails(of station: CloudStation, on canvas: Canvas) {
-        let column = Self.column(station)
+        let column = canvas.places.cell(station)
         let top = Point(column.centre.x, 149)
         canvas.text(
             title(of: station), at: top, .bold, exists(station) ? .text : .dim, anchor: .middle,
             maxWidth: column.width - 4)
-        var lines = details(of: station)
-        if lines.isEmpty { lines = [(exists(station) ? "none yet" : station.purpose, .dim)] }
+        var lines = shownDetails(of: station)
         if lines.count > Self.maxDetails {
             lines = lines.prefix(Self.maxDetails - 1) + [("\(lines.count - Self.maxDetails + 1) more", .dim)]
         }
@@ -150,12 +159,40 @@ extension CloudScene {
         }
     }
 
+    /// Draws the title and the status on one line, and as many details as fit on a second.
+    private func drawRow(of station: CloudStation, on canvas: Canvas) {
+        let cell: Rect = canvas.places.cell(station)
+        var point = Point(72, cell.centre.y - 8)
+        let name: Rect = canvas.text(
+            title(of: station), at: point, .bold, exists(station) ? .text : .dim, maxWidth: 150)
+        if exists(station) {
+            let (word, ink) = status(of: station)
+            canvas.textIfFree(word, at: name.right.moved(6, 0), .small, ink)
+        }
+        point.y += 16.5
+        let lines: [(text: String, ink: Ink)] = shownDetails(of: station)
+        for (index, line) in lines.enumerated() {
+            let isLast: Bool = index == lines.count - 1
+            let room: Double = cell.maxX - point.x - (isLast ? 6 : 34)
+            guard index == 0 || TextStyle.small.width(of: line.text + ",") <= room else {
+                canvas.text("+\(lines.count - index)", at: point, .small, maxWidth: 30)
+                return
+            }
+            point.x = canvas.text(line.text + (isLast ? "" : ","), at: point, .small, line.ink, maxWidth: room).maxX + 3
+        }
+    }
+
+    private func shownDetails(of station: CloudStation) -> [(text: String, ink: Ink)] {
+        let lines: [(text: String, ink: Ink)] = details(of: station)
+        return lines.isEmpty ? [(exists(station) ? "none yet" : station.purpose, .dim)] : lines
+    }
+
     private func drawResult(on canvas: Canvas) {
         let station = obstacle?.station ?? .cluster
         let text = obstacle.map { "Stops here: \($0.reason)" } ?? "The connection gets through"
         let ink: Ink = obstacle.map { $0.isRefusal ? .failure : .accent } ?? .good
         let half: Double = min(TextStyle.small.width(of: text) + 16, 520) / 2
-        let x = Self.column(station).centre.x
+        let x = canvas.places.cell(station).centre.x
         canvas.fill(.polygon([Point(x - 7, 273), Point(x, 264), Point(x + 7, 273)]), .solid, ink, key: "pointer")
         canvas.pill(text, at: Point(min(max(x, half), 720 - half), 286), ink, maxWidth: 520, key: "result")
     }

@@ -3,7 +3,7 @@ package import LabSandbox
 import LabViews
 import Wording
 
-/// The way from the learner's machine to an Atlas cluster, and how far a connection gets.
+/// The network path from the learner's machine to an Atlas cluster, and how far a connection gets.
 package struct CloudScene: Scene {
     package static let kind = "cloud"
     package static let title = "Cloud setup"
@@ -27,7 +27,7 @@ package struct CloudScene: Scene {
         clusterName = snapshot.cluster?.name ?? planned(2) ?? "cluster"
     }
 
-    /// The whole way is drawn from the first step on, so a step names stops that only later steps create.
+    /// The whole path is drawn from the first step on, so a step may name stations that only later steps create.
     package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
     package var caption: String {
@@ -49,7 +49,9 @@ package struct CloudScene: Scene {
 
     package var level: Level? {
         let isFailing = obstacle?.isRefusal == true
-        guard let script = snapshot.script else { return Level("Stops passed", Double(passed), isFailing: isFailing) }
+        guard let script = snapshot.script else {
+            return Level("Connection steps passed", Double(passed), isFailing: isFailing)
+        }
         return Level("Documents", Double(script.inserted), isFailing: isFailing, measure: "documents")
     }
 

@@ -2,13 +2,13 @@ import CloudPlatform
 import LabViews
 import Wording
 
-/// What a connection passes on its way, in order.
+/// The stations that a connection passes, in order.
 enum CloudStation: Int, CaseIterable {
     case firewall, host, accessList, login, cluster
 
     var isGate: Bool { self != .host && self != .cluster }
 
-    /// Shown until it exists.
+    /// The description shown until the station exists.
     var purpose: String {
         switch self {
         case .firewall: "who may log in"
@@ -24,7 +24,7 @@ extension CloudScene {
     struct Obstacle {
         let station: CloudStation
         let reason: String
-        /// Something says no, as opposed to not being there yet.
+        /// Whether the station rejects the connection, as opposed to not existing yet.
         var isRefusal = false
     }
 

@@ -10,11 +10,17 @@ package struct HashingScene: Scene {
 
     private let schemes: [HashingSnapshot]
 
-    private static let rows = Rect(0, 42, 720, 258)
-    private static let loadsLeft = 124.0
-    private static let joinLeft = 336.0
-    private static let leaveLeft = 530.0
-    private static let barWidth = 124.0
+    /// Where the three results of a row begin, and how wide their bars are.
+    private struct Columns {
+        let loads: Double
+        let join: Double
+        let leave: Double
+        let barWidth: Double
+
+        static let wide = Columns(loads: 124, join: 336, leave: 530, barWidth: 124)
+        static let narrow = Columns(loads: 102, join: 188, leave: 272, barWidth: 72)
+    }
+
     private static let maxBars = 24
     /// Shown in a row until it has results.
     private static let explanations = [
@@ -36,35 +42,57 @@ package struct HashingScene: Scene {
 
     package func draw(on canvas: Canvas, target: HashingScene?) {
         let failure = leaver.map { "when server \($0) fails" } ?? "when a server fails"
-        let headings = [
-            (Self.loadsLeft, "Keys on each server", "fullest, above the mean"),
-            (Self.joinLeft, "Keys that move", "when a server joins"), (Self.leaveLeft, "Keys that move", failure),
-        ]
-        for (left, title, detail) in headings { canvas.labels(title, detail, at: Point(left, 18), maxWidth: 186) }
-        for (index, box) in Self.rows.rows(schemes.count, gap: 6).enumerated() {
-            draw(schemes[index], in: box, ink: .owner(index), on: canvas)
+        let columns: Columns = canvas.pick(.wide, narrow: .narrow)
+        let headings: [(String, String)] = canvas.pick(
+            [
+                ("Keys on each server", "fullest, above the mean"), ("Keys that move", "when a server joins"),
+                ("Keys that move", failure),
+            ], narrow: [("Fullest", "above mean"), ("Moved", "by a join"), ("Moved", "by a failure")])
+        for (left, (title, detail)) in zip([columns.loads, columns.join, columns.leave], headings) {
+            let point = Point(left, canvas.pick(18, narrow: 15))
+            canvas.labels(title, detail, at: point, maxWidth: canvas.pick(186, narrow: 82))
+        }
+        let rows: Rect = canvas.pick(Rect(0, 42, 720, 258), narrow: Rect(0, 34, 352, 198))
+        for (index, box) in rows.rows(schemes.count, gap: canvas.pick(6, narrow: 4)).enumerated() {
+            draw(schemes[index], in: box, columns, ink: .owner(index), on: canvas)
         }
     }
 
-    private func draw(_ scheme: HashingSnapshot, in box: Rect, ink: Ink, on canvas: Canvas) {
+    private func draw(_ scheme: HashingSnapshot, in box: Rect, _ columns: Columns, ink: Ink, on canvas: Canvas) {
         canvas.part(
             scheme.name, label: Self.cells(of: scheme).joined(separator: ", "), ink: ink,
             commands: commands(for: scheme)
         ) {
             canvas.frame(box, scheme.nodes == nil ? .planned : .normal)
             let points = scheme.virtualNodes.map { "\($0) points" } ?? ""
-            canvas.labels(scheme.name, points, at: box.left.moved(14, 0), maxWidth: 100)
+            let name: Point = box.left.moved(canvas.pick(14, narrow: 8), 0)
+            canvas.labels(scheme.name, points, at: name, maxWidth: canvas.pick(100, narrow: 90))
             guard let imbalance = scheme.imbalance else {
-                let start = Point(Self.loadsLeft, box.centre.y)
-                canvas.text(Self.explanations[scheme.name] ?? "", at: start, .body, .dim, maxWidth: 586)
-                return
+                return drawExplanation(of: scheme, at: Point(columns.loads, box.centre.y), on: canvas)
             }
-            drawLoads(
-                scheme.loads, in: Rect(Self.loadsLeft, box.y + 7, Self.barWidth, box.height - 14), ink, on: canvas)
-            let point = Point(Self.loadsLeft + Self.barWidth + 8, box.centre.y)
+            // In the narrow layout, each figure is above its bar.
+            let loads: Rect = canvas.pick(
+                Rect(columns.loads, box.y + 7, columns.barWidth, box.height - 14),
+                narrow: Rect(columns.loads, box.y + 17, columns.barWidth, box.height - 21))
+            drawLoads(scheme.loads, in: loads, ink, on: canvas)
+            let point = canvas.pick(Point(loads.maxX + 8, box.centre.y), narrow: Point(loads.x, box.y + 10))
             canvas.text("+" + Figure.percent(imbalance), at: point, maxWidth: 70, key: "excess")
-            drawMoved(scheme.movedOnJoin, at: Point(Self.joinLeft, box.centre.y), ink, key: "join", on: canvas)
-            drawMoved(scheme.movedOnLeave, at: Point(Self.leaveLeft, box.centre.y), ink, key: "leave", on: canvas)
+            func track(_ left: Double) -> Rect {
+                canvas.pick(
+                    Rect(left, box.centre.y - 7, columns.barWidth, 14),
+                    narrow: Rect(left, box.y + 21, columns.barWidth, 9))
+            }
+            drawMoved(scheme.movedOnJoin, in: track(columns.join), ink, key: "join", on: canvas)
+            drawMoved(scheme.movedOnLeave, in: track(columns.leave), ink, key: "leave", on: canvas)
+        }
+    }
+
+    private func drawExplanation(of scheme: HashingSnapshot, at start: Point, on canvas: Canvas) {
+        let text: String = Self.explanations[scheme.name] ?? ""
+        if canvas.isNarrow {
+            canvas.paragraph(text, at: start.moved(-3, -8), width: 251, maxLines: 2)
+        } else {
+            canvas.text(text, at: start, .body, .dim, maxWidth: 586)
         }
     }
 
@@ -72,22 +100,23 @@ package struct HashingScene: Scene {
     private func drawLoads(_ loads: [Int], in box: Rect, _ ink: Ink, on canvas: Canvas) {
         let mean = max(1, Double(loads.reduce(0, +)) / Double(max(loads.count, 1)))
         let shown = loads.count > Self.maxBars ? loads.sorted().evenSample(Self.maxBars) : loads
-        for (index, column) in box.columns(shown.count, gap: 2).enumerated() {
+        for (index, column) in box.columns(shown.count, gap: canvas.pick(2, narrow: 1)).enumerated() {
             let height = min(box.height, box.height * 0.6 * Double(shown[index]) / mean)
             canvas.rect(
                 Rect(column.x, box.maxY - height, column.width, height), .solid, ink, radius: 1.5, key: "n\(index)")
         }
     }
 
-    private func drawMoved(_ share: Double?, at left: Point, _ ink: Ink, key: String, on canvas: Canvas) {
-        let track = Rect(left.x, left.y - 7, Self.barWidth, 14)
+    private func drawMoved(_ share: Double?, in track: Rect, _ ink: Ink, key: String, on canvas: Canvas) {
         canvas.rect(track, share == nil ? .dashed : .solid, .rule)
         guard let share else { return }
         canvas.rect(Rect(track.x, track.y, track.width * share, track.height), .solid, ink, key: key)
-        canvas.text(Figure.percent(share), at: track.right.moved(8, 0), maxWidth: 52, key: key + "-text")
+        let figure: Point = canvas.pick(track.right.moved(8, 0), narrow: Point(track.x, track.y - 11))
+        canvas.text(Figure.percent(share), at: figure, maxWidth: 52, key: key + "-text")
         guard let limit = canvas.goal(for: "moved")?.limit, (0...100).contains(limit) else { return }
-        let mark = left.moved(track.width * limit / 100, 0)
-        canvas.stroke(.line(mark.moved(0, -13), mark.moved(0, 13)), .text, .dashed, width: 1)
+        let mark = track.left.moved(track.width * limit / 100, 0)
+        let reach: Double = canvas.pick(13, narrow: 8)
+        canvas.stroke(.line(mark.moved(0, -reach), mark.moved(0, reach)), .text, .dashed, width: 1)
     }
 
     private func commands(for scheme: HashingSnapshot) -> [SceneCommand] {

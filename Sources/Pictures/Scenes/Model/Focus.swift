@@ -2,6 +2,8 @@
 package struct Focus: Sendable, Hashable {
     /// Empty if the step is about everything.
     package let names: [String]
+    /// The virtual second at which the step began. Losses before it belong to an earlier experiment.
+    package var since: Double = 0
 
     package static let everything = Focus([])
 

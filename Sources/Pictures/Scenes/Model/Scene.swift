@@ -27,6 +27,8 @@ package protocol Scene: Sendable, Equatable {
     var tables: [SceneTable] { get }
     /// The value that the time chart plots.
     var level: Level? { get }
+    /// The maximum value that each of the scene's scales must fit.
+    var extents: [Scale: Double] { get }
     /// Names in `parts:` that are not subjects but mean something to this scene, such as a document to show.
     var extraParts: [String] { get }
     /// Names in `parts:` that may still be missing after the step's solution, because a later step creates them.
@@ -39,6 +41,7 @@ package protocol Scene: Sendable, Equatable {
 extension Scene {
     package var kind: String { Self.kind }
     package var title: String { Self.title }
+    package var extents: [Scale: Double] { [:] }
     package var extraParts: [String] { [] }
     package var plannedParts: [String] { [] }
 

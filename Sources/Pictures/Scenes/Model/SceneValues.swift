@@ -33,6 +33,16 @@ package struct Level: Sendable, Hashable {
         self.isFailing = isFailing
         self.measure = measure
     }
+
+    /// A value in this level's unit, or in a larger one that fits: "60 s" for 60,000 ms.
+    package func text(of value: Double) -> String {
+        switch unit {
+        case "ms": Figure.span(seconds: value / 1_000)
+        case "s": Figure.span(seconds: value)
+        case "": Figure.compact(value)
+        default: "\(Figure.compact(value)) \(unit)"
+        }
+    }
 }
 
 /// Something that happened, as one sentence that also gives the reason.
@@ -77,6 +87,9 @@ package struct SceneGoal: Sendable, Hashable {
     package var isMet: Bool
     /// The measure of the scene on which the limit is drawn.
     package var measure: String?
+    /// The text of the goal's task, and its progress from 0 to 1.
+    package var taskText = ""
+    package var progress: Double?
 
     package init(figure: String?, label: String, limitText: String, limit: Double, isMet: Bool, measure: String?) {
         self.figure = figure

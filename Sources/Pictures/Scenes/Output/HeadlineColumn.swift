@@ -1,39 +1,27 @@
-/// The large figures to the right of a scene: the step's goals, then the scene's own headlines.
+/// The large figures to the right of a wide scene.
 struct HeadlineColumn {
     private struct Entry {
-        let figure: String
-        let ink: Ink
+        let content: HeadlineEntry
         let label: [String]
-        var goal: [String] = []
-        var isMet = false
+        let goal: [String]
 
         var height: Double { 33 + Double(label.count + goal.count) * HeadlineColumn.lineHeight }
     }
 
     private let entries: [Entry]
 
-    private static let area = Rect(734, 0, 146, 300)
+    private static let area: Rect = SceneLayout.wide.headlineArea
     private static let maxEntries = 3
     private static let gap = 12.0
     private static let lineHeight = 15.5
 
-    init(_ headlines: [Headline], goals: [SceneGoal]) {
+    init(_ contents: [HeadlineEntry]) {
         func lines(_ text: String, _ count: Int) -> [String] {
             TextStyle.small.wrapping(text, in: Self.area.width, maxLines: count)
         }
-        let measures = Set(goals.compactMap(\.measure))
-        let failing = Set(headlines.filter(\.isFailure).compactMap(\.measure))
-        let all =
-            goals.map { goal in
-                Entry(
-                    figure: goal.figure ?? "\u{2013}",
-                    ink: goal.isMet ? .good : goal.measure.map(failing.contains) == true ? .failure : .text,
-                    label: lines(goal.label, 3),
-                    goal: lines((goal.isMet ? "\u{2713} " : "goal: ") + goal.limitText, 2), isMet: goal.isMet)
-            }
-            + headlines.filter { $0.measure.map(measures.contains) != true }.map {
-                Entry(figure: $0.figure, ink: $0.isFailure ? .failure : .text, label: lines($0.label, 2))
-            }
+        let all: [Entry] = contents.map {
+            Entry(content: $0, label: lines($0.label, $0.goal.isEmpty ? 2 : 3), goal: lines($0.goal, 2))
+        }
         var room = Self.area.height + Self.gap
         entries = all.prefix(Self.maxEntries).filter { entry in
             room -= entry.height + Self.gap
@@ -45,17 +33,24 @@ struct HeadlineColumn {
         let total = entries.reduce(-Self.gap) { $0 + $1.height + Self.gap }
         var top = (Self.area.height - total) / 2
         for (index, entry) in entries.enumerated() {
-            canvas.group("headline-\(index)") { draw(entry, top: top, on: canvas) }
+            canvas.named(["figures"]) {
+                canvas.group("headline-\(index)") { draw(entry, top: top, on: canvas) }
+            }
             top += entry.height + Self.gap
         }
     }
 
     private func draw(_ entry: Entry, top: Double, on canvas: Canvas) {
         let (right, width) = (Self.area.maxX, Self.area.width)
-        let style: TextStyle = TextStyle.big.width(of: entry.figure) <= width ? .big : .bold
-        canvas.text(entry.figure, at: Point(right, top + 16), style, entry.ink, anchor: .end, maxWidth: width)
+        if let figure = entry.content.figure {
+            let style: TextStyle = TextStyle.big.width(of: figure) <= width ? .big : .bold
+            canvas.text(figure, at: Point(right, top + 16), style, entry.content.ink, anchor: .end, maxWidth: width)
+        } else {
+            canvas.text(
+                HeadlineEntry.missingFigure, at: Point(right, top + 23), .bold, .dim, anchor: .end, maxWidth: width)
+        }
         for (row, line) in (entry.label + entry.goal).enumerated() {
-            let ink: Ink = row < entry.label.count ? .dim : entry.isMet ? .good : .accent
+            let ink: Ink = row < entry.label.count ? .dim : entry.content.goalInk
             let point = Point(right, top + 40 + Double(row) * Self.lineHeight)
             canvas.text(line, at: point, .small, ink, anchor: .end, maxWidth: width)
         }

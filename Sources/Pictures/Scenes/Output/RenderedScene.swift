@@ -3,17 +3,20 @@ package import LabViews
 package struct RenderOptions: Sendable {
     /// Distinguishes the ids of several scenes on one page.
     package var idPrefix = "s"
+    package var layout: SceneLayout
     /// Whether parts link to their menus.
     package var isInteractive = false
-    /// Thumbnails have no text.
-    package var showsText = true
+    /// A thumbnail has no headlines, and no text but names.
+    package var isThumbnail = false
+    /// The scale extents of the playback, if the scene is one of its frames.
+    package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
     /// The scene after the step's solution.
     package var target: (any Scene)?
     /// Menus leave out commands that call one of these methods, such as "sh.addShard".
     package var hiddenMethods: [String] = []
 
-    package init() {}
+    package init(layout: SceneLayout = .wide) { self.layout = layout }
 
     func offers(_ command: SceneCommand) -> Bool {
         !hiddenMethods.contains { command.code.firstRange(of: $0 + "(") != nil }
@@ -24,22 +27,29 @@ package struct RenderOptions: Sendable {
 package struct RenderedScene: Sendable {
     package let parts: [Part]
     package let texts: [DrawnText]
+    /// Everything that a `scene:` link can name.
+    package let names: Set<String>
 
     private let kind: String
     private let label: String
     private let options: RenderOptions
     private let content: Markup
 
-    package static let bounds = Rect(-4, -4, 888, 308)
-
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
         let canvas = Canvas(options)
         scene.draw(on: canvas, anyTarget: options.target)
-        if options.showsText { HeadlineColumn(scene.headlines, goals: options.goals).draw(on: canvas) }
+        if !options.isThumbnail {
+            let entries: [HeadlineEntry] = HeadlineEntry.all(scene.headlines, goals: options.goals)
+            switch options.layout {
+            case .wide: HeadlineColumn(entries).draw(on: canvas)
+            case .narrow: HeadlineRow(entries).draw(on: canvas)
+            }
+        }
         (parts, texts, content) = (canvas.parts, canvas.texts, canvas.markup)
+        names = canvas.names
         kind = scene.kind
         // A thumbnail shows a solved step, so its caption could give an answer away.
-        label = options.showsText ? "\(scene.title). \(scene.caption)" : scene.title
+        label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
         self.options = options
     }
 
@@ -50,15 +60,15 @@ package struct RenderedScene: Sendable {
     package var file: String {
         let style: Markup = """
             <style>\(raw: Theme.colours)\(raw: Theme.scenes)</style>
-            \(if: options.showsText, "<rect x=\"-4\" y=\"-4\" width=\"100%\" height=\"100%\" class=\"solid k-card\"/>")
+            \(if: !options.isThumbnail, "<rect x=\"-4\" y=\"-4\" width=\"100%\" height=\"100%\" class=\"solid k-card\"/>")
             """
         return element(style: style).source + "\n"
     }
 
     private func element(style: Markup) -> Markup {
-        let box = options.showsText ? Self.bounds : Canvas.bounds.inset(-4, -4)
+        let box = options.isThumbnail ? options.layout.bounds.inset(-4, -4) : options.layout.viewBox
         return """
-            <svg xmlns="http://www.w3.org/2000/svg" class="scene" data-scene="\(kind)"
+            <svg xmlns="http://www.w3.org/2000/svg" class="scene\(options.layout.pick("", narrow: " narrow"))" data-scene="\(kind)"
               viewBox="\(px: box.x) \(px: box.y) \(px: box.width) \(px: box.height)"
               role="\(options.isInteractive ? "group" : "img")" aria-label="\(label)">
               \(style)
@@ -74,7 +84,7 @@ package struct RenderedScene: Sendable {
     /// Texts that overlap each other or leave the picture.
     package var layoutProblems: [String] {
         texts.enumerated().flatMap { index, one in
-            (Self.bounds.contains(one.box) ? [] : ["\"\(one.text)\" is clipped"])
+            (options.layout.viewBox.contains(one.box) ? [] : ["\"\(one.text)\" is clipped"])
                 + texts[..<index].filter { $0.box.intersects(one.box) }.map {
                     "\"\(one.text)\" overlaps \"\($0.text)\""
                 }

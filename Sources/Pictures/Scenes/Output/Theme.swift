@@ -32,6 +32,7 @@ package enum Theme {
         .k-rule { --k: var(--rule); --kt: var(--paper) } .k-card { --k: var(--card); --kt: var(--card) }
         .scene text { font: 13px var(--sans); fill: var(--kx, var(--k)); text-rendering: geometricPrecision }
         .scene .bold { font-weight: 650 } .scene .small { font-size: 12px }
+        .scene .medium { font-size: 18px; font-weight: 700 }
         .scene .big { font-size: 26px; font-weight: 700; letter-spacing: -.02em }
         .scene .middle { text-anchor: middle } .scene .end { text-anchor: end }
         .scene .solid { fill: var(--k) } .scene .wash { fill: var(--kt) } .scene .shade { fill: var(--k); fill-opacity: .45 }

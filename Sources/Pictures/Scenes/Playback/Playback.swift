@@ -4,6 +4,8 @@ package struct Playback: Sendable {
         /// Virtual seconds.
         package let time: Double
         package let scene: any Scene
+        /// The maximum extents over all frames.
+        package var extents: [Scale: Double] = [:]
         package let goals: [SceneGoal]
         /// What has just happened; nil for a frame between events.
         package let event: SceneEvent?
@@ -14,10 +16,12 @@ package struct Playback: Sendable {
         package let level: Level
     }
 
-    /// In order of time, and never empty.
+    /// The frames in time order; never empty.
     package let frames: [Frame]
     /// For the time chart; taken more often than frames.
     package let samples: [Sample]
+    /// The time of the event that decides a prediction, by the number of its question.
+    package var decidingTimes: [Int: Double] = [:]
 
     package var start: Double { frames[0].time }
     package var end: Double { frames[frames.count - 1].time }

@@ -36,7 +36,11 @@ package final class PlaybackRecorder {
 
     package func finish(_ sandbox: Sandbox) -> Playback {
         record(sandbox, isLast: true)
-        return Playback(frames: Self.limitingEvents(frames), samples: samples)
+        var kept: [Playback.Frame] = Self.limitingEvents(frames)
+        var extents: [Scale: Double] = [:]
+        for frame in kept { extents.merge(frame.scene.extents) { max($0, $1) } }
+        for index in kept.indices { kept[index].extents = extents }
+        return Playback(frames: kept, samples: samples)
     }
 
     private func record(_ sandbox: Sandbox, isLast: Bool) {
@@ -57,7 +61,7 @@ package final class PlaybackRecorder {
         frames.append(Playback.Frame(time: time, scene: scene, goals: current, event: event))
     }
 
-    /// At most two sentences of events that happened together.
+    /// Merges simultaneous events into one with at most two sentences.
     private static func summary(of events: [SceneEvent]) -> SceneEvent? {
         guard var summary = events.first else { return nil }
         if events.count > 1, summary.sentence.count + events[1].sentence.count < 150 {
@@ -67,7 +71,7 @@ package final class PlaybackRecorder {
         return summary
     }
 
-    /// Of too many events, keeps an even selection of the failures and of the others. Then fills up with other frames.
+    /// If there are too many frames, keeps an even sample of failures and of other events, plus evenly spaced frames.
     private static func limitingEvents(_ frames: [Playback.Frame]) -> [Playback.Frame] {
         guard frames.count > maxFrames else { return frames }
         let failures = frames.indices.filter { frames[$0].event?.isFailure == true }.evenSample(maxEvents / 2)

@@ -6,7 +6,7 @@ extension PoolsSnapshot.Request {
     var dot: RequestDot { RequestDot(ink: load.map(PoolCard.ink(ofLoad:)) ?? .dim, isLarge: isSlow) }
 }
 
-/// A client of the driver: for each server that it uses, a row of slots with a waiting line before it.
+/// A driver client: for each server that it uses, a row of connection slots with its wait queue.
 struct PoolCard {
     let client: PoolsSnapshot.Client
     let box: Rect
@@ -23,8 +23,8 @@ struct PoolCard {
     static func ink(ofLoad place: Int) -> Ink { .owner([0, 3, 2][place % 3]) }
 
     /// How many rows of slots a card has if it shares the scene with other cards.
-    static func rowCount(of client: PoolsSnapshot.Client, cards: Int) -> Int {
-        min(client.pools.count, cards > 2 ? 2 : 3)
+    static func rowCount(of client: PoolsSnapshot.Client, cards: Int, on canvas: Canvas) -> Int {
+        min(client.pools.count, canvas.pick(cards > 2 ? 2 : 3, narrow: max(4 - cards, 1)))
     }
 
     init(_ client: PoolsSnapshot.Client, box: Rect, rowCount: Int) {
@@ -42,14 +42,21 @@ struct PoolCard {
         if client.pools.count > rows.count { detail = "\(client.pools.count - rows.count) more servers" }
         if let goalSize { detail = "size \(client.maxPoolSize), goal \(goalSize)" }
         let label = "\(client.name), \(detail), \(client.waiting) waiting"
+        let short: String =
+            goalSize.map { "goal \($0)" }
+            ?? (client.pools.count == 1 ? "\(inUse) of \(client.capacity)" : "\(client.capacity) each")
+        let detailWidth: Double = canvas.pick(box.width - 122, narrow: min(TextStyle.small.width(of: short), 80))
         canvas.part(
             "pool-" + client.name, name: client.name, label: label, ink: .accent, commands: PoolMenus.client(client)
         ) {
             canvas.rect(box, .outline, .accent, radius: 9, key: "box")
-            canvas.text(client.name, at: Point(box.x + 11, box.y + 14), .bold, maxWidth: 96, key: "title")
             canvas.text(
-                detail, at: Point(box.maxX - 11, box.y + 14), .small, goalSize == nil ? .dim : .accent, anchor: .end,
-                maxWidth: box.width - 122, key: "detail")
+                client.name, at: Point(box.x + 11, box.y + 14), .bold, maxWidth: box.width - 26 - detailWidth,
+                key: "title")
+            canvas.text(
+                canvas.pick(detail, narrow: short), at: Point(box.maxX - 11, box.y + 14), .small,
+                goalSize == nil ? .dim : .accent, anchor: .end,
+                maxWidth: detailWidth, key: "detail")
             for (pool, area) in rows { canvas.group(pool.host) { drawSlots(of: pool, in: area, on: canvas) } }
         }
     }
@@ -94,7 +101,7 @@ struct PoolCard {
         let fill: Fill
         let ink: Ink
 
-        /// Nil is a connection that has not been opened.
+        /// A nil slot is a connection that has not been opened.
         init(_ slot: PoolsSnapshot.Slot?) {
             switch slot {
             case .busy(let request)?: (fill, ink) = (.solid, request.dot.ink)

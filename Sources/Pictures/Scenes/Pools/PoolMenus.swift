@@ -23,7 +23,7 @@ enum PoolMenus {
         server.role == .down ? [] : [SceneCommand("Kill it for 20 seconds", "faults.kill(\(server.host), \"20s\")")]
     }
 
-    /// The kinds of values that the options of a pool can have.
+    /// A value as shell code. Handles only the types that a pool's options can have.
     private static func code(_ value: BSONValue) -> ShellCode {
         switch value {
         case .string(let text): "\(text)"

@@ -3,6 +3,8 @@ import LabViews
 import Wording
 
 /// Loads on the left, pools in the middle, and the members that they connect to on the right.
+///
+/// The narrow layout has the loads above the pools.
 struct PoolsDrawing {
     private let scene: PoolsScene
     private let target: PoolsScene?
@@ -12,10 +14,13 @@ struct PoolsDrawing {
     private let outlines: [(name: String, box: Rect)]
     private let servers: [(server: PoolsSnapshot.Server, box: Rect)]
 
-    private static let loadArea = Rect(0, 34, 104, 194)
-    private static let poolArea = Rect(270, 2, 240, 238)
-    private static let serverArea = Rect(548, 2, 170, 238)
-    private static let bendEnd = 140.0
+    private var bendEnd: Double { canvas.pick(140, narrow: 24) }
+
+    private static func loadBoxes(_ count: Int, on canvas: Canvas) -> [Rect] {
+        canvas.pick(
+            Rect(0, 34, 104, 194).rows(count, gap: 20, maxHeight: 52),
+            narrow: Rect(0, 0, count > 1 ? 240 : 116, 34).columns(count, gap: 4))
+    }
 
     init(scene: PoolsScene, target: PoolsScene?, canvas: Canvas) {
         (self.scene, self.target, self.canvas) = (scene, target, canvas)
@@ -24,13 +29,16 @@ struct PoolsDrawing {
         let wanted = (target?.pools.clients.map(\.name) ?? []).filter { !known.contains($0) }
         let missing = (scene.planned + wanted).prefix(3 - pools.clients.count)
         let count = pools.clients.count + missing.count
-        let boxes = Self.poolArea.rows(count, gap: 10, maxHeight: 136)
+        let boxes = canvas.pick(Rect(270, 2, 240, 238), narrow: Rect(86, 45, 154, 155))
+            .rows(count, gap: canvas.pick(10, narrow: 4), maxHeight: 136)
         cards = zip(pools.clients, boxes).map {
-            PoolCard($0, box: $1, rowCount: PoolCard.rowCount(of: $0, cards: count))
+            PoolCard($0, box: $1, rowCount: PoolCard.rowCount(of: $0, cards: count, on: canvas))
         }
         outlines = zip(missing, boxes.dropFirst(cards.count)).map { ($0, $1) }
-        loads = zip(pools.loads, Self.loadArea.rows(pools.loads.count, gap: 20, maxHeight: 52)).map { ($0, $1) }
-        servers = zip(pools.servers, Self.serverArea.rows(pools.servers.count, gap: 9, maxHeight: 74)).map { ($0, $1) }
+        loads = zip(pools.loads, Self.loadBoxes(pools.loads.count, on: canvas)).map { ($0, $1) }
+        let serverBoxes: [Rect] = canvas.pick(Rect(548, 2, 170, 238), narrow: Rect(258, 2, 92, 198))
+            .rows(pools.servers.count, gap: canvas.pick(9, narrow: 4), maxHeight: canvas.pick(74, narrow: 64))
+        servers = zip(pools.servers, serverBoxes).map { ($0, $1) }
     }
 
     func draw() {
@@ -44,10 +52,14 @@ struct PoolsDrawing {
         }
         for (name, box) in outlines { drawOutline(name, in: box) }
         for (server, box) in servers { draw(server, in: box) }
-        scene.heap.draw(on: canvas, at: Point(0, 298))
-        canvas.legend(legend, at: Point(Self.poolArea.x, 268), width: 450)
+        scene.heap.draw(on: canvas, at: Point(0, canvas.pick(298, narrow: 217)))
+        canvas.legend(
+            legend, at: canvas.pick(Point(270, 268), narrow: Point(0, 226)), width: canvas.pick(450, narrow: 356))
         if scene.pools.omitted > 0 {
-            canvas.text("\(scene.pools.omitted) more not shown", at: Point(Self.poolArea.x, 290), .small, maxWidth: 240)
+            canvas.textIfFree(
+                "\(scene.pools.omitted) more not shown", at: canvas.pick(Point(270, 290), narrow: Point(352, 210)),
+                .small,
+                anchor: canvas.pick(.start, narrow: .end))
         }
     }
 
@@ -60,14 +72,15 @@ struct PoolsDrawing {
             canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             canvas.labels(
                 load.name, detail, at: box.centre,
-                detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle, maxWidth: box.width - 10)
+                detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle,
+                maxWidth: box.width - canvas.pick(10, narrow: 4))
         }
     }
 
     private func drawMissingLoad() {
-        let box = Self.loadArea.rows(1, gap: 0, maxHeight: 52)[0]
+        let box = Self.loadBoxes(1, on: canvas)[0]
         for end in cards.map(\.box) + outlines.map(\.box) {
-            canvas.stroke(lane(box.right, end.left.moved(0, PoolCard.laneOffset)), .rule, .dashed, width: 2)
+            canvas.stroke(lane(from: box, to: end.left.moved(0, PoolCard.laneOffset)), .rule, .dashed, width: 2)
         }
         canvas.group("no-load") { canvas.node(box, "Load", "none yet", border: .dim, fill: .dashed) }
     }
@@ -85,7 +98,12 @@ struct PoolsDrawing {
         }
     }
 
-    private func lane(_ from: Point, _ to: Point) -> Path { .lane(from, to, bend: Self.bendEnd - from.x) }
+    private func lane(from load: Rect, to end: Point) -> Path {
+        guard canvas.isNarrow else { return .lane(load.right, end, bend: bendEnd - load.maxX) }
+        let start = Point(load.x + 10, load.maxY)
+        let turns: [Point] = load.x > 0 ? [start.moved(0, 6), Point(10, start.y + 6)] : []
+        return .rounded([start] + turns + [Point(10, end.y), end])
+    }
 
     private func drawLanes(of card: PoolCard) {
         for (pool, area) in card.rows {
@@ -93,11 +111,11 @@ struct PoolsDrawing {
             var rate = 0.0
             for (place, (load, box)) in loads.enumerated() where load.clients.contains(card.client.name) {
                 let key = "\(place)-\(pool.host)"
-                canvas.stroke(lane(box.right, entry), .rule, load.isRunning ? .solid : .dashed, width: 2, key: key)
+                canvas.stroke(lane(from: box, to: entry), .rule, load.isRunning ? .solid : .dashed, width: 2, key: key)
                 guard load.isRunning else { continue }
                 let share = load.throughput / Double(card.rows.count * load.clients.count)
-                let end = card.client.waiting > 0 ? Point(Self.bendEnd, entry.y) : entry
-                canvas.traffic(lane(box.right, end), rate: share, PoolCard.ink(ofLoad: place), key: "flow-" + key)
+                let end = card.client.waiting > 0 ? Point(bendEnd, entry.y) : entry
+                canvas.traffic(lane(from: box, to: end), rate: share, PoolCard.ink(ofLoad: place), key: "flow-" + key)
                 rate += share
             }
             guard let (server, box) = servers.first(where: { $0.server.host == pool.host }) else { continue }
@@ -110,7 +128,7 @@ struct PoolsDrawing {
         }
     }
 
-    /// Requests that wait for a server stand in the first line.
+    /// Requests that are waiting for server selection are added to the first row's queue.
     private func drawQueues(of card: PoolCard) {
         for (row, (pool, area)) in card.rows.enumerated() {
             let selecting = row == 0 ? card.client.selecting : 0
@@ -118,10 +136,10 @@ struct PoolsDrawing {
             let head = Point(card.box.x - 1, area.centre.y)
             let requests = pool.waiting + (row == 0 ? card.client.firstSelecting : [])
             canvas.group(pool.host) {
-                let length = head.x - Self.bendEnd
+                let length = head.x - bendEnd
                 canvas.queue(requests.map(\.dot), of: pool.queued + selecting, head: head, length: length)
                 guard card.rows.count == 1 else { return }
-                let words = selecting > 0 ? "wait for a server" : "wait in line"
+                let words = selecting > 0 ? canvas.pick("wait for a server", narrow: "no server") : "wait in line"
                 canvas.textIfFree(words, at: head.moved(-4, -18), .small, anchor: .end, key: "why")
             }
         }
@@ -133,6 +151,7 @@ struct PoolsDrawing {
         let label = "\(server.name), \(server.role.rawValue), \(connections)"
         canvas.part("server-" + server.host, name: server.name, label: label, commands: PoolMenus.server(server)) {
             canvas.frame(box, condition)
+            guard !canvas.isNarrow else { return drawSummary(of: server, condition, in: box) }
             let isHigh = box.height >= 66
             let top = Point(box.x + 10, box.centre.y - (isHigh ? 22 : 9))
             canvas.text(server.name, at: top, .bold, maxWidth: 84, key: "title")
@@ -148,7 +167,25 @@ struct PoolsDrawing {
         }
     }
 
-    /// The most important first.
+    /// Draws the name, the role and one figure. In a flat box, a problem replaces the role.
+    private func drawSummary(of server: PoolsSnapshot.Server, _ condition: Condition, in box: Rect) {
+        let role: (text: String, ink: Ink) = (server.role.rawValue, server.role == .primary ? .accent : condition.ink)
+        var trouble: (text: String, ink: Ink)? = server.hasSlowDisk ? ("slow disk", .warning) : nil
+        if server.staleReads > 0 { trouble = ("\(Figure.whole(server.staleReads)) stale", .failure) }
+        let isHigh: Bool = box.height >= 58
+        let lines: [(text: String, ink: Ink)] =
+            isHigh ? [role, trouble ?? ("\(server.connections) open", .dim)] : [trouble ?? role]
+        let top: Point = box.centre.moved(0, isHigh ? -20 : -7.5)
+        canvas.text(server.name, at: top, .bold, anchor: .middle, maxWidth: box.width - 4, key: "title")
+        for (row, line) in lines.enumerated() {
+            canvas.text(
+                line.text, at: top.moved(0, 15 * Double(row + 1)), .small, line.ink, anchor: .middle,
+                maxWidth: box.width - 4, key: "detail-\(row)")
+        }
+        if isHigh { drawGauge(of: server, in: Rect(box.x + 8, top.y + 40, box.width - 16, 6)) }
+    }
+
+    /// The detail lines of a server, most important first.
     private func details(of server: PoolsSnapshot.Server) -> [(text: String, ink: Ink)] {
         let reads = Figure.whole(server.reads)
         var lines: [(text: String, ink: Ink)] = [
@@ -172,12 +209,13 @@ struct PoolsDrawing {
     }
 
     private var legend: [LegendKey] {
-        [
-            LegendKey(symbol: .cell(.solid, PoolCard.ink(ofLoad: 0)), words: "in use"),
+        let inks: [Ink] = (0..<max(loads.count, 1)).map(PoolCard.ink(ofLoad:))
+        return [
+            LegendKey(symbols: inks.map { .cell(.solid, $0) }, words: "in use"),
             LegendKey(symbol: .cell(.outline, .dim), words: "idle"),
             LegendKey(symbol: .cell(.hatched, .dim), words: "opening"),
             LegendKey(symbol: .cell(.wash, .dim), words: "not opened"),
-            LegendKey(symbol: .dot(RequestDot(ink: PoolCard.ink(ofLoad: 0))), words: "waiting request"),
+            LegendKey(symbols: inks.map { .dot(RequestDot(ink: $0)) }, words: "waiting"),
         ]
     }
 }

@@ -20,6 +20,8 @@ package struct PoolsScene: Scene {
         planned = Array(focus.missing(from: Self.subjects(in: sandbox)).prefix(3 - pools.clients.count))
     }
 
+    package var extents: [Scale: Double] { [.failures: Double(heap.total)] }
+
     package func draw(on canvas: Canvas, target: Self?) {
         guard !pools.clients.isEmpty || !planned.isEmpty else {
             return canvas.placeholder("There are no connection pools yet. pools.create creates one.")
@@ -48,7 +50,7 @@ package struct PoolsScene: Scene {
             headlines.append(Headline(Figure.whole(waiting), label, measure: "waiting"))
         }
         let throughput = pools.loads.reduce(0) { $0 + $1.throughput }
-        headlines.append(Headline(Figure.compact(throughput.rounded()), "answers a second", measure: "throughput"))
+        headlines.append(Headline(Figure.compact(throughput.rounded()), "requests per second", measure: "throughput"))
         return Array(headlines.prefix(2))
     }
 

@@ -3,8 +3,11 @@ import LabViews
 import Wording
 
 extension BalancersByRegion {
-    private static let globalBox = Rect(240, 0, 240, 42)
     private static let maxServerMarks = 8
+
+    private static func globalBox(on canvas: Canvas) -> Rect {
+        canvas.pick(Rect(240, 0, 240, 42), narrow: Rect(66, 0, 220, 34))
+    }
 
     func draw(on canvas: Canvas, _ map: RegionMap, target: RegionsSnapshot?) {
         var seats: [Int: Rect] = [:]
@@ -15,17 +18,19 @@ extension BalancersByRegion {
             let members = all.sorted {
                 balancing.members[$0].serversUp.signum() < balancing.members[$1].serversUp.signum()
             }
-            let shown = members.prefix(2).sorted()
-            let row = Rect(box.x + 10, 86, box.width - 20, 82)
+            let room: Int = canvas.isNarrow && box.width < 170 ? 1 : 2
+            let shown = members.prefix(room).sorted()
+            let row: Rect = canvas.pick(
+                Rect(box.x + 10, 86, box.width - 20, 82), narrow: Rect(box.x + 4, 76, box.width - 8, 62))
             for (member, seat) in zip(shown, row.columns(shown.count, gap: 6, maxWidth: 210)) { seats[member] = seat }
             let here = balancing.clients.filter { $0.region == region }
             let running = here.filter(\.isRunning)
-            let clients = (running.isEmpty ? here : running).suffix(2)
-            let bottom = Rect(row.x, 240, row.width, 50)
+            let clients = (running.isEmpty ? here : running).suffix(room)
+            let bottom = Rect(row.x, canvas.pick(240, narrow: 190), row.width, canvas.pick(50, narrow: 38))
             cards += zip(clients, bottom.columns(clients.count, gap: 6, maxWidth: 210))
-            let hidden: Int = all.count - shown.count + max(running.count - 2, 0)
+            let hidden: Int = all.count - shown.count + max(running.count - room, 0)
             if hidden > 0 {
-                canvas.text("\(hidden) more", at: Point(row.maxX, 180), .small, anchor: .end, maxWidth: 70)
+                canvas.text("\(hidden) more", at: Point(row.maxX, row.maxY + 12), .small, anchor: .end, maxWidth: 70)
             }
             if clients.isEmpty, let empty = bottom.columns(1, gap: 0, maxWidth: 210).first {
                 canvas.rect(empty, .dashed, .rule, radius: 9)
@@ -42,7 +47,7 @@ extension BalancersByRegion {
 
     private func drawCheck(of members: [RegionalBalancing.Member], _ box: Rect, on canvas: Canvas) {
         guard !members.isEmpty else { return }
-        let global = Self.globalBox
+        let global = Self.globalBox(on: canvas)
         let isBeside = box.centre.x < global.x || box.centre.x > global.maxX
         let side = box.centre.x < global.x ? global.left : global.right
         let path: Path =
@@ -55,7 +60,7 @@ extension BalancersByRegion {
     }
 
     private func drawGlobal(on canvas: Canvas) {
-        let box = Self.globalBox
+        let box = Self.globalBox(on: canvas)
         guard let global = balancing.global else {
             let known: [String] = balancing.members.flatMap { [$0.name, $0.service] }
             let name = focus.missing(from: known).first ?? "global"
@@ -65,7 +70,8 @@ extension BalancersByRegion {
             }
         }
         let (interval, ttl) = (Figure.decimal(global.intervalSeconds), Figure.decimal(global.ttlSeconds))
-        let detail = "\(global.policy.rawValue), checks every \(interval) s, ttl \(ttl) s"
+        let detail =
+            "\(global.policy.rawValue), \(canvas.pick("checks every", narrow: "checks")) \(interval) s, ttl \(ttl) s"
         let commands = [SceneCommand("Show its options", "help(\"traffic.global\")")]
         canvas.part(global.name, label: "\(global.name), \(detail)", ink: .accent, commands: commands) {
             canvas.node(box, global.name, detail, border: .accent)
@@ -86,12 +92,20 @@ extension BalancersByRegion {
             canvas.rect(seat, isDown ? .wash : .outline, isDown ? .failure : .rule, radius: 9, key: "card")
             if isDown { canvas.frame(seat, .down) }
             let isSuspect = !member.isInRotation || member.failedChecks > 0
+            let short: String =
+                !member.isInRotation
+                ? state(of: member)
+                : isSuspect
+                    ? "check \(member.failedChecks) of \(balancing.global?.fall ?? 0)"
+                    : "\(member.serversUp) of \(member.servers) up"
             canvas.labels(
-                member.name, isSuspect ? state(of: member) : count, at: seat.top.moved(0, 24),
+                member.name, canvas.pick(isSuspect ? state(of: member) : count, narrow: short),
+                at: seat.top.moved(0, canvas.pick(24, narrow: 19)),
                 detailInk: isDown || isSuspect ? .failure : .dim, anchor: .middle, maxWidth: seat.width - 8)
             let marks = min(member.servers, Self.maxServerMarks)
             let up: Int = marks == member.servers ? member.serversUp : member.serversUp * marks / member.servers
-            let row = Rect(seat.x + 6, seat.y + 49, seat.width - 12, 22)
+            let row = Rect(
+                seat.x + 6, seat.y + canvas.pick(49, narrow: 39), seat.width - 12, canvas.pick(22, narrow: 16))
             for (index, mark) in row.columns(marks, gap: 3, maxWidth: 30).enumerated() {
                 canvas.rect(mark, index < up ? .solid : .outline, index < up ? .owner(member.region) : .failure)
                 if index >= up { canvas.stroke(.cross(mark.centre, size: min(4, mark.width / 3)), .failure) }
@@ -112,7 +126,9 @@ extension BalancersByRegion {
                 if rate > 0 { canvas.flow(lane, ink, spacing: RegionMap.spacing(rate: rate)) }
             }
         }
-        let speed: String = client.p90Ms.map { "answered in \(RegionMap.text(ms: $0))" } ?? "no answers yet"
+        let speed: String =
+            client.p90Ms.map { canvas.pick("answered in ", narrow: "p90 ") + RegionMap.text(ms: $0) }
+            ?? "no answers yet"
         let detail = !client.isRunning ? "stopped" : isFailing ? "\(Figure.count(Int(client.failed))) failed" : speed
         let commands: [SceneCommand] = [
             SceneCommand("Show its figures", "traffic.figures(\(client.name))"),

@@ -52,7 +52,8 @@ struct BalancersByRegion: RegionContent {
 
     var level: Level? {
         let slowest: Double = balancing.clients.compactMap(\.p90Ms).max() ?? 0
-        return Level("Slowest region", slowest, unit: "ms", isFailing: !failing.isEmpty, measure: "latency")
+        return Level(
+            "p90 latency, slowest region", slowest, unit: "ms", isFailing: !failing.isEmpty, measure: "latency")
     }
 
     var tables: [SceneTable] {

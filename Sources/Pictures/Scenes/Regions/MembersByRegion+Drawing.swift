@@ -13,28 +13,33 @@ extension MembersByRegion {
                 replicas.members[$0].isDown || replicas.members[$0].isCutOff || replicas.members[$0].isPrimary
             }
             let shown = (notable + all.filter { !notable.contains($0) }).prefix(Self.maxMembersPerRegion).sorted()
-            let row = Rect(box.x + 10, 76, box.width - 20, 60)
-            for (member, seat) in zip(shown, row.columns(shown.count, gap: 6, maxWidth: 190)) { seats[member] = seat }
+            let row: Rect = canvas.pick(
+                Rect(box.x + 10, 76, box.width - 20, 60), narrow: Rect(box.x + 4, 62, box.width - 8, 48))
+            for (member, seat) in zip(shown, row.columns(shown.count, gap: canvas.pick(6, narrow: 3), maxWidth: 190)) {
+                seats[member] = seat
+            }
             if all.count > shown.count {
                 let more = "\(all.count - shown.count) more"
-                canvas.text(more, at: Point(row.maxX, 146), .small, anchor: .end, maxWidth: 80)
+                canvas.text(more, at: Point(row.maxX, row.maxY + 10), .small, anchor: .end, maxWidth: 80)
             }
         }
         let cards: [(RegionalClient, Rect)] = replicas.clients.compactMap { client in
-            map.boxes[client.region].map { (client, Self.card(in: $0)) }
+            map.boxes[client.region].map { (client, Self.card(in: $0, on: canvas)) }
         }
         for (client, card) in cards { drawLanes(of: client, from: card, to: seats, on: canvas) }
         for (member, seat) in seats.sorted(by: { $0.key < $1.key }) { drawMember(member, in: seat, on: canvas) }
         for (client, card) in cards { drawClient(client, in: card, on: canvas) }
         for region in map.shown where !replicas.clients.contains(where: { $0.region == region }) {
-            guard let card = map.boxes[region].map(Self.card) else { continue }
+            guard let card = map.boxes[region].map({ Self.card(in: $0, on: canvas) }) else { continue }
             canvas.rect(card, .dashed, .rule, radius: 9)
             canvas.text("no clients", at: card.centre, .small, anchor: .middle, maxWidth: card.width)
         }
     }
 
-    private static func card(in box: Rect) -> Rect {
-        Rect(centre: Point(box.centre.x, 255), min(box.width - 20, 190), 70)
+    private static func card(in box: Rect, on canvas: Canvas) -> Rect {
+        canvas.pick(
+            Rect(centre: Point(box.centre.x, 255), min(box.width - 20, 190), 70),
+            narrow: Rect(centre: Point(box.centre.x, 195), min(box.width - 8, 190), 66))
     }
 
     private func drawMember(_ index: Int, in seat: Rect, on canvas: Canvas) {
@@ -59,12 +64,17 @@ extension MembersByRegion {
             let isNarrow = seat.width < 100
             let hasPriority = !isNarrow && replicas.members.contains { $0.priority != member.priority }
             let name = isNarrow ? String(member.name.split(separator: "-").last ?? "") : member.name
+            var detail: String = state(of: member)
+            if canvas.isNarrow, TextStyle.small.width(of: detail) > seat.width - 6 {
+                detail = member.isCutOff && seat.width > 50 ? "cut off" : ""
+            }
             canvas.labels(
-                name, state(of: member), at: seat.centre.moved(0, hasPriority ? -7 : 0), detailInk: condition.ink,
+                name, detail, at: seat.centre.moved(0, hasPriority ? -7 : 0), detailInk: condition.ink,
                 anchor: .middle, maxWidth: seat.width - 6)
             guard hasPriority else { return }
             canvas.text(
-                "priority \(Figure.decimal(member.priority))", at: seat.centre.moved(0, 17), .small, anchor: .middle,
+                "priority \(Figure.decimal(member.priority))", at: seat.centre.moved(0, canvas.pick(17, narrow: 15.8)),
+                .small, anchor: .middle,
                 maxWidth: seat.width - 6)
         }
     }
@@ -77,7 +87,7 @@ extension MembersByRegion {
     private func drawLanes(of client: RegionalClient, from card: Rect, to seats: [Int: Rect], on canvas: Canvas) {
         // Lanes from different regions arrive side by side.
         func arrival(_ seat: Rect, _ offset: Double) -> Point {
-            let side: Double = (card.centre.x - seat.centre.x) / 520 * seat.width * 0.33
+            let side: Double = (card.centre.x - seat.centre.x) / canvas.pick(520, narrow: 240) * seat.width * 0.33
             return seat.bottom.moved(offset + side, 0)
         }
         canvas.group("lanes-\(client.region)") {
@@ -116,26 +126,35 @@ extension MembersByRegion {
             } else {
                 canvas.rect(card, .outline, .rule, radius: 9, key: "box")
             }
-            let inner = card.inset(10, 0)
+            let inner = card.inset(canvas.pick(10, narrow: 6), 0)
             let (note, ink) = note(on: client)
-            let heading = canvas.text(
-                title(of: client), at: Point(inner.x, card.y + 16), .bold, maxWidth: inner.width - 62)
-            canvas.text(
-                note, at: Point(inner.maxX, card.y + 16), .small, ink, anchor: .end,
-                maxWidth: inner.width - heading.width - 6)
+            if canvas.isNarrow {
+                canvas.text(title(of: client), at: Point(inner.x, card.y + 10), .bold, maxWidth: inner.width)
+                canvas.text(note, at: Point(inner.x, card.y + 24.8), .small, ink, maxWidth: inner.width + 4)
+            } else {
+                let heading = canvas.text(
+                    title(of: client), at: Point(inner.x, card.y + 16), .bold, maxWidth: inner.width - 62)
+                canvas.text(
+                    note, at: Point(inner.maxX, card.y + 16), .small, ink, anchor: .end,
+                    maxWidth: inner.width - heading.width - 6)
+            }
             let waits = client.isRunning && primary == nil
             let rows: [(String, Ink, String?)] = [
                 ("reads", .accent, client.readMs.map(RegionMap.text)),
-                ("writes", .text, waits ? "no primary" : client.writeMs.map(RegionMap.text)),
+                (
+                    "writes", .text,
+                    waits ? canvas.pick("no primary", narrow: "wait") : client.writeMs.map(RegionMap.text)
+                ),
             ]
             for (row, (name, ink, figure)) in rows.enumerated() {
-                let y: Double = card.y + 36 + Double(row) * 18
+                let y: Double = card.y + canvas.pick(36, narrow: 40) + Double(row) * canvas.pick(18, narrow: 15.5)
                 let figureInk: Ink = waits && row == 1 ? .failure : figure == nil ? .dim : ink
-                canvas.circle(Point(inner.x + 4, y), radius: 3.5, .solid, ink)
-                canvas.text(name, at: Point(inner.x + 13, y), .small, maxWidth: 40)
+                let indent: Double = canvas.pick(13, narrow: 0)
+                if !canvas.isNarrow { canvas.circle(Point(inner.x + 4, y), radius: 3.5, .solid, ink) }
+                canvas.text(name, at: Point(inner.x + indent, y), .small, canvas.pick(.dim, narrow: ink), maxWidth: 40)
                 canvas.text(
                     figure ?? "\u{2013}", at: Point(inner.maxX, y), .bold, figureInk, anchor: .end,
-                    maxWidth: inner.width - 54)
+                    maxWidth: inner.width - 41 - indent)
             }
         }
     }

@@ -50,7 +50,7 @@ extension MembersByRegion {
         guard used.count == 1 else { return nil }
         let former = replicas.members[used[0]]
         guard let new = client.reads.indices.first(where: { client.reads[$0] > 0 && $0 != used[0] }) else {
-            // The first reads also wait for their connections, so they would give a wrong impression.
+            // The first reads include connection setup, so their latency would be misleading.
             let isWarm = client.reads[used[0]] >= 60 && old.reads[used[0]] < 60
             guard isWarm, former.region != client.region else { return nil }
             return SceneEvent("Each read from \(region) travels to \(snapshot.regions[former.region]) and back.")

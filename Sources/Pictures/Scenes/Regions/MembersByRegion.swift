@@ -11,7 +11,7 @@ struct MembersByRegion: RegionContent {
     /// A smaller lag or age is normal between continents.
     static let noticeableSeconds = 5.0
 
-    /// Below this, it does not matter which region is the slowest.
+    /// Below this read latency, the caption does not name the slowest region.
     private static let localReadMs = 5.0
 
     let hasArcs = true
@@ -22,7 +22,7 @@ struct MembersByRegion: RegionContent {
                 + replicas.clients.filter(\.isFailing).map(\.region))
     }
 
-    /// Of two primaries, the one that a majority follows.
+    /// The index of the primary. If there are two, prefers the one that is not cut off.
     var primary: Int? {
         replicas.members.firstIndex { $0.isPrimary && !$0.isCutOff } ?? replicas.members.firstIndex(where: \.isPrimary)
     }
@@ -97,13 +97,13 @@ struct MembersByRegion: RegionContent {
         let isFailing = primary == nil || replicas.clients.contains(where: \.isFailing)
         if focus.names.contains("age") {
             let age: Double = replicas.clients.map(\.ageSeconds).max() ?? 0
-            return Level("Age of answers", age, unit: "s", isFailing: isFailing, measure: "age")
+            return Level("Staleness of reads", age, unit: "s", isFailing: isFailing, measure: "age")
         }
         if focus.names.contains("writes") {
-            return Level("Writes a second", replicas.clients.reduce(0) { $0 + $1.writeRate }, isFailing: isFailing)
+            return Level("Writes per second", replicas.clients.reduce(0) { $0 + $1.writeRate }, isFailing: isFailing)
         }
         let ms: Double = slowestReadMs ?? slowestWriteMs ?? 0
-        return Level("Slowest region", ms, unit: "ms", isFailing: isFailing, measure: "latency")
+        return Level("p95 latency, slowest region", ms, unit: "ms", isFailing: isFailing, measure: "latency")
     }
 
     var tables: [SceneTable] {

@@ -2,28 +2,31 @@ import CloudPlatform
 import LabViews
 import Wording
 
-/// The regions' boxes side by side, and the links between them.
+/// The regions' boxes side by side, and the links between them. In the narrow layout all links are arcs above them.
 struct RegionMap {
-    /// By the region's position; regions that do not fit have none.
+    /// The boxes by region index. Regions that do not fit have none.
     let boxes: [Int: Rect]
     let shown: [Int]
 
     private let snapshot: RegionsSnapshot
     private let hiddenFailures: Int
     private let hasArcs: Bool
+    private let layout: SceneLayout
 
-    private static let maxRegions = 4
     private static let linkY = 106.0
 
-    init(_ snapshot: RegionsSnapshot, failing: Set<Int>, hasArcs: Bool) {
+    init(_ snapshot: RegionsSnapshot, failing: Set<Int>, hasArcs: Bool, layout: SceneLayout) {
         let all = Array(snapshot.regions.indices)
-        shown = (all.filter(failing.contains) + all.filter { !failing.contains($0) }).prefix(Self.maxRegions).sorted()
-        let top: Double = hasArcs ? 38 : 52
-        let columns = Rect(0, top, 720, 300 - top).columns(shown.count, gap: shown.count > 2 ? 64 : 110, maxWidth: 300)
+        shown = (all.filter(failing.contains) + all.filter { !failing.contains($0) }).prefix(layout.pick(4, narrow: 3))
+            .sorted()
+        let top: Double = layout.pick(hasArcs ? 38 : 52, narrow: hasArcs ? 33 : 50)
+        let columns = Rect(0, top, layout.bounds.width, layout.bounds.height - top)
+            .columns(shown.count, gap: layout.pick(shown.count > 2 ? 64 : 110, narrow: 4), maxWidth: 300)
         boxes = Dictionary(uniqueKeysWithValues: zip(shown, columns))
         hiddenFailures = failing.subtracting(shown).count
         self.snapshot = snapshot
         self.hasArcs = hasArcs
+        self.layout = layout
     }
 
     static func text(ms: Double) -> String {
@@ -51,6 +54,11 @@ struct RegionMap {
     private func ends(_ from: Int, _ to: Int) -> (start: Point, control: Point?, end: Point)? {
         guard let left = boxes[from], let right = boxes[to] else { return nil }
         let between = shown.count { from < $0 && $0 < to }
+        guard layout == .wide else {
+            let shift: Double = between == 0 ? 12 : -30
+            let (start, end) = (left.top.moved(shift, 0), right.top.moved(-shift, 0))
+            return hasArcs ? (start, start.toward(end, share: 0.5).moved(0, between == 0 ? -20 : -56), end) : nil
+        }
         if between == 0 { return (Point(left.maxX, Self.linkY), nil, Point(right.x, Self.linkY)) }
         guard hasArcs else { return nil }
         let height: Double = between == shown.count - 2 ? 52 : 26
@@ -69,9 +77,13 @@ struct RegionMap {
                 "region-\(region)", name: name, label: "Region \(name)", ink: .owner(region),
                 commands: regionCommands(region)
             ) {
-                canvas.rect(Rect(box.x + 6, box.y + 5, box.width - 12, 26), .wash, .owner(region))
-                canvas.text(
-                    name, at: box.top.moved(0, 18), .bold, .owner(region), anchor: .middle, maxWidth: box.width - 12)
+                let header: Rect = layout.pick(
+                    Rect(box.x + 6, box.y + 5, box.width - 12, 26),
+                    narrow: Rect(box.x + 2, box.y + 3, box.width - 4, 18))
+                let style: TextStyle =
+                    layout == .wide || TextStyle.bold.width(of: name) <= header.width ? .bold : .small
+                canvas.rect(header, .wash, .owner(region), radius: layout.pick(4, narrow: 9))
+                canvas.text(name, at: header.centre, style, .owner(region), anchor: .middle, maxWidth: header.width)
             }
         }
         for link in snapshot.links { draw(link, commands: linkCommands, on: canvas) }
@@ -79,7 +91,8 @@ struct RegionMap {
         guard hidden > 0 else { return }
         let failing = hiddenFailures > 0 ? ", \(hiddenFailures) failing" : ""
         canvas.text(
-            counted(hidden, "more region") + failing, at: Point(720, 8), .small, hiddenFailures > 0 ? .failure : .dim,
+            layout.pick(counted(hidden, "more region") + failing, narrow: "+\(hidden) more"),
+            at: Point(layout.bounds.maxX, layout.pick(8, narrow: 4)), .small, hiddenFailures > 0 ? .failure : .dim,
             anchor: .end, maxWidth: 190)
     }
 
@@ -97,7 +110,9 @@ struct RegionMap {
             let path: Path = ends.control.map { .curve(ends.start, via: $0, ends.end) } ?? .line(ends.start, ends.end)
             canvas.stroke(path, link.isCut ? .failure : .rule, link.isCut ? .dashed : .solid, width: 2, key: "line")
             let centre = ends.control == nil ? middle.moved(0, -19) : middle
-            canvas.rect(Rect(centre: centre, 56, 20), .solid, .card, radius: 10)
+            canvas.rect(
+                Rect(centre: centre, layout.pick(56, narrow: 50), layout.pick(20, narrow: 15)), .solid, .card,
+                radius: 10)
             if link.isCut {
                 canvas.failureMark(at: middle)
             } else {

@@ -32,7 +32,7 @@ package struct RegionsScene: Scene {
     package func draw(on canvas: Canvas, target: Self?) {
         guard !snapshot.regions.isEmpty else { return canvas.placeholder("Nothing spans regions yet.") }
         let content = content
-        let map = RegionMap(snapshot, failing: content.failingRegions, hasArcs: content.hasArcs)
+        let map = RegionMap(snapshot, failing: content.failingRegions, hasArcs: content.hasArcs, layout: canvas.layout)
         map.draw(on: canvas, regionCommands: content.commands(region:), linkCommands: content.commands(link:))
         content.draw(on: canvas, map, target: target?.snapshot)
     }
@@ -58,9 +58,9 @@ package struct RegionsScene: Scene {
     package func events(since earlier: Self) -> [SceneEvent] { content.events(since: earlier.snapshot) }
 }
 
-/// What stands in the regions' boxes.
+/// The content drawn in the regions' boxes.
 protocol RegionContent {
-    /// These are drawn first if not all regions fit.
+    /// The regions that are preferred if not all regions fit.
     var failingRegions: Set<Int> { get }
     /// Whether the space above the boxes is free for links between regions that are not neighbours.
     var hasArcs: Bool { get }

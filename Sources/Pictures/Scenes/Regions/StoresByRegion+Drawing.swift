@@ -9,19 +9,23 @@ extension StoresByRegion {
         let (stores, current) = (stores, current)
         for region in map.shown {
             guard let box = map.boxes[region] else { continue }
-            let area = Rect(box.x + 10, 72, box.width - 20, 112)
+            let area: Rect = canvas.pick(
+                Rect(box.x + 10, 72, box.width - 20, 112), narrow: Rect(box.x + 3, 56, box.width - 6, 98))
             canvas.group("stores-\(region)") {
                 if stores.isEmpty {
                     canvas.frame(area, .planned)
                     canvas.labels(
                         planned ?? "Store", "not created yet", at: area.centre, anchor: .middle,
-                        maxWidth: area.width - 12)
+                        maxWidth: area.width - canvas.pick(12, narrow: 4))
                 }
                 for (store, card) in zip(stores, area.rows(stores.count, gap: 5)) {
                     guard let leader = store.leaders.first(where: { $0.region == region }) else { continue }
                     drawLeader(leader, of: store, in: card, on: canvas)
                 }
-                drawWrites(of: region, in: Rect(area.x, 190, area.width, 102), on: canvas)
+                drawWrites(
+                    of: region,
+                    in: Rect(area.x, canvas.pick(190, narrow: 157), area.width, canvas.pick(102, narrow: 72)),
+                    on: canvas)
             }
         }
         for update in current?.updates.suffix(4) ?? [] {
@@ -38,9 +42,9 @@ extension StoresByRegion {
         let label = "\(store.name) in \(snapshot.regions[leader.region]): \(store.text(of: leader).prefix(80))"
         canvas.part(store.name, label: label, commands: commands(store, region: leader.region)) {
             canvas.rect(card, .outline, .rule, radius: 9, key: "box")
-            let inner = card.inset(9, 0)
-            guard card.height > 100 else {
-                let y: Double = card.height > 45 ? card.y + 16 : card.centre.y
+            let inner = card.inset(canvas.pick(9, narrow: 4), 0)
+            guard card.height > 90 else {
+                let y: Double = card.height > 45 ? card.y + canvas.pick(16, narrow: 14) : card.centre.y
                 let name = canvas.text(store.name, at: Point(inner.x, y), .small, maxWidth: inner.width * 0.45)
                 let showsPolicy = store.key == nil && card.height <= 45
                 canvas.text(
@@ -53,9 +57,12 @@ extension StoresByRegion {
                 return
             }
             let heading = store.key.map { "\(store.name) \u{B7} \($0)" } ?? store.name
-            canvas.text(heading, at: card.top.moved(0, 15), .small, anchor: .middle, maxWidth: inner.width)
-            drawValues(of: leader, in: store, Rect(inner.x, card.y + 27, inner.width, 58), on: canvas)
-            drawPolicy(of: store, leader, at: card.bottom.moved(0, -14), inner.width, on: canvas)
+            canvas.text(
+                heading, at: card.top.moved(0, canvas.pick(15, narrow: 12)), .small, anchor: .middle,
+                maxWidth: inner.width)
+            drawValues(of: leader, in: store, card.inset(inner.x - card.x, canvas.pick(27, narrow: 22)), on: canvas)
+            drawPolicy(
+                of: store, leader, at: card.bottom.moved(0, canvas.pick(-14, narrow: -12)), inner.width, on: canvas)
         }
     }
 
@@ -63,7 +70,11 @@ extension StoresByRegion {
         of store: RegionalStore, _ leader: RegionalStore.Leader, at point: Point, _ width: Double, on canvas: Canvas
     ) {
         let ink: Ink = leader.clockText == nil ? .dim : .warning
-        canvas.text(leader.clockText ?? store.policyText, at: point, .small, ink, anchor: .middle, maxWidth: width)
+        var text: String = leader.clockText ?? store.policyText
+        if canvas.isNarrow, TextStyle.small.width(of: text) > width {
+            text = String(text.trimmingPrefix("last writer, ").trimmingPrefix("clock "))
+        }
+        canvas.text(text, at: point, .small, ink, anchor: .middle, maxWidth: width)
     }
 
     private func drawValues(of leader: RegionalStore.Leader, in store: RegionalStore, _ area: Rect, on canvas: Canvas) {
@@ -101,21 +112,26 @@ extension StoresByRegion {
             canvas.text("no writes here", at: box.centre, .small, anchor: .middle, maxWidth: box.width)
             return
         }
-        canvas.text("written here", at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
+        if !canvas.isNarrow {
+            canvas.text("written here", at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
+        }
         for (row, update) in updates.enumerated() {
-            let box = Rect(area.x, area.y + 20 + Double(row) * 42, area.width, 39)
+            let height: Double = canvas.pick(39, narrow: 34.5)
+            let box = Rect(area.x, area.y + canvas.pick(20, narrow: 0) + Double(row) * (height + 3), area.width, height)
+            let line: Double = box.centre.y - 7.5
             let ink: Ink = update.isLost ? .failure : update.fate == .overwritten ? .dim : .owner(region)
             canvas.group("write-\(update.number)") {
                 canvas.rect(
                     box, update.isLost ? .tinted : .outline, update.isLost ? .failure : .rule, radius: 8, key: "box")
-                let inner = box.inset(9, 0)
+                let inner = box.inset(canvas.pick(9, narrow: 5), 0)
                 let fate = canvas.text(
-                    update.fate == .visible ? "" : update.fateText, at: Point(inner.maxX, box.y + 12), .small, ink,
+                    update.fate == .visible ? "" : update.fateText, at: Point(inner.maxX, line), .small, ink,
                     anchor: .end, maxWidth: 60)
                 let value = canvas.text(
-                    update.text, at: Point(inner.x, box.y + 12), .bold, ink, maxWidth: inner.width - fate.width - 6)
+                    update.text, at: Point(inner.x, line), .bold, ink, maxWidth: inner.width - fate.width - 6)
                 if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
-                canvas.text(timeText(of: update), at: Point(inner.x, box.y + 28), .small, maxWidth: inner.width)
+                let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
+                canvas.text(time, at: Point(inner.x, line + 16), .small, maxWidth: inner.width)
             }
         }
     }

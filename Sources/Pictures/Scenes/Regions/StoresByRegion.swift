@@ -62,7 +62,7 @@ struct StoresByRegion: RegionContent {
         return [losses, Headline("\(agreeing) of \(current.leaders.count)", "regions have the same value of \(key)")]
     }
 
-    var level: Level? { Level("Different values", Double(versions), isFailing: isCut) }
+    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions), isFailing: isCut) }
 
     var tables: [SceneTable] {
         let values: [[String]] = all.flatMap { store in
@@ -79,14 +79,14 @@ struct StoresByRegion: RegionContent {
         ]
     }
 
-    /// Relative to the first of the latest writes, by the leader's clock if that decides.
-    func timeText(of update: RegionalStore.Update) -> String {
+    /// The time of a write relative to the first of the latest writes. Uses its timestamp if it has one.
+    func timeText(of update: RegionalStore.Update, stamp noun: String = "timestamp") -> String {
         let offset: Double = (update.stampSeconds ?? update.seconds) - (current?.updates.first?.seconds ?? 0)
         let span = abs(offset) < 0.000_5 ? "0 s" : (offset < 0 ? "\u{2212}" : "+") + Figure.span(seconds: abs(offset))
         guard let stamp = update.stampSeconds else { return "at " + span }
-        // A hybrid clock that is behind counts on from the latest stamp that it has seen.
+        // A hybrid clock that is behind increments a counter on the latest timestamp that it has seen.
         let counts = current?.updates.contains { $0.stampSeconds == stamp && $0.seconds < update.seconds } == true
-        return "timestamp " + span + (counts ? " + tick" : "")
+        return noun + " " + span + (counts ? " + tick" : "")
     }
 
     func commands(region: Int) -> [SceneCommand] {
@@ -110,7 +110,7 @@ struct StoresByRegion: RegionContent {
         guard case .stores(let stores) = earlier.subject, let current, let key = current.key else { return [] }
         let old = stores.first { $0.name == current.name }
         let known: [Int] = old?.updates.filter(\.isLost).map(\.number) ?? []
-        // A probe's conflicts would be one event a second.
+        // Report only the first few losses, because a probe's conflicts would cause an event every second.
         if known.count < 3, let write = lost.last(where: { !known.contains($0.number) }),
             case .lost(let winner, let byClock) = write.fate
         {

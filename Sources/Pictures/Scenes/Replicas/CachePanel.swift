@@ -7,17 +7,22 @@ struct CachePanel {
     let view: ReplicaView
     let hardware: ReplicationSnapshot.Hardware
 
-    func draw(on canvas: Canvas) {
-        let area = LogPanel.area
-        let title = canvas.text("Caches", at: Point(area.x, 8), .bold, maxWidth: 70)
+    var largestGB: Double { max(hardware.machines.map(\.cacheGB).max() ?? 0, hardware.workingSetGB, 2) }
+
+    func draw(in panel: MemberPanel) {
+        let (canvas, area) = (panel.canvas, panel.area)
         let data = "\(Figure.decimal(hardware.workingSetGB, places: 1)) GB of data"
-        canvas.text(data, at: title.right.moved(8, 0), .small, maxWidth: 180, key: "data")
-        canvas.text("striped: read from the disk", at: Point(area.x, 25), .small, maxWidth: area.width)
-        let largest = hardware.machines.map(\.cacheGB).max() ?? 0
-        let scale = (area.width - 22) / max(largest, hardware.workingSetGB, 2)
-        for (index, row) in zip(view.shown, LogPanel.rows(view.shown.count, maxHeight: 44)) {
+        if canvas.isNarrow {
+            panel.drawShortHeading("Caches", notes: [data, "striped: read from disk"])
+        } else {
+            let title = canvas.text("Caches", at: Point(area.x, 8), .bold, maxWidth: 70, key: "title")
+            canvas.text(data, at: title.right.moved(8, 0), .small, maxWidth: 180, key: "data")
+            canvas.text("striped: read from the disk", at: Point(area.x, 25), .small, maxWidth: area.width)
+        }
+        let scale = (area.width - 22) / canvas.extent(of: .cache, needed: largestGB)
+        for (index, row) in panel.rows(maxHeight: 44) {
             canvas.group("cache-" + view.group.members[index].name) {
-                canvas.text(view.letter(index), at: row.left, .bold, maxWidth: 20)
+                panel.drawLetter(of: index, in: row, key: "letter")
                 draw(index, in: Rect(row.x + 22, row.y, row.width - 22, row.height), scale: scale, on: canvas)
             }
         }
@@ -32,7 +37,8 @@ struct CachePanel {
             )
         }
         if hasLabel {
-            let text = "\(member.tier ?? ""): \(machine.cpus) CPUs, \(Figure.decimal(machine.cacheGB)) GB cache"
+            let size: String = "\(machine.cpus) CPUs, \(Figure.decimal(machine.cacheGB)) GB"
+            let text: String = canvas.pick("\(member.tier ?? ""): \(size) cache", narrow: size)
             canvas.text(text, at: Point(row.x, row.y + 7), .small, maxWidth: row.width, key: "machine")
         }
         guard member.state == .running else { return canvas.rect(bar(0, machine.cacheGB), .dashed, .dim, key: "cache") }

@@ -4,8 +4,7 @@ import ShardCluster
 
 /// Each member's log as a row of cells in the colours of their terms.
 struct LogPanel {
-    /// The right column: a heading, a row for each member, and `ReplicaCard` below them.
-    static let area = Rect(466, 0, 254, 204)
+    let extents: [Scale: Double]
 
     private let view: ReplicaView
     private let window: LogWindow
@@ -13,40 +12,54 @@ struct LogPanel {
     private let falling: ReplicaLog.Stretch?
 
     private static let fallSeconds = 4.0
-    private static let cellsStart = area.x + 22
-    private static let pitch = (area.maxX - cellsStart) / Double(LogWindow.cells)
 
-    init(_ view: ReplicaView) {
+    init(_ view: ReplicaView, extents shared: [Scale: Double] = [:]) {
         self.view = view
         let logs = view.shown.compactMap { view.group.members[$0].log }
         falling = view.loss.flatMap { $0.age < Self.fallSeconds ? $0.removed : nil }
         let branch = logs.first { $0.shared < $0.length }.map { $0.shared..<$0.length }
         let rate = view.clients.reduce(0) { $0 + ($1.kind == .load ? 0 : $1.writes) }
-        window = LogWindow(logs, branch: falling?.positions ?? branch, writesPerSecond: rate)
+        let diverged: Range<Int>? = falling?.positions ?? branch
+        // Prefer the cell size of a diverged log: cells sized for a long lag would hide its few writes, which matter
+        // more.
+        let size: Int? = (shared[.divergedLogCell] ?? shared[.logCell]).map { Int($0) }
+        window = LogWindow(logs, branch: diverged, writesPerSecond: rate, cellSize: size)
+        let scale: Scale = diverged == nil ? .logCell : .divergedLogCell
+        extents = [scale: Double(window.cellSize)]
     }
 
-    static func rows(_ count: Int, maxHeight: Double) -> [Rect] {
-        Rect(area.x, 42, area.width, area.height - 42).rows(count, gap: count > 5 ? 4 : 10, maxHeight: maxHeight)
-    }
+    private static func pitch(in row: Rect) -> Double { (row.width - 22) / Double(LogWindow.cells) }
 
-    func draw(on canvas: Canvas) {
-        let title = canvas.text("Logs", at: Point(Self.area.x, 8), .bold, maxWidth: 60)
-        canvas.text(
-            "one cell: \(countedWrites(window.cellSize))", at: title.right.moved(8, 0), .small, maxWidth: 205,
-            key: "scale")
+    private func drawHeading(in panel: MemberPanel) {
+        let (canvas, area) = (panel.canvas, panel.area)
+        let scale: String = "one cell: \(countedWrites(window.cellSize))"
+        guard !canvas.isNarrow else {
+            let legend: String = view.isDatabase ? "hollow: not applied yet" : "hollow: no majority yet"
+            return panel.drawShortHeading("Logs", notes: [scale, legend])
+        }
+        let title = canvas.text("Logs", at: Point(area.x, 8), .bold, maxWidth: 60, key: "title")
+        canvas.text(scale, at: title.right.moved(8, 0), .small, maxWidth: 205, key: "scale")
         let legend = view.isDatabase ? "hollow: not sent or not applied yet" : "hollow: not on a majority yet"
-        canvas.text(legend, at: Point(Self.area.x, 25), .small, maxWidth: Self.area.width)
-        for (index, row) in zip(view.shown, Self.rows(view.shown.count, maxHeight: 32)) {
+        canvas.text(legend, at: Point(area.x, 25), .small, maxWidth: area.width)
+    }
+
+    func draw(in panel: MemberPanel) {
+        let canvas: Canvas = panel.canvas
+        drawHeading(in: panel)
+        for (index, row) in panel.rows(maxHeight: 32) {
             let member = view.group.members[index]
-            canvas.group("log-" + member.name) {
-                canvas.text(view.letter(index), at: row.left, .bold, maxWidth: 20)
-                guard let log = member.log, log.length > 0 else {
-                    let text =
-                        member.role == .arbiter ? "stores no data" : member.log == nil ? "no data yet" : "no writes yet"
-                    canvas.text(text, at: Point(Self.cellsStart, row.centre.y), .small, maxWidth: 200)
-                    return
+            canvas.named(view.names(of: member)) {
+                canvas.group("log-" + member.name) {
+                    panel.drawLetter(of: index, in: row, key: "letter")
+                    guard let log = member.log, log.length > 0 else {
+                        let text =
+                            member.role == .arbiter
+                            ? "stores no data" : member.log == nil ? "no data yet" : "no writes yet"
+                        canvas.text(text, at: row.left.moved(22, 0), .small, maxWidth: row.width - 22)
+                        return
+                    }
+                    draw(log, of: member, in: row, on: canvas)
                 }
-                draw(log, of: member, in: row, on: canvas)
             }
         }
     }
@@ -56,10 +69,12 @@ struct LogPanel {
         let fallen = lostMember ? falling : nil
         var end = fallen.map { min($0.positions.lowerBound, log.length) } ?? log.length
         if end > window.positions.upperBound {
-            end = window.positions.upperBound - 2 * window.cellSize
+            let covered: Int = canvas.pick(2, narrow: 4)
+            end = window.positions.upperBound - covered * window.cellSize
             let more = "+" + Figure.count(log.length - end).filter { $0 != " " }
             canvas.text(
-                more, at: row.right, .small, .term(log.term(at: end)), anchor: .end, maxWidth: 2 * Self.pitch,
+                more, at: row.right, .small, .term(log.term(at: end)), anchor: .end,
+                maxWidth: Double(covered) * Self.pitch(in: row),
                 key: "more")
         }
         for (cell, positions) in cells(0..<end) {
@@ -67,7 +82,7 @@ struct LogPanel {
             let term = log.term(at: last)
             // A database counts these writes as lost at the failover, although the old primary still has them.
             let isLost = view.isDatabase && lostMember && last >= log.shared
-            // A busy database always has a few writes on their way, which must not empty a cell of hundreds.
+            // A busy database always has a few writes in flight, which must not make a cell of hundreds look hollow.
             let decisive = view.isDatabase ? (positions.lowerBound + last) / 2 : last
             let fill: Fill = isLost ? .tinted : decisive < log.settled ? .solid : .dashed
             canvas.rect(box(cell, positions, in: row), fill, isLost ? .failure : .term(term), key: "\(term)-\(cell)")
@@ -82,7 +97,7 @@ struct LogPanel {
         }
     }
 
-    /// The visible cells that some positions touch, each with its part of them.
+    /// The visible cells that overlap `positions`, each with the overlapping range.
     private func cells(_ positions: Range<Int>) -> [(cell: Int, positions: Range<Int>)] {
         (window.firstCell..<window.firstCell + LogWindow.cells).compactMap { cell in
             let part = (cell * window.cellSize..<(cell + 1) * window.cellSize).clamped(to: positions)
@@ -93,7 +108,8 @@ struct LogPanel {
     /// A cell that is not full yet is narrower.
     private func box(_ cell: Int, _ positions: Range<Int>, in row: Rect) -> Rect {
         let share = { (position: Int) in Double(position - cell * window.cellSize) / Double(window.cellSize) }
-        let (left, full) = (Self.cellsStart + Double(cell - window.firstCell) * Self.pitch, Self.pitch - 3)
+        let pitch: Double = Self.pitch(in: row)
+        let (left, full) = (row.x + 22 + Double(cell - window.firstCell) * pitch, pitch - 3)
         let width = max((share(positions.upperBound) - share(positions.lowerBound)) * full, 5)
         return Rect(left + min(share(positions.lowerBound) * full, full - width), row.y, width, row.height)
     }

@@ -11,29 +11,30 @@ struct LogWindow: Equatable {
     /// - Parameters:
     ///   - branch: Entries that the newest primary does not have. They stay in view, even if longer logs do not.
     ///   - writesPerSecond: A cell holds at least a second's writes.
-    init(_ logs: [ReplicaLog], branch: Range<Int>?, writesPerSecond: Double) {
+    ///   - fixed: The size of a cell during a playback.
+    init(_ logs: [ReplicaLog], branch: Range<Int>?, writesPerSecond: Double, cellSize fixed: Int? = nil) {
         let minimum = Int(min(writesPerSecond, 1e9).rounded(.up))
         let end = logs.map(\.length).max() ?? 0
         if let branch {
-            cellSize = Self.roundedUp(max(minimum, (branch.count + 5) / 6))
+            cellSize = fixed ?? Self.roundedUp(max(minimum, (branch.count + 5) / 6))
             firstCell = max(
                 0,
                 min(branch.lowerBound / cellSize - 3, Self.firstCell(endingAt: max(end, branch.upperBound), cellSize)))
         } else {
             let span = end - (logs.map(\.settled).min() ?? 0)
-            cellSize = Self.roundedUp(max(minimum, (span + 7) / 8))
-            firstCell = Self.firstCell(endingAt: end, cellSize)
+            cellSize = fixed ?? Self.roundedUp(max(minimum, (span + 7) / 8))
+            firstCell = max(0, min(Self.firstCell(endingAt: end, cellSize), (end - span) / cellSize - 1))
         }
     }
 
     var positions: Range<Int> { firstCell * cellSize..<(firstCell + Self.cells) * cellSize }
 
-    /// Leaves the last cell free for what comes next.
+    /// The first visible cell, chosen so that the last one stays free for new entries.
     private static func firstCell(endingAt end: Int, _ size: Int) -> Int {
         max(0, (end + size - 1) / size - (cells - 1))
     }
 
-    /// To 1, 2, 5, 10, 20 and so on.
+    /// Rounds up to 1, 2, 5, 10, 20 and so on.
     private static func roundedUp(_ count: Int) -> Int {
         var power = 1
         while power * 10 < count { power *= 10 }

@@ -3,7 +3,7 @@ import LabViews
 import ShardCluster
 import Wording
 
-/// The most important fact about the group, below the logs: lost writes, else what decides who is primary.
+/// The card below the logs with the most important fact about the group, such as lost writes or the election state.
 struct ReplicaCard {
     private var title = ""
     private var text = ""
@@ -13,8 +13,6 @@ struct ReplicaCard {
     /// A bar instead of dots, from 0 to 1.
     private var share: Double?
     private var commands: [SceneCommand] = []
-
-    private static let box = Rect(LogPanel.area.x, 216, LogPanel.area.width, 84)
 
     init(_ view: ReplicaView) {
         if let member = view.endangered, let count = member.log?.atRisk {
@@ -45,7 +43,7 @@ struct ReplicaCard {
             text = "They were acknowledged, but only \(loss.member) had them."
         } else {
             title = "\(countedWrites(loss.writes)) discarded"
-            text = "No client had been told that they were saved."
+            text = "No client had been told that \(loss.writes == 1 ? "it was" : "they were") saved."
         }
         commands = [
             view.isDatabase
@@ -84,23 +82,28 @@ struct ReplicaCard {
             text = "A candidate needs \(needed) votes. Until then, writes wait."
             return
         }
-        title = "Term \(primary.term)"
+        title = view.showsTerms ? "Term \(primary.term)" : "Majority: \(needed)"
         if let election = group.election {
             dots = view.voters.map { election.voters.contains($0) ? primary.ink : nil }
-            text = "\(primary.name) won \(counted(election.voters.count, "vote")). A majority is \(needed)."
+            text = "\(primary.name) won \(counted(election.voters.count, "vote"))."
+            if view.showsTerms { text += " A majority is \(needed)." }
+        } else if !view.showsTerms {
+            text = "It takes a majority of the members to elect a primary."
         } else {
             text = "A majority is \(needed) members. Each election starts a new term."
         }
     }
 
     func draw(on canvas: Canvas) {
-        let inner = Self.box.inset(14, 0)
-        canvas.part("card", label: "\(title). \(text)", commands: commands) {
-            canvas.rect(Self.box, .wash, ink, radius: 10, key: "box")
+        // The narrow layout has room for the title only.
+        let box: Rect = canvas.pick(Rect(466, 216, 254, 84), narrow: Rect(0, 208, 352, 24))
+        let inner = box.inset(14, 0)
+        canvas.part("card", name: "status", label: "\(title). \(text)", commands: commands) {
+            canvas.rect(box, .wash, ink, radius: 10, key: "box")
             let dotsWidth = Double(dots.count) * 15
             let width = share == nil ? inner.width - dotsWidth : 100
-            let isLarge = ink != .dim && TextStyle.big.width(of: title) <= width
-            let top = inner.y + 22
+            let isLarge = !canvas.isNarrow && ink != .dim && TextStyle.big.width(of: title) <= width
+            let top: Double = inner.y + canvas.pick(22, narrow: 12)
             canvas.text(
                 title, at: Point(inner.x, top), isLarge ? .big : .bold, ink == .dim ? .text : ink, maxWidth: width)
             for (index, dot) in dots.enumerated() {
@@ -108,6 +111,7 @@ struct ReplicaCard {
                 canvas.circle(centre, radius: 5.5, dot == nil ? .outline : .solid, dot ?? .dim, key: "dot-\(index)")
             }
             if let share { drawMeter(share, in: Rect(inner.x + 104, top - 5, inner.width - 104, 10), on: canvas) }
+            guard !canvas.isNarrow else { return }
             canvas.paragraph(text, at: Point(inner.x, top + 26), .small, .text, width: inner.width, maxLines: 2)
         }
     }

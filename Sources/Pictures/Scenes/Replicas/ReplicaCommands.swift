@@ -64,7 +64,7 @@ extension ReplicaView {
         }
     }
 
-    /// For the empty seat; none if the group is full.
+    /// The menu of the empty seat; empty if the group is full.
     var commandsToGrow: [SceneCommand] {
         if isDatabase {
             let replicas = group.members.count

@@ -120,12 +120,12 @@ struct ReplicaEvents {
             guard let old = before.clients.last(where: { $0.name == client.name }), old.status != client.status
             else { return nil }
             let subject =
-                client.kind == .database ? (client.reads > 0 ? "Reads" : "Writes") : "Requests of \(client.name)"
+                client.kind == .database ? (client.reads > 0 ? "Reads" : "Writes") : "Requests from \(client.name)"
             switch (old.status, client.status) {
             case (_, .failing): return SceneEvent("\(subject) fail\(cause(client)).", isFailure: true)
             case (.served, .stale) where old.staleReads == 0:
                 return SceneEvent("\(client.name) reads old data from a member that is behind.", isFailure: true)
-            case (.failing, .served): return SceneEvent("\(subject) are answered again.")
+            case (.failing, .served): return SceneEvent("\(subject) succeed again.")
             default: return nil
             }
         }

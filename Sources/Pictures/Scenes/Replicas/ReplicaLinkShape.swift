@@ -19,15 +19,15 @@ struct ReplicaLinkShape {
         let label = "Link between \(source.name) and \(target.name)" + (view.fault(of: link).map { ", " + $0 } ?? "")
         let key = "link-\(min(link.from, link.to))-\(max(link.from, link.to))"
         canvas.part(key, label: label, commands: view.commands(for: link)) {
-            canvas.circle(middle, radius: view.shown.count <= 3 ? 12 : 5, .solid, .card)
+            canvas.circle(middle, radius: view.shown.count <= 3 ? canvas.pick(12, narrow: 9) : 5, .solid, .card)
             switch link.state {
             case .open: drawOpen(source: source, target: target, on: canvas)
             case .lossy(let share):
                 canvas.stroke(.line(start, end), .warning, .dashed, width: 2)
-                note("\(Figure.percent(share)) loss", .warning, on: canvas)
+                note(Figure.percent(share) + canvas.pick(" loss", narrow: ""), .warning, on: canvas)
             case .cut:
                 canvas.stroke(.line(start, end), .failure, .dashed)
-                canvas.failureMark(at: middle, radius: view.shown.count <= 3 ? 10 : 7)
+                canvas.failureMark(at: middle, radius: (view.shown.count <= 3 ? 10 : 7) - canvas.pick(0, narrow: 2))
             case .oneWay(let muted): drawOneWay(toward: muted == link.to ? (start, end) : (end, start), on: canvas)
             }
         }
@@ -44,12 +44,12 @@ struct ReplicaLinkShape {
         } else {
             canvas.stroke(line, .rule, source.condition == .down || target.condition == .down ? .dashed : .solid)
         }
-        if let roundTrip = link.roundTrip {
+        if let roundTrip = link.roundTrip, !canvas.isNarrow {
             note("\(Figure.decimal(roundTrip * 1_000, places: 0)) ms", .dim, on: canvas)
         }
     }
 
-    /// Two lines side by side: one arrives, and the other ends at a cross.
+    /// Draws a one-way link as two parallel lines: an arrow, and a line that ends at a cross.
     private func drawOneWay(toward line: (from: Point, to: Point), on canvas: Canvas) {
         let step = line.from.toward(line.to, distance: 6)
         let (right, down) = (line.from.y - step.y, step.x - line.from.x)

@@ -73,7 +73,7 @@ extension ReplicaView {
     private var measured: Headline? {
         switch topic {
         case .availability: nil
-        case .lag: Headline(maxLag == 0 ? "0 s" : Figure.span(seconds: maxLag), "largest lag", measure: "lag")
+        case .lag: Headline(maxLag == 0 ? "0 s" : Figure.span(seconds: maxLag), "replication lag", measure: "lag")
         case .cpu: Headline(Figure.percent(maxCPU / 100), "busiest CPU", measure: "cpu")
         case .latency: latency.map { Headline(Figure.span(seconds: $0), "for the last request", measure: "latency") }
         case .hardware: latency.map { Headline(Figure.span(seconds: $0), "for the last batch", measure: "latency") }
@@ -83,12 +83,14 @@ extension ReplicaView {
     var level: Level? {
         let isFailing = isFailing || clients.contains { $0.status == .stale && topic == .lag }
         return switch topic {
-        case .availability: Level("Requests answered", answeredPerSecond, unit: "/s", isFailing: isFailing)
-        case .lag: Level("Largest lag", maxLag, unit: "s", isFailing: isFailing, measure: "lag")
+        case .availability where clients.isEmpty && documents != nil:
+            Level("Writes at risk", Double(endangered?.log?.atRisk ?? 0))
+        case .availability: Level("Successful requests per second", answeredPerSecond, isFailing: isFailing)
+        case .lag: Level("Replication lag", maxLag, unit: "s", isFailing: isFailing, measure: "lag")
         case .cpu: Level("Busiest CPU", maxCPU, unit: "%", isFailing: isFailing, measure: "cpu")
         case .latency:
-            latency.map { Level("Request time", $0 * 1_000, unit: "ms", isFailing: isFailing, measure: "latency") }
-        case .hardware: latency.map { Level("Batch time", $0, unit: "s", isFailing: isFailing, measure: "latency") }
+            latency.map { Level("Request latency", $0 * 1_000, unit: "ms", isFailing: isFailing, measure: "latency") }
+        case .hardware: latency.map { Level("Batch latency", $0, unit: "s", isFailing: isFailing, measure: "latency") }
         }
     }
 
@@ -114,7 +116,7 @@ extension ReplicaView {
             SceneTable("Members of \(group.name)", columns: columns, rows: members),
             SceneTable("Faulty links", columns: ["link", "fault"], rows: links),
             SceneTable("Clients", columns: ["client", "setting", "talks to", "answered", "failed"], rows: requests),
-        ]
+        ] + [documents?.table].compactMap(\.self)
     }
 
     var termName: String { isDatabase ? "timeline" : "term" }

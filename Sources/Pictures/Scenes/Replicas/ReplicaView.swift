@@ -5,7 +5,7 @@ import ShardCluster
 /// The part of a snapshot that is worth showing, and the facts that several parts of the scene need.
 struct ReplicaView: Equatable {
     let group: ReplicaGroup
-    /// Of the members, in their order; empty for a database.
+    /// The members' priorities, in member order; empty for a database.
     let priorities: [Double]
     let clients: [ReplicaClient]
     let supervision: ReplicationSnapshot.Supervision?
@@ -13,23 +13,26 @@ struct ReplicaView: Equatable {
     let answeredPerSecond: Double
     let topic: ReplicasScene.Topic
     let showsTiers: Bool
-    /// The sets and databases in focus that are not drawn.
+    /// The number of sets and databases in focus that are not drawn.
     let others: Int
     let othersWithFaults: Int
     /// The indices of the members that are drawn.
     let shown: [Int]
-    /// A recent loss, unless a new client has started another experiment since.
+    /// A recent loss, unless a new client or step has started another experiment since.
     let loss: ReplicaGroup.Loss?
     let lostWrites: Int
+    /// Election terms are only named in a step that asks for them, because most steps do not explain the word.
+    var showsTerms: Bool = false
+    var documents: DocumentPanel?
 
-    /// As many as can vote in a replica set.
+    /// The maximum number of voting members in a replica set.
     private static let maxMembers = 7
     private static let maxLossAge = 300.0
 
     init(
         _ snapshot: ReplicationSnapshot, priorities: [Double], topic: ReplicasScene.Topic, showsTiers: Bool,
         others: Int,
-        othersWithFaults: Int
+        othersWithFaults: Int, stepAge: Double
     ) {
         (group, supervision, hardware) = (snapshot.group, snapshot.supervision, snapshot.hardware)
         answeredPerSecond = snapshot.answeredPerSecond
@@ -42,7 +45,7 @@ struct ReplicaView: Equatable {
         // A client that has ended stays until a later one replaces it.
         clients = snapshot.clients.filter { $0.status != .ended || $0.age <= min(newest, ended.last?.age ?? 0) }
         let youngest = clients.map(\.age).min() ?? .infinity
-        loss = snapshot.group.loss.flatMap { $0.age < min(youngest, Self.maxLossAge) ? $0 : nil }
+        loss = snapshot.group.loss.flatMap { $0.age < min(youngest, stepAge, Self.maxLossAge) ? $0 : nil }
         lostWrites = snapshot.lostWrites ?? loss?.acknowledged ?? 0
         let members = snapshot.group.members
         let rank = { (index: Int) in members[index].role == .primary ? 0 : members[index].condition == .normal ? 2 : 1 }
@@ -60,7 +63,7 @@ struct ReplicaView: Equatable {
     var maxCPU: Double { group.members.compactMap(\.cpu).max() ?? 0 }
     var voters: [Int] { group.members.indices.filter { group.members[$0].votes } }
 
-    /// A member with acknowledged writes that it cannot pass on.
+    /// A member that is down or cut off and has acknowledged writes that it cannot replicate.
     var endangered: ReplicaMember? {
         group.members.first { ($0.isCutOff || $0.state == .down) && $0.log?.atRisk ?? 0 > 0 }
     }
@@ -70,6 +73,12 @@ struct ReplicaView: Equatable {
         let name = group.members[index].name
         let suffix = name.dropFirst(group.name.count + 1).prefix { $0 != ":" && $0 != "." }
         return name.hasPrefix(group.name + "-") && (1...2).contains(suffix.count) ? String(suffix) : String(index + 1)
+    }
+
+    /// The names that put a member and its log in the spotlight.
+    func names(of member: ReplicaMember) -> [String] {
+        guard member.condition != .down else { return [member.name] }
+        return [member.name, member.role == .secondary ? "secondaries" : role(of: member)]
     }
 
     func role(of member: ReplicaMember) -> String {
@@ -96,7 +105,7 @@ struct ReplicaView: Equatable {
         return priority == 1 || member.role == .arbiter ? nil : ("priority \(Figure.decimal(priority))", .dim)
     }
 
-    /// Its role while it runs, and else its state.
+    /// The member's role if it is running, otherwise its state.
     func title(of member: ReplicaMember) -> String {
         switch member.state {
         case .running: role(of: member)
@@ -120,7 +129,7 @@ struct ReplicaView: Equatable {
 extension ReplicaMember {
     var ink: Ink { .term(term) }
 
-    /// Oplog times are whole seconds, so a lag of one second may be a single write on its way.
+    /// Oplog times are whole seconds, so a lag of one second may be a single write in flight.
     var isBehind: Bool { lag >= 2 && log.map { $0.shared == $0.length } == true }
 
     var condition: Condition {

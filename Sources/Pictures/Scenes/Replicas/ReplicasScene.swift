@@ -1,6 +1,7 @@
 import CloudPlatform
 package import LabSandbox
 import ShardCluster
+import SimKernel
 
 /// One replica set or database: its clients, its members in a circle, and their logs or machines.
 package struct ReplicasScene: Scene {
@@ -20,6 +21,10 @@ package struct ReplicasScene: Scene {
 
     /// Nil if there is nothing to show.
     let view: ReplicaView?
+    /// The collection in focus, once it exists.
+    private let collection: String?
+
+    private static let termsPart: String = "terms"
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
         sets(in: sandbox).map { sandbox.cluster[$0].name } + sandbox.platform.databaseNames
@@ -29,19 +34,28 @@ package struct ReplicasScene: Scene {
         let names = focus.select(Self.subjects(in: sandbox)) { $0 }
         let sets = Self.sets(in: sandbox).filter { names.contains(sandbox.cluster[$0].name) }
         let troubled = sets.filter { !sandbox.cluster.isHealthy($0) }
-        // Of several sets, the one with a fault is of interest, and afterwards the one that has held elections.
+        // Prefer a set with a fault, then one that has held elections.
         let set = troubled.first ?? sets.first { sandbox.cluster[$0].replicaSet.term > 1 } ?? sets.first
         let database = troubled.isEmpty ? names.last.flatMap(sandbox.platform.replicationSnapshot(ofDatabase:)) : nil
         let snapshot = database ?? set.map { sandbox.platform.replicationSnapshot(of: $0, in: sandbox.cluster) }
         let members = set.map { sandbox.cluster[$0].replicaSet.members } ?? []
         let priorities: [Double] = database == nil ? members.filter(\.isConfigured).map(\.priority) : []
+        let namespace: Namespace? = focus.names.first { $0.contains(".") }.flatMap { try? Namespace(parsing: $0) }
+        let exists: Bool =
+            namespace.map { name in sandbox.cluster.shards.contains { $0.collections.contains(name) } } ?? false
+        collection = exists ? namespace?.text : nil
         view = snapshot.map { snapshot in
             let hasLoad = snapshot.clients.contains { $0.kind == .load }
             let topic = Topic.allCases.first { focus.names.contains($0.rawValue) }
-            return ReplicaView(
+            var view = ReplicaView(
                 snapshot, priorities: priorities, topic: topic ?? (hasLoad ? .hardware : .availability),
                 showsTiers: sandbox.cluster.tierUpdate != nil, others: names.count - 1,
-                othersWithFaults: max(troubled.count - 1, 0))
+                othersWithFaults: max(troubled.count - 1, 0), stepAge: sandbox.now.inSeconds - focus.since)
+            view.showsTerms = focus.names.contains(Self.termsPart)
+            if database == nil, let set, let namespace {
+                view.documents = DocumentPanel(namespace, on: set, in: sandbox.cluster)
+            }
+            return view
         }
     }
 
@@ -50,24 +64,33 @@ package struct ReplicasScene: Scene {
         return sandbox.cluster.shards.filter { $0.state != .removed }.map(\.id)
     }
 
+    package var extents: [Scale: Double] {
+        guard let view else { return [:] }
+        var extents: [Scale: Double] = LogPanel(view).extents
+        extents[.cache] = view.hardware.map { CachePanel(view: view, hardware: $0).largestGB }
+        return extents
+    }
+
     package func draw(on canvas: Canvas, target: Self?) {
         guard let view else { return canvas.placeholder(caption) }
-        let circle = MemberCircle(view, target: target?.view)
+        let circle = MemberCircle(view, target: target?.view, layout: canvas.layout)
+        let panel = MemberPanel(view: view, circle: circle, canvas: canvas)
         drawTitle(of: view, on: canvas)
-        ReplicaClientColumn(view: view, circle: circle).draw(on: canvas)
-        circle.draw(on: canvas)
+        canvas.named(["members"]) { circle.draw(on: canvas) }
+        canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
         if view.topic == .hardware, let hardware = view.hardware {
-            CachePanel(view: view, hardware: hardware).draw(on: canvas)
+            CachePanel(view: view, hardware: hardware).draw(in: panel)
         } else if view.isOnlyRead, let supervision = view.supervision {
-            HealthCheckPanel(view: view, limit: supervision.maxFailedChecks).draw(on: canvas)
+            HealthCheckPanel(view: view, limit: supervision.maxFailedChecks).draw(in: panel)
         } else {
-            LogPanel(view).draw(on: canvas)
+            canvas.named(["logs"]) { LogPanel(view, extents: canvas.options.extents).draw(in: panel) }
         }
+        guard !canvas.options.isThumbnail else { return }
+        view.documents?.draw(on: canvas)
         ReplicaCard(view).draw(on: canvas)
     }
 
     private func drawTitle(of view: ReplicaView, on canvas: Canvas) {
-        canvas.labels(view.group.name, view.group.engine.rawValue, at: Point(0, 16), maxWidth: 124)
         var notes: [(text: String, ink: Ink)] = []
         let hidden = view.group.members.indices.filter { !view.shown.contains($0) }.map { view.group.members[$0] }
         if !hidden.isEmpty {
@@ -80,12 +103,21 @@ package struct ReplicasScene: Scene {
         } else if view.others > 0 {
             notes.append(("+\(view.others) not shown", .dim))
         }
+        guard !canvas.isNarrow else {
+            // The title is omitted if several clients or the documents need its space.
+            guard view.clients.count <= 1, view.documents == nil else { return }
+            let (text, ink) = notes.first { $0.ink == .failure } ?? notes.first ?? (view.group.engine.rawValue, .dim)
+            return canvas.labels(view.group.name, text, at: Point(352, 17), detailInk: ink, anchor: .end, maxWidth: 130)
+        }
+        canvas.labels(view.group.name, view.group.engine.rawValue, at: Point(0, 16), maxWidth: 124)
         for (row, note) in notes.enumerated() {
             canvas.text(note.text, at: Point(0, 292 - Double(row) * 15), .small, note.ink, maxWidth: 130)
         }
     }
 
-    package var extraParts: [String] { Topic.allCases.map(\.rawValue) }
+    package var extraParts: [String] {
+        Topic.allCases.map(\.rawValue) + [Self.termsPart, collection].compactMap(\.self)
+    }
 
     package var caption: String { view?.caption ?? "There is no replica set or database yet." }
     package var headlines: [Headline] { view?.headlines ?? [] }

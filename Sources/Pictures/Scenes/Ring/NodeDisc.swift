@@ -2,7 +2,7 @@ import CloudPlatform
 
 /// A node as a disc whose shape shows the state of its process.
 enum NodeDisc {
-    /// - Parameter isHollow: For a running node that has not heard the latest news.
+    /// - Parameter isHollow: True for a running node that has not yet learned of the newest node.
     static func draw(
         _ member: StoreSnapshot.Member, at centre: Point, radius: Double, isHollow: Bool = false, on canvas: Canvas
     ) {

@@ -39,23 +39,27 @@ package struct RingScene: Scene {
         return store.hasData || store.isConfigured ? .data : .heartbeats
     }
 
+    package var extents: [Scale: Double] { [.nodeSize: largest] }
+
     package func draw(on canvas: Canvas, target: RingScene?) {
         guard !store.members.isEmpty else {
             return canvas.part("add", label: "Add a node", commands: RingMenus(store).add(planned.first)) {
                 canvas.placeholder("The store has no nodes yet.")
             }
         }
-        guard let ring else { return NodeCircle(scene: self).draw(on: canvas) }
-        RingWheel(store: store, ring: ring, unavailable: isDataMissing ? unavailable : 0).draw(on: canvas)
-        NodeBars(scene: self, ring: ring, target: target?.store).draw(on: canvas)
-        RingControls(store: store, ring: ring).draw(on: canvas)
+        guard let ring else { return NodeCircle(scene: self, layout: canvas.layout).draw(on: canvas) }
+        RingWheel(store: store, ring: ring, unavailable: isDataMissing ? unavailable : 0, layout: canvas.layout).draw(
+            on: canvas)
+        let extent: Double = canvas.extent(of: .nodeSize, needed: largest)
+        NodeBars(scene: self, ring: ring, target: target?.store, extent: extent, layout: canvas.layout).draw(on: canvas)
+        if store.hasData { StrategyChips(store: store, ring: ring).draw(on: canvas) }
     }
 
     func name(of id: Int) -> String { store.members.first { $0.id == id }?.name ?? "a node that has left" }
 
     var largest: Double { store.members.map(\.size).max() ?? 0 }
     var joinedCount: Int { store.members.count { !$0.isJoining } }
-    /// Including those on nodes whose silence the monitor has not noticed yet.
+    /// The number of unavailable partitions, including those on nodes whose failure the monitor has not detected yet.
     var unavailable: Int { store.members.reduce(0) { $0 + ($1.process == .running ? 0 : $1.partitions) } }
     private var isDataMissing: Bool { store.hasData && unavailable > 0 }
 
@@ -129,14 +133,14 @@ package struct RingScene: Scene {
         return tables
     }
 
-    /// What a node knows of the latest newcomer.
+    /// Describes whether a node has learned of the newest node.
     func news(at member: Member) -> String {
         guard let rumour = store.rumour else { return "knows all nodes" }
         if member.id == rumour.newcomer { return member.isJoining ? "asks its seeds" : "has joined" }
         return rumour.knownBy.contains(member.id) ? "knows \(name(of: rumour.newcomer))" : "has not heard"
     }
 
-    /// At most `limit` nodes in their own order. Those in trouble are the last to be left out.
+    /// At most `limit` nodes in their original order. Unhealthy and leaving nodes are the last to be omitted.
     func selection(limit: Int) -> (shown: [Member], hidden: [Member]) {
         let troubled = store.members.filter { $0.condition != .normal || $0.isLeaving }
         let ids = Set((troubled + store.members.filter { !troubled.contains($0) }).prefix(limit).map(\.id))
@@ -159,7 +163,7 @@ extension StoreSnapshot.Member {
     var ink: Ink { .storeNode(id) }
     var silence: String { "\(Figure.span(seconds: max(silentSeconds.rounded(.down), 1)))" }
 
-    /// A paused node is alive, but nobody can reach it.
+    /// A paused node counts as cut off: it is alive, but unreachable.
     var condition: Condition {
         switch process {
         case .down: .down

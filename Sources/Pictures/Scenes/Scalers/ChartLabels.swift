@@ -1,9 +1,10 @@
 /// Places the labels of a chart where they cover none of its lines and marks.
 struct ChartLabels {
     let canvas: Canvas
+    private let plot: Rect
     private var obstacles: [Rect] = []
 
-    init(_ canvas: Canvas) { self.canvas = canvas }
+    init(_ canvas: Canvas, plot: Rect) { (self.canvas, self.plot) = (canvas, plot) }
 
     mutating func avoid(_ boxes: [Rect]) { obstacles += boxes }
 
@@ -14,14 +15,14 @@ struct ChartLabels {
         }
     }
 
-    /// Draws the text at the first of the points that has room for it, if there is one.
+    /// Draws the text at the first of the points where it fits. Returns false if there is none.
     @discardableResult
     func place(_ text: String, at points: [Point], _ style: TextStyle, _ ink: Ink, anchor: Anchor = .middle) -> Bool {
         points.contains { point in
             let box = Canvas.box(of: text, at: point, style, anchor: anchor)
-            // A centred label has many places to choose from, so it can keep its distance.
+            // A centred label has many candidate positions, so it can afford some padding.
             let padded = box.inset(anchor == .middle ? -5 : 0, 0)
-            return DemandChart.plot.inset(-1, -10).contains(padded) && !obstacles.contains(where: padded.intersects)
+            return plot.inset(-1, -10).contains(padded) && !obstacles.contains(where: padded.intersects)
                 && canvas.textIfFree(text, at: point, style, ink, anchor: anchor)
         }
     }

@@ -10,7 +10,7 @@ extension DemandChart {
         let canvas = labels.canvas
         func line(_ count: Double, _ text: String, _ ink: Ink) {
             let level = y(count * lane.unitCapacity)
-            let ends = [Point(Self.plot.x, level), Point(Self.plot.maxX, level)]
+            let ends = [Point(plot.x, level), Point(plot.maxX, level)]
             canvas.stroke(.line(ends), ink, .dashed, width: 1)
             let places = [ends[1].moved(0, -10), ends[1].moved(0, 11), Point(x(scene.now) - 6, level - 10)]
             labels.place(text, at: places, .small, ink, anchor: .end)
@@ -22,7 +22,7 @@ extension DemandChart {
             line(Double(solved), "goal: \(counted(solved, lane.state.noun))", .accent)
         }
         guard let scaler = lane.state.scaler, scaler.manualCount == nil,
-            y(Double(scaler.maximum) * lane.unitCapacity) > Self.plot.y
+            y(Double(scaler.maximum) * lane.unitCapacity) > plot.y
         else { return }
         let command = SceneCommand(
             "Raise the maximum", "scaler.configure(\(scaler.name), { max: \(scaler.maximum + 1) })")
@@ -54,7 +54,7 @@ extension DemandChart {
             }
         }
         let failures = marked.suffix(Self.maxActionMarks).filter { $0.action.failure != nil }
-        labels.place("orders fail", at: failures.map { $0.place.moved(-7, 17) }, .small, .failure, anchor: .start)
+        labels.place("scale-out fails", at: failures.map { $0.place.moved(-7, 17) }, .small, .failure, anchor: .start)
     }
 
     /// The number of instances on each stair, the longest stairs first.
@@ -69,7 +69,7 @@ extension DemandChart {
         }
     }
 
-    /// Names the curve and the areas where there is room.
+    /// Labels the curve and the areas where the labels fit.
     func drawLegend(of shape: LaneShapes, labels: ChartLabels) {
         func label(_ text: String, _ points: [Point], _ style: TextStyle, _ ink: Ink, anchor: Anchor = .middle) {
             guard !labels.canvas.texts.contains(where: { $0.text == text }) else { return }
@@ -83,12 +83,12 @@ extension DemandChart {
         label("cooldown", shape.cooldownLabels, .small, .warning)
     }
 
-    /// Beside the red bars below the axis.
+    /// Labels the red bars below the axis.
     func labelFailures(of shapes: [LaneShapes], on canvas: Canvas) {
         let edges = shapes.flatMap(\.failureEdges)
         guard let left = edges.min(), let right = edges.max() else { return }
         let text = scene.lanes[0].state.run == nil ? "requests fail" : "requests are late"
-        let y = Self.strip.centre.y
+        let y = strip.centre.y
         if canvas.textIfFree(text, at: Point(right + 6, y), .bold, .failure) { return }
         canvas.textIfFree(text, at: Point(left - 6, y), .bold, .failure, anchor: .end)
     }

@@ -11,21 +11,15 @@ struct DemandChart {
     /// The value at the top of the plot.
     private let top: Double
 
-    static let plot = Rect(44, 52, 668, 206)
-    /// Below the plot; its red bars are the share of requests that failed.
-    static let strip = Rect(44, 262, 668, 14)
+    let plot: Rect
+    /// The strip below the plot, whose red bars show the share of requests that failed.
+    var strip: Rect { Rect(plot.x, plot.maxY + 4, plot.width, 14) }
 
-    init(_ scene: ScalersScene, target: ScalersScene? = nil) {
+    init(_ scene: ScalersScene, target: ScalersScene?, minTop: Double, layout: SceneLayout) {
         (self.scene, self.target) = (scene, target)
-        var highest: Double = (target?.lanes ?? []).reduce(1) { max($0, $1.state.current.capacity) }
-        for lane in scene.lanes {
-            for sample in lane.state.samples + [lane.state.current] {
-                highest = max(highest, sample.demand, sample.orderedCapacity, sample.capacity)
-            }
-            let scheduled = Double(lane.scheduled.max() ?? 0) * lane.unitCapacity
-            highest = max(highest, lane.expectedDemand.max() ?? 0, scheduled)
-        }
-        top = Self.roundNumber(above: highest * 1.1)
+        plot = layout.pick(Rect(44, 52, 668, 206), narrow: Rect(38, 52, 312, 146))
+        let wanted: Double = (target?.lanes ?? []).reduce(1) { max($0, $1.state.current.capacity) }
+        top = Self.roundNumber(above: max(wanted, scene.highestValue, minTop) * 1.1)
     }
 
     private static func roundNumber(above value: Double) -> Double {
@@ -36,10 +30,10 @@ struct DemandChart {
 
     func x(_ time: Double) -> Double {
         let share = (time - scene.window.lowerBound) / (scene.window.upperBound - scene.window.lowerBound)
-        return Self.plot.x + Self.plot.width * min(max(share, 0), 1)
+        return plot.x + plot.width * min(max(share, 0), 1)
     }
 
-    func y(_ value: Double) -> Double { Self.plot.maxY - Self.plot.height * min(max(value / top, 0), 1) }
+    func y(_ value: Double) -> Double { plot.maxY - plot.height * min(max(value / top, 0), 1) }
 
     func draw(on canvas: Canvas) {
         drawAxes(on: canvas)
@@ -63,8 +57,8 @@ struct DemandChart {
     }
 
     private func drawLabels(of shapes: [LaneShapes], on canvas: Canvas) {
-        var labels = ChartLabels(canvas)
-        labels.avoid(line: [Point(Self.plot.x, Self.plot.maxY), Point(Self.plot.maxX, Self.plot.maxY)])
+        var labels = ChartLabels(canvas, plot: plot)
+        labels.avoid(line: [Point(plot.x, plot.maxY), Point(plot.maxX, plot.maxY)])
         for shape in shapes {
             for line in [shape.demand, shape.stairs, shape.expected, shape.planned] { labels.avoid(line: line) }
             labels.avoid(shape.startingBoxes)
@@ -81,30 +75,39 @@ struct DemandChart {
     }
 
     private func drawAxes(on canvas: Canvas) {
-        let (plot, window) = (Self.plot, scene.window)
+        let window = scene.window
         for value in [top / 2, top] {
             canvas.stroke(.line(Point(plot.x, y(value)), Point(plot.maxX, y(value))), .rule, width: 0.6)
-            canvas.text(Figure.compact(value), at: Point(plot.x - 6, y(value)), .small, anchor: .end, maxWidth: 41)
+            canvas.text(
+                Figure.compact(value), at: Point(plot.x - 6, y(value)), .small, anchor: .end, maxWidth: plot.x - 3)
         }
         canvas.text(scene.lanes[0].state.unit, at: Point(0, plot.y - 15), .small, maxWidth: 90)
         canvas.stroke(.line(Point(plot.x, plot.maxY), Point(plot.maxX, plot.maxY)), .rule)
+        guard !scene.awaitsLoad else {
+            let note: String = canvas.pick(
+                "No load. When one starts, its forecast appears here as a dashed line.", narrow: "No load yet.")
+            canvas.textIfFree(note, at: Point(plot.centre.x, plot.maxY + 22), .body, .dim, anchor: .middle)
+            return
+        }
         let minutes: [Double] = [1, 2, 5, 10, 15, 30, 60, 120, 180, 240]
         let span = window.upperBound - window.lowerBound
-        let step = minutes.map { $0 * 60 }.first { span / $0 <= 9 } ?? span / 6
+        let step = minutes.map { $0 * 60 }.first { span / $0 <= canvas.pick(9, narrow: 6.5) } ?? span / 6
         for time in stride(from: (window.lowerBound / step).rounded(.up) * step, through: window.upperBound, by: step) {
-            canvas.textIfFree(ScalersScene.clock(time), at: Point(x(time), 289), .small, anchor: .middle)
+            canvas.textIfFree(
+                ScalersScene.clock(time), at: Point(x(time), strip.maxY + canvas.pick(13, narrow: 8)), .small,
+                anchor: .middle)
         }
         let now = x(scene.now)
-        canvas.stroke(.line(Point(now, plot.y), Point(now, Self.strip.maxY)), .rule, key: "now")
+        canvas.stroke(.line(Point(now, plot.y), Point(now, strip.maxY)), .rule, key: "now")
     }
 
     private func drawAlerts(on canvas: Canvas) {
         var lastX = -Double.infinity
         for alert in scene.alerts.suffix(12) {
             let (left, right) = (x(alert.start), x(alert.end ?? scene.now))
-            canvas.rect(Rect(left, Self.plot.y - 2, max(right - left, 2), 4), .solid, .warning, radius: 2)
-            // An early bell moves aside for the unit of the axis.
-            let start = Point(max(left, 76), Self.plot.y - 12)
+            canvas.rect(Rect(left, plot.y - 2, max(right - left, 2), 4), .solid, .warning, radius: 2)
+            // Move an early bell icon to the right, clear of the axis unit.
+            let start = Point(max(left, 76), plot.y - 12)
             guard start.x - lastX >= 16 else { continue }
             lastX = start.x
             let commands = [

@@ -4,15 +4,15 @@ import CloudPlatform
 extension LaneShapes {
     var failureEdges: [Double] { columns.filter(\.sample.hasFailures).flatMap { [$0.left, $0.right] } }
 
-    /// On the side of the curve that faces away from the staircase.
+    /// Positions on the side of the curve that faces away from the staircase.
     var demandLabels: [Point] {
-        let loaded = columns.filter { $0.demand < DemandChart.plot.maxY - 8 }
+        let loaded = columns.filter { $0.demand < chart.plot.maxY - 8 }
         return [12.0, 18].flatMap { distance in
             loaded.map { Point($0.middle, $0.demand + (isShort($0) ? -distance : distance)) }
         }
     }
 
-    /// To the left of the stripes that are wide enough to be seen.
+    /// Positions to the left of the stripes that are wide enough to be seen.
     var startingLabels: [Point] {
         runs { $0.sample.starting > 0 }.compactMap { run in
             let left = run[run.startIndex].left
@@ -21,10 +21,11 @@ extension LaneShapes {
         }
     }
 
-    /// Above the red area, on which red text would be hard to read.
+    /// A position above the red area, on which red text would be hard to read.
     var missingLabels: [Point] {
         let widest = runs(where: isShort).max { $0.count < $1.count } ?? []
-        guard let first = widest.first, let last = widest.last, last.right - first.left > 116 else { return [] }
+        guard let first = widest.first, let last = widest.last, last.right - first.left > min(116, chart.plot.width / 5)
+        else { return [] }
         return [Point((first.left + last.right) / 2, (widest.map(\.demand).min() ?? 0) - 12)]
     }
 

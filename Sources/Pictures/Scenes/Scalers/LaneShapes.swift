@@ -7,7 +7,7 @@ struct LaneShapes {
         let start: Point
         var width: Double
         let count: Int
-        /// Whether the demand is above it where it begins.
+        /// Whether demand exceeds capacity at the start of the stair.
         let isShort: Bool
     }
 
@@ -23,7 +23,7 @@ struct LaneShapes {
     }
 
     let lane: ScalerLane
-    private let chart: DemandChart
+    let chart: DemandChart
     let columns: [Column]
 
     /// The second staircase is a little lower, so that both stay visible where they are equal.
@@ -58,7 +58,7 @@ struct LaneShapes {
             }
             levels[levels.count - 1].width += column.right - column.left
         }
-        levels[levels.count - 1].width += DemandChart.plot.maxX - columns[columns.count - 1].right
+        levels[levels.count - 1].width += chart.plot.maxX - columns[columns.count - 1].right
         return levels
     }
 
@@ -91,7 +91,7 @@ struct LaneShapes {
     }
 
     var failures: Path {
-        let strip = DemandChart.strip
+        let strip = chart.strip
         return runs(where: \.sample.hasFailures).reduce(Path()) { path, run in
             let edge = run.flatMap { column in
                 let y = strip.y + max(3, strip.height * min(column.sample.failed / max(column.sample.requests, 1), 1))
@@ -122,7 +122,7 @@ struct LaneShapes {
 
     var cooldowns: [Rect] {
         lane.actions.filter { $0.cooldownEnd > $0.time }.map { action in
-            let (left, plot) = (chart.x(action.time), DemandChart.plot)
+            let (left, plot) = (chart.x(action.time), chart.plot)
             return Rect(left, plot.y, chart.x(action.cooldownEnd) - left, plot.height)
         }
     }
@@ -131,11 +131,11 @@ struct LaneShapes {
         lane.state.scaler == nil || lane.state.scaler?.manualCount == lane.state.current.ready
     }
 
-    /// What a schedule will do. Without a policy that could change it, the capacity stays as it is.
+    /// The future capacity according to the schedule, or a flat line if no policy can change it.
     var planned: [Point] {
         let last = columns[columns.count - 1]
         guard !lane.scheduled.isEmpty else {
-            return isFixed ? [Point(last.right, last.capacity), Point(DemandChart.plot.maxX, last.capacity)] : []
+            return isFixed ? [Point(last.right, last.capacity), Point(chart.plot.maxX, last.capacity)] : []
         }
         let unit = lane.unitCapacity
         var points: [Point] = []
@@ -158,7 +158,7 @@ struct LaneShapes {
 
     private func gap(_ run: ArraySlice<Column>) -> Path { .polygon(Self.thinned(curve(run)) + steps(run).reversed()) }
 
-    /// Through the middle of each column. At both ends it meets the curve of the neighbouring columns.
+    /// The demand curve through the middle of each column. At both ends it meets the curve of the neighbouring columns.
     private func curve(_ run: ArraySlice<Column>) -> [Point] {
         guard let first = run.first, let last = run.last else { return [] }
         let (before, after) = (columns[max(run.startIndex - 1, 0)], columns[min(run.endIndex, columns.count - 1)])
@@ -172,7 +172,7 @@ struct LaneShapes {
         Self.thinned(run.flatMap { [Point($0.left, $0.capacity), Point($0.right, $0.capacity)] })
     }
 
-    /// Leaves out points within a horizontal stretch.
+    /// Drops the inner points of horizontal segments.
     private static func thinned(_ points: [Point]) -> [Point] {
         points.indices.filter { index in
             index == 0 || index == points.count - 1 || points[index - 1].y != points[index].y

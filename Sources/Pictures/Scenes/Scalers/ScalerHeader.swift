@@ -5,15 +5,14 @@ import Wording
 struct ScalerHeader {
     let scene: ScalersScene
 
-    private static let row = Rect(0, 0, 720, 26)
-
     func draw(on canvas: Canvas) {
-        var row = Self.row
+        var row = Rect(0, 0, canvas.bounds.width, 26)
         if scene.hiddenCount > 0 {
             let failing = scene.hiddenFailing > 0 ? ", \(scene.hiddenFailing) failing" : ""
             let ink: Ink = failing.isEmpty ? .dim : .failure
-            canvas.text("\(scene.hiddenCount) more\(failing)", at: row.right, .small, ink, anchor: .end, maxWidth: 125)
-            row.width -= 130
+            let point: Point = row.right.moved(0, canvas.pick(0, narrow: 23))
+            canvas.text("\(scene.hiddenCount) more\(failing)", at: point, .small, ink, anchor: .end, maxWidth: 125)
+            row.width -= canvas.pick(130, narrow: 0)
         }
         var planned = scene.planned[...]
         for (lane, cell) in zip(scene.lanes, row.columns(scene.lanes.count, gap: 10)) {
@@ -30,7 +29,12 @@ struct ScalerHeader {
     private func pill(_ title: String, _ detail: String, in cell: Rect, _ fill: Fill, _ ink: Ink, on canvas: Canvas)
         -> Double
     {
-        let titleWidth = min(TextStyle.bold.width(of: title), cell.width / 3)
+        let titleWidth = min(TextStyle.bold.width(of: title), canvas.pick(cell.width / 3, narrow: cell.width - 24))
+        var detail: String = detail
+        // Drop whole clauses instead of truncating with an ellipsis.
+        while canvas.isNarrow, !detail.isEmpty, titleWidth + TextStyle.small.width(of: detail) + 28 > cell.width {
+            detail = detail.split(separator: ",").dropLast().joined(separator: ",")
+        }
         let width = min(titleWidth + TextStyle.small.width(of: detail) + 32, cell.width)
         canvas.rect(Rect(cell.x, cell.y, width, cell.height), fill, ink, radius: 13)
         canvas.text(title, at: cell.left.moved(12, 0), .bold, ink, maxWidth: titleWidth + 0.1)
@@ -72,7 +76,7 @@ struct ScalerHeader {
         }
     }
 
-    /// - Parameter name: Of the scaler that the step asks for.
+    /// - Parameter name: The name of the scaler that the step asks for.
     private func drawMissing(_ name: String?, of lane: ScalerLane, in cell: Rect, on canvas: Canvas) {
         let (target, count) = (lane.state.target, max(lane.state.current.ready, 1))
         let create: ShellCode = """
@@ -80,7 +84,9 @@ struct ScalerHeader {
             """
         var commands = [SceneCommand("Create a scaler", create)]
         if lane.state.run != nil { commands.append(SceneCommand("Show the report", "elastic.report()")) }
-        let detail = name == nil ? "no scaler" : "a scaler for \(target.optionValue), not created yet"
+        let detail =
+            name == nil
+            ? "no scaler" : canvas.pick("a scaler for \(target.optionValue), ", narrow: "") + "not created yet"
         let title = name ?? target.subject
         canvas.part(
             "scaler-\(lane.index)", name: title, label: "\(title), \(detail)", ink: lane.ink, commands: commands

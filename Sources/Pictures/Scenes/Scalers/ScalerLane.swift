@@ -1,7 +1,7 @@
 import CloudPlatform
 import SimKernel
 
-/// One target in the scalers scene: its past, and what is known of its future.
+/// One target in the scalers scene: its history and its forecast.
 struct ScalerLane: Sendable, Equatable {
     let state: ScalingSnapshot
     let index: Int
@@ -30,7 +30,7 @@ struct ScalerLane: Sendable, Equatable {
         return sample.map { $0.capacity / Double($0.ready) } ?? 0
     }
 
-    /// What has been paid for since the scaler last changed.
+    /// The instance minutes paid for since the scaler last changed.
     var instanceMinutes: Double {
         state.samples.reduce(0) { sum, sample in
             let seconds = sample.end.inSeconds - max(sample.start.inSeconds, state.since)
@@ -40,7 +40,7 @@ struct ScalerLane: Sendable, Equatable {
 }
 
 extension CapacitySample {
-    /// A few requests fail or are late at any load.
+    /// Ignores up to 1 %, because a few requests fail or are late at any load.
     var hasFailures: Bool { failed > 0.01 * requests && failed >= 1 }
 }
 
@@ -55,10 +55,10 @@ extension ScalingSnapshot {
 
     var unit: String { noun == "member" ? "% CPU" : "requests/s" }
 
-    /// Without an elastic run the nodes get a rate, but no single requests whose failures could be counted.
+    /// Whether failures can be counted. Without an elastic run, nodes get only a rate and no individual requests.
     var countsRequests: Bool { noun == "server" || run != nil }
 
-    /// Looks back half a minute, so that it does not flicker.
+    /// Considers the last 30 seconds, so that the result does not flicker.
     var isFailing: Bool {
         countsRequests ? recent.suffix(3).contains(where: \.hasFailures) : current.demand > current.capacity
     }

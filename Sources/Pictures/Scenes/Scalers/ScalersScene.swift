@@ -55,17 +55,41 @@ package struct ScalersScene: Scene {
     /// A target can be drawn before it has a scaler.
     package var extraParts: [String] { lanes.map { $0.state.target.subject } }
 
-    /// The first targets of the same kind, preferring those that fail.
+    /// The first targets of one kind, preferring failing ones.
     private static func selection(of snapshots: [ScalingSnapshot]) -> [ScalingSnapshot] {
         let ranked = snapshots.filter(\.isFailing) + snapshots.filter { !$0.isFailing }
         let chosen = ranked.filter { $0.noun == ranked[0].noun }.prefix(maxLanes).map(\.target)
         return snapshots.filter { chosen.contains($0.target) }
     }
 
+    /// The highest demand or capacity in the chart.
+    var highestValue: Double {
+        var highest: Double = 0
+        for lane in lanes {
+            for sample in lane.state.samples + [lane.state.current] {
+                highest = max(highest, sample.demand, sample.orderedCapacity, sample.capacity)
+            }
+            let scheduled = Double(lane.scheduled.max() ?? 0) * lane.unitCapacity
+            highest = max(highest, lane.expectedDemand.max() ?? 0, scheduled)
+        }
+        return highest
+    }
+
+    /// No load has run, and none is expected.
+    var awaitsLoad: Bool {
+        lanes.allSatisfy { lane in
+            lane.state.current.demand == 0 && lane.state.samples.allSatisfy { $0.demand == 0 }
+                && lane.expectedDemand.allSatisfy { $0 == 0 } && lane.scheduled.isEmpty && lane.actions.isEmpty
+        }
+    }
+
+    package var extents: [Scale: Double] { [.demand: highestValue] }
+
     package func draw(on canvas: Canvas, target: ScalersScene?) {
         guard !lanes.isEmpty else { return canvas.placeholder("There are no servers or nodes to scale yet.") }
         ScalerHeader(scene: self).draw(on: canvas)
-        DemandChart(self, target: target).draw(on: canvas)
+        let minTop: Double = canvas.extent(of: .demand, needed: 0)
+        DemandChart(self, target: target, minTop: minTop, layout: canvas.layout).draw(on: canvas)
     }
 
     package var headlines: [Headline] {
@@ -138,7 +162,7 @@ package struct ScalersScene: Scene {
         String(Figure.clock(seconds: Int64(seconds) % 86_400).dropLast(3))
     }
 
-    /// Rounded down, so that "100 %" means all.
+    /// Rounded down, so that "100 %" is only shown for exactly 100 %.
     private static func percent(_ share: Double) -> String {
         "\(Figure.decimal((share * 1_000 + 1e-3).rounded(.down) / 10, places: 1)) %"
     }

@@ -12,7 +12,7 @@ struct HostPlan: Sendable, Equatable {
         var replicaSet: String? { hosts.lazy.compactMap(\.replicaSet).first }
         var shard: String? { hosts.lazy.compactMap(\.shard).first }
         var isEmpty: Bool { hosts.allSatisfy { $0.state == .empty } }
-        /// It has a primary, or a router that answers.
+        /// Whether the group has a primary or a running router.
         var isServing: Bool { hosts.contains { $0.state == .primary || $0.state == .running } }
     }
 

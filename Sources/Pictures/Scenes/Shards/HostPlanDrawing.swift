@@ -3,6 +3,8 @@ import ShardCluster
 import Wording
 
 /// The app, the routers above their config servers, and a frame for each replica set.
+///
+/// The narrow layout has no app, and a row for each group of hosts.
 struct HostPlanDrawing {
     let plan: HostPlan
     let data: ShardingSnapshot
@@ -12,12 +14,21 @@ struct HostPlanDrawing {
     private static let routers = Rect(140, 2, 130, 152)
     private static let config = Rect(0, 204, 310, 94)
     private static let sets = Rect(370, 2, 350, 296)
-    private static let maxSets = 4
     private static let maxChips = 3
+
+    private var maxSets: Int { canvas.pick(4, narrow: 3) }
 
     func draw() {
         let (routers, config) = (plan.group(.router), plan.group(.config))
         let isRouting = routers.isServing
+        let setCount: Int = min(plan.sets.count, maxSets)
+        guard !canvas.isNarrow else {
+            let rows: [Rect] = Rect(16, 2, 335, 228).rows(2 + setCount, gap: 6, maxHeight: 54)
+            link(.bracket(rows[0].left, rows[1].left, x: 3), isUp: isRouting, key: "config-link")
+            drawGroup(routers, in: rows[0], title: "Routers", note: "", ink: .accent)
+            drawGroup(config, in: rows[1], title: "Config", note: config.replicaSet ?? "", ink: .owner(4))
+            return drawSets(in: Array(rows[2...]), from: rows[0].left, isRouting: isRouting)
+        }
         link(.line(Self.app.right, Self.routers.left), isUp: isRouting, key: "app-link")
         let foot = Point(Self.routers.centre.x, Self.config.y)
         link(.line(Self.routers.bottom, foot), isUp: isRouting, key: "config-link")
@@ -25,25 +36,34 @@ struct HostPlanDrawing {
         canvas.group("app") { canvas.node(Self.app, "App") }
         drawGroup(routers, in: Self.routers, title: "Routers", note: "", ink: .accent)
         drawGroup(config, in: Self.config, title: "Config servers", note: config.replicaSet ?? "", ink: .owner(4))
-        drawSets(isRouting: isRouting)
+        let boxes: [Rect] = Self.sets.rows(setCount, gap: setCount > 3 ? 6 : 14, maxHeight: 94)
+        drawSets(in: boxes, from: Self.routers.right, isRouting: isRouting)
     }
 
-    private func drawSets(isRouting: Bool) {
+    private func drawSets(in boxes: [Rect], from start: Point, isRouting: Bool) {
         let sets = plan.sets
-        let boxes = Self.sets.rows(min(sets.count, Self.maxSets), gap: sets.count > 3 ? 6 : 14, maxHeight: 94)
         for (index, box) in boxes.enumerated() {
             let set = sets[index]
-            let start = Self.routers.right
-            let lane = Path.line(start, start.moved(40, 0)) + Path.lane(start.moved(40, 0), box.left)
+            let lane: Path = canvas.pick(
+                Path.line(start, start.moved(40, 0)) + Path.lane(start.moved(40, 0), box.left),
+                narrow: .bracket(start, box.left, x: 3))
             link(lane, isUp: isRouting && set.shard != nil, key: "lane-\(index)")
-            guard index < Self.maxSets - 1 || sets.count == Self.maxSets else {
+            guard index < maxSets - 1 || sets.count == maxSets else {
                 let rest = HostPlan.Group(role: .data, hosts: sets[index...].flatMap(\.hosts))
-                return drawGroup(rest, in: box, title: "\(sets.count - index) more sets", note: "", ink: .dim)
+                return drawGroup(
+                    rest, in: box, title: "\(sets.count - index) more" + canvas.pick(" sets", narrow: ""), note: "",
+                    ink: .dim)
             }
             let shard = data.shards.first { $0.name == set.shard }
-            let held = shard.map { $0.documents > 0 ? "shard, " + counted($0.documents, "document") : "shard" }
+            let held: String? = shard.map {
+                guard $0.documents > 0 else { return "shard" }
+                return canvas.pick(
+                    "shard, " + counted($0.documents, "document"),
+                    narrow: ShardRowsDrawing.count($0.documents) + " docs")
+            }
             drawGroup(
-                set, in: box, title: set.replicaSet ?? "Replica set", note: held ?? "not a shard yet",
+                set, in: box, title: set.replicaSet ?? "Replica set",
+                note: held ?? canvas.pick("not a shard yet", narrow: "not a shard"),
                 ink: .owner(shard?.order ?? index))
         }
     }
@@ -55,15 +75,11 @@ struct HostPlanDrawing {
     private func drawGroup(_ group: HostPlan.Group, in box: Rect, title: String, note: String, ink: Ink) {
         canvas.group("set-" + (group.hosts.first?.host ?? title)) {
             canvas.frame(box, group.isEmpty ? .planned : .normal)
-            let line = box.y + (box.height > 80 ? 18 : 13)
-            let width = note.isEmpty ? box.width - 24 : box.width * 0.42
-            canvas.text(title, at: Point(box.x + 12, line), .bold, group.isEmpty ? .dim : .text, maxWidth: width)
-            canvas.text(
-                note, at: Point(box.maxX - 12, line), .small, anchor: .end, maxWidth: box.width * 0.48, key: "note")
-            let top = 2 * line - box.y - 2
-            let inner = Rect(box.x + 10, top, box.width - 20, box.maxY - top - (box.height > 80 ? 10 : 6))
+            let inner: Rect = drawHeading(title, note, ink: group.isEmpty ? .dim : .text, in: box)
             let count = min(group.hosts.count, Self.maxChips)
-            let chips = group.role == .router ? inner.rows(count, gap: count > 2 ? 3 : 8) : inner.columns(count, gap: 8)
+            let chips: [Rect] =
+                group.role == .router && !canvas.isNarrow
+                ? inner.rows(count, gap: count > 2 ? 3 : 8) : inner.columns(count, gap: canvas.pick(8, narrow: 4))
             for (index, chip) in chips.enumerated() {
                 if index == count - 1, group.hosts.count > count {
                     drawOthers(Array(group.hosts[index...]), in: chip)
@@ -72,6 +88,20 @@ struct HostPlanDrawing {
                 }
             }
         }
+    }
+
+    /// Returns the area that is left for the hosts.
+    private func drawHeading(_ title: String, _ note: String, ink: Ink, in box: Rect) -> Rect {
+        guard !canvas.isNarrow else {
+            canvas.labels(title, note, at: box.left.moved(8, 0), maxWidth: 86)
+            return Rect(box.x + 96, box.y + 4, box.width - 100, box.height - 8)
+        }
+        let line = box.y + (box.height > 80 ? 18 : 13)
+        let width = note.isEmpty ? box.width - 24 : box.width * 0.42
+        canvas.text(title, at: Point(box.x + 12, line), .bold, ink, maxWidth: width)
+        canvas.text(note, at: Point(box.maxX - 12, line), .small, anchor: .end, maxWidth: box.width * 0.48, key: "note")
+        let top = 2 * line - box.y - 2
+        return Rect(box.x + 10, top, box.width - 20, box.maxY - top - (box.height > 80 ? 10 : 6))
     }
 
     private func drawOthers(_ hosts: [HostSnapshot], in box: Rect) {
@@ -96,7 +126,7 @@ struct HostPlanDrawing {
             case .secondary, .running: canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             }
             let lettering: Ink? = host.state == .primary ? .card : host.state == .stopped ? .failure : nil
-            let width = box.width - 8
+            let width: Double = box.width - canvas.pick(8, narrow: 4)
             canvas.text(host.host, at: box.centre.moved(0, -7.5), .bold, lettering, anchor: .middle, maxWidth: width)
             canvas.text(
                 host.word, at: box.centre.moved(0, 8), .small, lettering, anchor: .middle, maxWidth: width, key: "state"

@@ -2,12 +2,12 @@ import LabViews
 import ShardCluster
 import Wording
 
-/// The ranges inside the shards' rows, as wide as their number of documents, and those that are moving.
+/// The chunks inside the shards' rows, as wide as their number of documents, and those that are moving.
 struct RangesDrawing {
     private struct Slot {
         let segment: KeyAxis.Segment
         let box: Rect
-        /// The place that a moving range will take.
+        /// Whether this is the destination slot of a moving chunk.
         let isDestination: Bool
     }
 
@@ -18,11 +18,11 @@ struct RangesDrawing {
     private let wanted: [String: Double]
     /// A task's limit, in documents of one shard.
     private let limit: Double?
-    private let limitText: String
-    /// The documents that fill a row.
+    private let goal: SceneGoal?
+    /// The number of documents that fills a row.
     private let scale: Double
 
-    /// With more ranges than this they have no menus, so that the keyboard gets past them quickly.
+    /// With more chunks than this, chunks have no menus, so that keyboard users can tab past them quickly.
     private static let maxMenus = 20
 
     init(scene: ShardsScene, rows: [ShardRow], target: ShardsScene?, canvas: Canvas) {
@@ -36,11 +36,13 @@ struct RangesDrawing {
         self.wanted = wanted
         let number: SceneGoal? = canvas.goal(for: "documents") ?? canvas.goal(for: "emptiest")
         let share: SceneGoal? = canvas.goal(for: "share")
-        limitText = (number ?? share)?.limitText ?? ""
+        goal = number ?? share
         let marked: Double? = number?.limit ?? share.map { $0.limit / 100 * total }
         limit = marked.flatMap { total > 0 && $0 > 0 && $0.isFinite ? $0 : nil }
-        let largest = Double(scene.data.shards.map(\.documents).max() ?? 0)
-        scale = ChartGrid.roundedUp(max(largest, limit ?? 0, wanted.values.max() ?? 0, 1))
+        let largest: Double = canvas.extent(of: .shardDocuments, needed: scene.maxDocuments)
+        let maxTotal: Double = canvas.extent(of: .totalDocuments, needed: total)
+        let maxLimit: Double = number?.limit ?? (share?.limit ?? 0) / 100 * maxTotal
+        scale = ChartGrid.roundedUp(max(largest, maxTotal > 0 ? maxLimit : 0, wanted.values.max() ?? 0, 1))
     }
 
     func draw() {
@@ -51,11 +53,16 @@ struct RangesDrawing {
             if let axis = scene.data.axis, !axis.isSample {
                 slots += self.slots(of: axis, shard: index, in: row.track)
             } else {
-                drawWhole(index, in: row)
+                canvas.named(scene.names(ofShard: index) + ["chunks"]) { drawWhole(index, in: row) }
             }
         }
-        for slot in slots where slot.segment.move == nil { drawRange(slot.segment, in: slot.box) }
-        for move in scene.data.moves { draw(move, slots.filter { $0.segment.move == move.number }) }
+        for slot in slots where slot.segment.move == nil {
+            canvas.named(scene.names(of: slot.segment)) { drawRange(slot.segment, in: slot.box) }
+        }
+        for move in scene.data.moves {
+            let ends: [String] = scene.names(ofShard: move.from) + scene.names(ofShard: move.to)
+            canvas.named(["chunks", "balancer"] + ends) { draw(move, slots.filter { $0.segment.move == move.number }) }
+        }
         drawGoals()
     }
 
@@ -75,14 +82,14 @@ struct RangesDrawing {
         }
     }
 
-    /// One bar for an unsharded collection, or for too many ranges.
+    /// One bar for an unsharded collection, or for too many chunks.
     private func drawWhole(_ index: Int, in row: ShardRow) {
         let shard = scene.data.shards[index]
         guard shard.documents > 0 else { return }
         var box = row.track
         box.width = max(4, box.width * Double(shard.documents) / scale)
         canvas.rect(box, .solid, scene.ink(ofShard: index), key: "all-" + shard.name)
-        label(shard.chunks > 0 ? counted(shard.chunks, "range") : "everything", in: box, .card)
+        label(shard.chunks > 0 ? counted(shard.chunks, "chunk") : "everything", in: box, .card)
     }
 
     private func drawRange(_ segment: KeyAxis.Segment, in box: Rect, progress: Double? = nil) {
@@ -93,7 +100,7 @@ struct RangesDrawing {
             if progress != nil { canvas.rect(box.inset(-2, -2), .solid, .card, radius: 6) }
             canvas.rect(box, fill, ink, radius: min(4, box.width / 2), key: "r")
             if segment.isJumbo {
-                if box.width > 60, box.height >= 20 {
+                if box.width > 60, box.height >= 20, canvas.isFree(Rect(centre: box.centre, 44, 15)) {
                     canvas.pill("jumbo", at: box.centre, .warning, maxWidth: 56, key: "j")
                 }
             } else if let text = progress.map(Figure.percent) ?? bounds(of: segment) {
@@ -102,7 +109,7 @@ struct RangesDrawing {
         }
         let key = ShardKeyText.id(of: segment)
         guard scene.data.axis?.segments.count ?? 0 <= Self.maxMenus else { return canvas.group(key, shape) }
-        let name = "Range " + ShardKeyText.interval(segment.range)
+        let name = "Chunk " + ShardKeyText.interval(segment.range)
         let owner = scene.data.shards[segment.shard].name
         let description = "\(name) on \(owner), \(counted(segment.documents, "document"))"
         canvas.part(
@@ -114,7 +121,7 @@ struct RangesDrawing {
         guard let axis = scene.data.axis else { return nil }
         if axis.segments.count == 1 { return "all keys" }
         guard axis.isHashed else { return ShardKeyText.shortInterval(segment.range) }
-        return segment.documents == 0 ? "empty range" : "range of hashes"
+        return segment.documents == 0 ? "empty chunk" : "chunk"
     }
 
     private func label(_ text: String, in box: Rect, _ ink: Ink) {
@@ -122,7 +129,7 @@ struct RangesDrawing {
         canvas.textIfFree(text, at: box.centre, .small, ink, anchor: .middle, key: "t")
     }
 
-    /// The range keeps its id on the way, so that the playback carries it to its new place.
+    /// A moving chunk keeps its id, so that the playback animates it to its destination.
     private func draw(_ move: ShardingSnapshot.Move, _ slots: [Slot]) {
         func end(_ shard: Int, isDestination: Bool) -> Rect? {
             if let slot = slots.first(where: { $0.isDestination == isDestination }) {
@@ -141,7 +148,9 @@ struct RangesDrawing {
         let share = 0.15 + 0.7 * move.progress
         var centre = start.toward(control, share: share).toward(control.toward(finish, share: share), share: share)
         centre.x = min(max(centre.x, track.x + 24), track.maxX - 24)
-        drawRange(segment, in: Rect(centre: centre, 48, min(28, track.height + 2)), progress: move.progress)
+        drawRange(
+            segment, in: Rect(centre: centre, 48, min(canvas.pick(28, narrow: 18), track.height + 2)),
+            progress: move.progress)
     }
 
     private func drawGoals() {
@@ -150,19 +159,32 @@ struct RangesDrawing {
             var box = row.track
             box.width *= documents / scale
             let outline = box.inset(-3, -3)
-            // The outline would not be visible where it crosses a range of a similar colour.
+            // The outline would not be visible where it crosses a chunk of a similar colour.
             canvas.rect(Rect(centre: outline.right, 6, box.height), .solid, .card, radius: 0, key: "gap-" + row.name)
             canvas.rect(outline, .dashed, .accent, radius: 6, key: "goal-" + row.name)
         }
     }
 
     private func drawLimit() {
-        guard let limit, let first = rows.first, let last = rows.last else { return }
+        guard let limit, let goal, let last = rows.last else { return }
+        // A goal for the newest shard, such as "25 % are on north", says nothing about the others.
+        let first: ShardRow = goal.label.split(separator: " ").contains(last.name[...]) ? last : rows[0]
         let left = first.track.x + first.track.width * limit / scale
-        let line = Path.line(Point(left, first.box.y - 2), Point(left, last.box.maxY + 3))
-        canvas.stroke(line, .accent, .dashed, key: "limit")
-        canvas.textIfFree(
-            "goal: " + limitText, at: Point(left, last.box.maxY + 11), .small, .accent, anchor: .middle,
-            key: "limit-text")
+        var line = Path.line(Point(left, first.box.y - 2), Point(left, last.box.maxY + 3))
+        if last.isStacked {
+            // The limit line skips the text line of each row.
+            line = rows.filter { $0.box.y >= first.box.y }.reduce(Path()) {
+                $0 + .line(Point(left, $1.track.y - 2), Point(left, $1.box.maxY + 3))
+            }
+        }
+        let text: String = "goal: " + goal.limitText
+        let middle: Double = min(
+            left, canvas.pick(left, narrow: canvas.bounds.maxX - TextStyle.small.width(of: text) / 2 - 1))
+        canvas.named([last.name]) {
+            canvas.stroke(line, .accent, .dashed, key: "limit")
+            canvas.textIfFree(
+                text, at: Point(middle, last.box.maxY + 9.5), .small, .accent, anchor: .middle,
+                key: "limit-text")
+        }
     }
 }

@@ -29,13 +29,13 @@ enum ShardKeyText {
         return low == high || high == "after " + low ? low : "\(low) \u{2013} \(high)"
     }
 
-    /// Uses the upper bound, which stays when the balancer cuts off the lower part of a chunk.
+    /// An id derived from the upper bound, which is unchanged when the balancer splits off the lower part of a chunk.
     static func id(of segment: KeyAxis.Segment) -> String {
         let hash = segment.range.max.key.bytes.reduce(2_166_136_261 as UInt32) { ($0 ^ UInt32($1)) &* 16_777_619 }
         return "r" + String(hash, radix: 36)
     }
 
-    /// Nil if a value is too long, or of a type without a simple literal.
+    /// A bound as shell code; nil if a value is too long or has no simple literal.
     static func code(_ bound: BSONDocument) -> ShellCode? {
         var fields: ShellCode?
         for (name, value) in bound {
@@ -66,7 +66,8 @@ enum ShardKeyText {
     }
 
     private static func shortened(_ text: String) -> String {
-        let start = text.prefix(maxValueLength)
-        return start.endIndex == text.endIndex ? text : start + "\u{2026}"
+        // One character can have any number of combining marks.
+        let start = String(text.unicodeScalars.prefix(4 * maxValueLength)).prefix(maxValueLength)
+        return start.utf8.count == text.utf8.count ? text : start + "\u{2026}"
     }
 }

@@ -9,30 +9,46 @@ struct ShardRequestsDrawing {
     let rows: [ShardRow]
     let canvas: Canvas
 
-    private static let app = Rect(0, 76, 100, 52)
-    private static let router = Rect(134, 76, 82, 52)
-    private static let balancer = Rect(0, 178, 216, 26)
+    private var app: Rect { canvas.pick(Rect(0, 76, 100, 52), narrow: Rect(0, 20, 88, 37)) }
+    private var router: Rect { canvas.pick(Rect(134, 76, 82, 52), narrow: Rect(0, 76, 88, 37)) }
+    private var balancer: Rect { canvas.pick(Rect(0, 178, 216, 26), narrow: Rect(0, 132, 88, 37)) }
 
     func draw() {
-        drawTitle()
-        for row in rows { drawLane(to: row) }
-        drawApp()
-        drawRouter()
-        if let query = scene.data.axis?.query {
-            let text = "find " + ShardKeyText.document(query.filter)
-            canvas.paragraph(text, at: Point(0, 144), .small, .accent, width: 224, maxLines: 2)
-        }
+        canvas.named(["collection"], drawTitle)
+        for row in rows { canvas.named(["router", row.name]) { drawLane(to: row) } }
+        canvas.named(["app", "clients"], drawApp)
+        canvas.named(["router"], drawRouter)
+        drawQuery()
         if !scene.data.shards.isEmpty { drawBalancer() }
     }
 
     private func drawTitle() {
         guard let namespace = scene.data.namespace else { return }
         let key = scene.data.axis.map { "key " + ShardKeyText.document($0.key) } ?? "not sharded"
-        canvas.group("collection") { canvas.labels(namespace.text, key, at: Point(0, 18), maxWidth: 232) }
+        canvas.group("collection") {
+            guard canvas.isNarrow else { return canvas.labels(namespace.text, key, at: Point(0, 18), maxWidth: 232) }
+            // A query replaces the collection's name.
+            let hasQuery: Bool = scene.data.axis?.query != nil
+            let name: Rect = canvas.text(
+                hasQuery ? "" : namespace.text, at: Point(0, 7), .bold, maxWidth: 150, key: "title")
+            let left: Double = hasQuery ? 0 : name.maxX + 6
+            canvas.text(key, at: Point(left, 7), .small, maxWidth: hasQuery ? 176 : 352 - left, key: "detail")
+        }
+    }
+
+    private func drawQuery() {
+        guard let query = scene.data.axis?.query else { return }
+        let text = "find " + ShardKeyText.document(query.filter)
+        if canvas.isNarrow {
+            let room: Double = canvas.bounds.maxX - (canvas.texts.first?.box.maxX ?? 0) - 8
+            canvas.text(text, at: Point(canvas.bounds.maxX, 7), .small, .accent, anchor: .end, maxWidth: room)
+        } else {
+            canvas.paragraph(text, at: Point(0, 144), .small, .accent, width: 224, maxLines: 2)
+        }
     }
 
     private func drawLane(to row: ShardRow) {
-        let lane = Path.lane(Self.router.right, row.box.left)
+        let lane = Path.lane(router.right, row.box.left)
         let isAsked = scene.data.axis?.query?.shards.contains(where: row.shards.contains) == true
         canvas.group("lane-" + row.name) {
             canvas.stroke(
@@ -49,7 +65,7 @@ struct ShardRequestsDrawing {
     }
 
     private func drawApp() {
-        let link = Path.line(Self.app.right, Self.router.left)
+        let link: Path = canvas.pick(.line(app.right, router.left), narrow: .line(app.bottom, router.top))
         let isAsking = scene.data.axis?.query != nil
         canvas.stroke(link, isAsking ? .accent : .rule, width: isAsking ? 2.5 : 1.5, key: "link")
         if scene.hottest != nil { canvas.flow(link, spacing: 12, key: "requests") }
@@ -58,8 +74,8 @@ struct ShardRequestsDrawing {
         canvas.part("app", name: "load", label: "App, \(detail)", commands: scene.appCommands) {
             let clients = scene.load?.clients ?? 0
             canvas.node(
-                Self.app, clients > 1 ? "\(clients) clients" : "App", detail, border: isFailing ? .failure : .rule)
-            if isFailing { canvas.failureMark(at: Point(Self.app.maxX - 3, Self.app.y + 4), radius: 7) }
+                app, clients > 1 ? "\(clients) clients" : "App", detail, border: isFailing ? .failure : .rule)
+            if isFailing { canvas.failureMark(at: Point(app.maxX - 3, app.y + 4), radius: 7) }
         }
     }
 
@@ -81,7 +97,7 @@ struct ShardRequestsDrawing {
         let commands = isUp ? [SceneCommand("Show the cluster's status", "sh.status()")] : []
         canvas.part("router", name: "mongos", label: "Router \(detail)", commands: commands) {
             canvas.node(
-                Self.router, "Router", detail, border: isDown ? .failure : isUp ? .rule : .dim,
+                router, "Router", detail, border: isDown ? .failure : isUp ? .rule : .dim,
                 fill: isUp ? .outline : .dashed)
         }
     }
@@ -90,17 +106,23 @@ struct ShardRequestsDrawing {
         let (word, ink): (String, Ink) =
             switch scene.data.balancer {
             case .off: ("off", .warning)
-            case .offForCollection: ("disabled here", .warning)
+            case .offForCollection: (canvas.pick("disabled here", narrow: "disabled"), .warning)
             case .idle: ("idle", .dim)
             case .working where scene.stalledShard != nil: ("stalled", .warning)
             case .working:
-                (scene.data.moves.isEmpty && !scene.data.hasJustMoved ? "has work" : "moving ranges", .accent)
+                (
+                    scene.data.moves.isEmpty && !scene.data.hasJustMoved
+                        ? "has work" : canvas.pick("moving chunks", narrow: "moving"), .accent
+                )
             }
-        let box = Self.balancer
+        let box = balancer
         canvas.part("balancer", label: "Balancer, \(word)", commands: scene.balancerCommands) {
             canvas.rect(box, .wash, ink, radius: 13, key: "box")
+            guard !canvas.isNarrow else {
+                return canvas.labels("Balancer", word, at: box.centre, detailInk: ink, anchor: .middle, maxWidth: 84)
+            }
             canvas.circle(box.left.moved(15, 0), radius: 4, ink == .accent ? .solid : .outline, ink, key: "lamp")
-            canvas.text("Balancer", at: box.left.moved(27, 0), .bold, maxWidth: 70)
+            canvas.text("Balancer", at: box.left.moved(27, 0), .bold, maxWidth: 70, key: "title")
             canvas.text(word, at: box.right.moved(-13, 0), .small, ink, anchor: .end, maxWidth: 104, key: "state")
         }
     }

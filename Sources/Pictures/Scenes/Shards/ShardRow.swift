@@ -1,7 +1,7 @@
 import CloudPlatform
 import ShardCluster
 
-/// One row of the scene, with its place.
+/// One row of the scene, with its position.
 struct ShardRow {
     enum Content: Equatable {
         /// An index into the snapshot's shards.
@@ -9,18 +9,18 @@ struct ShardRow {
         /// Atlas is provisioning it.
         case starting
         case planned
-        /// Only the solution has it.
+        /// A shard that exists only after the step's solution.
         case goal
-        /// The shards for which there is no room.
+        /// The shards that do not get a row of their own.
         case others([Int])
     }
 
     let name: String
     let content: Content
     var box = Rect(0, 0, 0, 0)
-
-    static let area = Rect(272, 0, 448, 204)
-    private static let maxRows = 8
+    /// Whether a line of text goes below its chunks.
+    var hasFootnote: Bool = false
+    var layout: SceneLayout = .wide
 
     var shards: [Int] {
         switch content {
@@ -31,15 +31,22 @@ struct ShardRow {
     }
 
     /// Whether there is room for two lines of text.
-    var isTall: Bool { box.height >= 38 }
+    var isTall: Bool { box.height >= layout.pick(38, narrow: 33) }
 
-    /// Where the ranges are drawn.
+    /// Whether the texts are in one line above the chunks, instead of on both sides of them.
+    var isStacked: Bool { layout == .narrow && isTall }
+
+    /// Where the chunks are drawn.
     var track: Rect {
+        if isStacked { return Rect(box.x + 6, box.y + 19, box.width - 12, box.height - (hasFootnote ? 37 : 23)) }
+        if layout == .narrow { return Rect(box.x + 80, box.y + 4, box.width - 158, box.height - 8) }
+        if hasFootnote { return Rect(box.x + 102, box.y + 5, box.width - 188, min(32, box.height - 23)) }
         let height = min(32, box.height - (isTall ? 16 : 8))
         return Rect(box.x + 102, box.centre.y - height / 2, box.width - 188, height)
     }
 
-    static func all(of scene: ShardsScene, target: ShardsScene?) -> [ShardRow] {
+    static func all(of scene: ShardsScene, target: ShardsScene?, layout: SceneLayout) -> [ShardRow] {
+        let maxRows: Int = layout.pick(8, narrow: 6)
         var future = (scene.atlas?.pending ?? []).map { ShardRow(name: $0, content: .starting) }
         let wanted = target?.data.shards.map(\.name) ?? []
         var known = Set(scene.data.shards.map(\.name) + future.map(\.name))
@@ -48,8 +55,15 @@ struct ShardRow {
         }
         future = Array(future.prefix(max(2, maxRows - scene.data.shards.count)))
         var rows = present(in: scene, room: maxRows - future.count) + future
-        let boxes = area.rows(rows.count, gap: rows.count <= 3 ? 14 : rows.count == 4 ? 10 : 5, maxHeight: 64)
-        for index in rows.indices { rows[index].box = boxes[index] }
+        let area: Rect = layout.pick(Rect(272, 0, 448, 204), narrow: Rect(110, 20, 242, 149))
+        let gap: Double = layout.pick(rows.count <= 3 ? 14 : rows.count == 4 ? 10 : 5, narrow: rows.count <= 3 ? 6 : 4)
+        let boxes = area.rows(rows.count, gap: gap, maxHeight: 64)
+        for index in rows.indices {
+            rows[index].box = boxes[index]
+            rows[index].layout = layout
+            rows[index].hasFootnote =
+                boxes[index].height >= layout.pick(34, narrow: 44) && scene.unsharded[rows[index].name] != nil
+        }
         return rows
     }
 

@@ -14,7 +14,9 @@ struct ShardRowsDrawing {
     func draw() {
         for row in rows {
             switch row.content {
-            case .shard(let index): drawShard(index, in: row)
+            case .shard(let index):
+                let zones: [String] = scene.data.shards[index].zones.isEmpty ? [] : ["zones"]
+                canvas.named(scene.names(ofShard: index) + zones) { drawShard(index, in: row) }
             case .others(let indexes): drawOthers(indexes, in: row)
             case .starting: drawFuture(row, "starting")
             case .planned: drawFuture(row, "not added yet")
@@ -38,8 +40,33 @@ struct ShardRowsDrawing {
                 canvas.frame(row.box, shard.hasPrimary ? .normal : .down)
             }
             let usual = shard.zones.isEmpty ? size : "zone " + shard.zones.joined(separator: ", ")
-            drawName(row, state?.word ?? usual, state?.ink ?? .dim)
-            drawCount(row, state: state)
+            if row.isStacked {
+                let isHidden: Bool = !row.hasFootnote && shard.documents + shard.chunks > 0
+                let rest: String? = isHidden ? scene.unsharded[shard.name]?.shortLabel : nil
+                drawHeading(row, state: state, usual: rest ?? usual)
+            } else {
+                drawName(row, state?.word ?? usual, state?.ink ?? .dim)
+                drawCount(row, state: state)
+            }
+            drawUnsharded(of: shard, in: row)
+        }
+    }
+
+    private func drawUnsharded(of shard: ShardingSnapshot.Holder, in row: ShardRow) {
+        guard let rest = scene.unsharded[shard.name], row.hasFootnote || shard.documents + shard.chunks == 0 else {
+            return
+        }
+        let isAlone: Bool = shard.documents + shard.chunks == 0
+        let middle: Double = row.box.centre.y + (row.isStacked ? 8 : 0)
+        let height: Double = isAlone ? min(24, row.box.height - (row.isStacked ? 20 : 4)) : 14
+        let centre = Point(row.track.x, isAlone ? middle : row.box.maxY - 9.5)
+        let width: Double = min(TextStyle.small.width(of: rest.label), row.track.width - 12)
+        let ink: Ink = shard.isDraining ? .warning : .text
+        canvas.named(["databases"]) {
+            let box = Rect(centre: centre.moved(width / 2 + 5, 0), width + 10, height)
+            canvas.rect(
+                box, shard.isDraining ? .tinted : .outline, shard.isDraining ? ink : .rule, key: "unsharded-box")
+            canvas.text(rest.label, at: centre.moved(5, 0), .small, ink, maxWidth: width, key: "unsharded")
         }
     }
 
@@ -76,27 +103,59 @@ struct ShardRowsDrawing {
             } else {
                 canvas.frame(row.box, row.content == .starting ? .starting : .planned)
             }
-            canvas.text(row.name, at: row.box.left.moved(14, 0), .bold, ink, maxWidth: 84, key: "title")
+            canvas.text(
+                row.name, at: row.box.left.moved(canvas.pick(14, narrow: 7), 0), .bold, ink, maxWidth: 84, key: "title")
             canvas.text(word, at: row.box.right.moved(-12, 0), .small, ink, anchor: .end, maxWidth: 110)
         }
     }
 
     private func drawName(_ row: ShardRow, _ detail: String, _ ink: Ink) {
-        canvas.labels(row.name, row.isTall ? detail : "", at: row.box.left.moved(14, 0), detailInk: ink, maxWidth: 84)
+        let start: Point = row.box.left.moved(canvas.pick(14, narrow: 7), 0)
+        canvas.labels(
+            row.name, row.isTall ? detail : "", at: start, detailInk: ink, maxWidth: canvas.pick(84, narrow: 70))
     }
 
-    /// A flat row has no second line, so its state takes the place of its documents.
+    /// The name, the state and the documents in one line.
+    private func drawHeading(_ row: ShardRow, state: (word: String, ink: Ink)?, usual: String) {
+        let (track, y): (Rect, Double) = (row.track, row.box.y + 10)
+        let name: Rect = canvas.text(row.name, at: Point(track.x + 1, y), .bold, maxWidth: 84, key: "title")
+        let new: Int = newDocuments(in: row)
+        let detail: Rect = canvas.text(
+            state?.word ?? (new > 0 ? "+\(Self.count(new)) new" : usual), at: name.right.moved(5, 0), .small,
+            state?.ink ?? (new > 0 ? .accent : .dim), maxWidth: 82, key: "detail")
+        let room: Double = track.maxX - detail.maxX - 5
+        let full: String = "\(documents(in: row)) \(countedCollection ?? "docs")"
+        canvas.text(
+            TextStyle.small.width(of: full) <= room ? full : documents(in: row), at: Point(track.maxX - 1, y), .small,
+            .text, anchor: .end, maxWidth: room, key: "n")
+    }
+
+    private func documents(in row: ShardRow) -> String {
+        Self.count(row.shards.reduce(0) { $0 + scene.data.shards[$1].documents })
+    }
+
+    private func newDocuments(in row: ShardRow) -> Int {
+        scene.data.axis?.inserted.map { inserted in row.shards.reduce(0) { $0 + inserted[$1] } } ?? 0
+    }
+
+    /// The unit for a count, such as "in orders". If the shard has other collections, "0 documents" would be wrong.
+    private var countedCollection: String? {
+        scene.unsharded.isEmpty ? nil : scene.data.namespace.map { "in \($0.collection)" }
+    }
+
+    /// A flat row has no second line, so its state replaces its document count.
     private func drawCount(_ row: ShardRow, state: (word: String, ink: Ink)?) {
-        let point = row.box.right.moved(-11, 0)
-        let documents = Self.count(row.shards.reduce(0) { $0 + scene.data.shards[$1].documents })
+        let point = row.box.right.moved(canvas.pick(-11, narrow: -6), 0)
+        let documents: String = documents(in: row)
         guard row.isTall else {
             canvas.text(state?.word ?? documents, at: point, .small, state?.ink, anchor: .end, maxWidth: 73, key: "n")
             return
         }
-        let new = scene.data.axis?.inserted.map { inserted in row.shards.reduce(0) { $0 + inserted[$1] } } ?? 0
+        let unit: String = TextStyle.small.fitting(countedCollection ?? "documents", in: 73)
+        let new: Int = newDocuments(in: row)
         canvas.text(documents, at: point.moved(0, -8), .body, anchor: .end, maxWidth: 73, key: "n")
         canvas.text(
-            new > 0 ? "+\(Self.count(new)) new" : "documents", at: point.moved(0, 8.5), .small,
+            new > 0 ? "+\(Self.count(new)) new" : unit, at: point.moved(0, 8.5), .small,
             new > 0 ? .accent : .dim,
             anchor: .end, maxWidth: 80, key: "unit")
     }

@@ -23,7 +23,7 @@ extension ShardsScene {
 
     func commands(for segment: KeyAxis.Segment) -> [SceneCommand] {
         guard let namespace = data.namespace?.text else { return [] }
-        let list = SceneCommand("List all ranges", "cluster.chunks(\(namespace))")
+        let list = SceneCommand("List all chunks", "cluster.chunks(\(namespace))")
         guard segment.move == nil, let low = ShardKeyText.code(segment.range.min.document) else { return [list] }
         let others = data.shards.indices.filter { $0 != segment.shard && !data.shards[$0].isDraining }
         let emptiest = others.sorted { data.shards[$0].documents < data.shards[$1].documents }
@@ -43,7 +43,7 @@ extension ShardsScene {
                 count,
             ]
         }
-        return [SceneCommand("List all ranges", "cluster.chunks(\(namespace))"), count]
+        return [SceneCommand("List all chunks", "cluster.chunks(\(namespace))"), count]
     }
 
     var appCommands: [SceneCommand] {

@@ -21,16 +21,16 @@ extension ShardsScene {
     private func failures(since earlier: ShardsScene) -> [SceneEvent] {
         var sentences: [String] = []
         for shard in data.shards where !shard.hasPrimary && earlier.shard(named: shard.name)?.hasPrimary == true {
-            sentences.append("\(shard.name) has lost its primary, so writes to its ranges wait or fail.")
+            sentences.append("\(shard.name) has lost its primary, so writes to its chunks wait or fail.")
         }
         if let move = data.lastMove, let error = move.error, move.number != earlier.data.lastMove?.number {
             let cause =
                 error == "ChunkTooBig"
-                ? "A range is too large to move (\(error))" : "A move failed with \(error)"
-            sentences.append("\(cause), so \(data.shards[move.from].name) keeps the range.")
+                ? "A chunk is too large to move (\(error))" : "A move failed with \(error)"
+            sentences.append("\(cause), so \(data.shards[move.from].name) keeps the chunk.")
         }
         if let load, load.failedBatches > 0, earlier.load?.failedBatches == 0 {
-            sentences.append("A batch of the app has failed. load.errors() shows why.")
+            sentences.append("One of the app's batches has failed. load.errors() shows why.")
         }
         return sentences.map { SceneEvent($0, isFailure: true) }
     }
@@ -43,7 +43,7 @@ extension ShardsScene {
         }
         return data.shards.compactMap { shard in
             guard let before = earlier.shard(named: shard.name) else {
-                return "\(shard.name) has joined. It gets no requests until it owns a range."
+                return "\(shard.name) has joined. It gets no requests until it owns a chunk."
             }
             return shard.hasPrimary && !before.hasPrimary ? "\(shard.name) has a primary again." : nil
         }
@@ -55,13 +55,13 @@ extension ShardsScene {
         }
         guard let axis = data.axis, axis.key != earlier.data.axis?.key else { return nil }
         let key = ShardKeyText.document(axis.key)
-        if earlier.data.axis != nil { return "The collection now has the key \(key), and new ranges." }
+        if earlier.data.axis != nil { return "The collection now has the key \(key), and new chunks." }
         return axis.segments.count == 1
-            ? "The collection is sharded by \(key). It starts as one range on one shard."
-            : "The collection is sharded by \(key), in \(counted(axis.segments.count, "range"))."
+            ? "The collection is sharded by \(key). It starts as one chunk on one shard."
+            : "The collection is sharded by \(key), in \(counted(axis.segments.count, "chunk"))."
     }
 
-    /// A shard's first range is followed from start to end. Of the later ones, only some are mentioned.
+    /// Reports the start, middle and end of a shard's first incoming migration, and only some of the later ones.
     private func moveEvent(since earlier: ShardsScene) -> String? {
         for move in data.moves {
             let owned = data.shards[move.to].chunks
@@ -70,21 +70,21 @@ extension ShardsScene {
                 continue
             }
             if owned == 0, before.progress < 0.5, move.progress >= 0.5 {
-                return "While the range is being copied, \(data.shards[move.from].name) still serves it."
+                return "While the chunk is being copied, \(data.shards[move.from].name) still serves it."
             }
         }
         if let move = data.lastMove, move.error == nil, move.number != earlier.data.lastMove?.number {
             let (from, to) = (data.shards[move.from], data.shards[move.to])
-            if to.chunks == 1 { return "\(to.name) now owns its first range, and the router sends those keys there." }
+            if to.chunks == 1 { return "\(to.name) now owns its first chunk, and the router sends those keys there." }
             let wasSeen = earlier.data.moves.contains { $0.number == move.number }
             if !wasSeen, Self.isMentioned(rangeAfter: to.chunks - 1, move) {
                 return move.reason == .zoneViolation
-                    ? "A range has moved to \(to.name), which is in the range's zone."
-                    : "A range has moved from \(from.name) to \(to.name)."
+                    ? "A chunk has moved to \(to.name), which is in the chunk's zone."
+                    : "A chunk has moved from \(from.name) to \(to.name)."
             }
         }
         let hasFinished = earlier.data.balancer == .working && data.balancer == .idle && !isLoaded
-        return hasFinished && earlier.data.resharding == nil ? "The balancer has stopped moving ranges." : nil
+        return hasFinished && earlier.data.resharding == nil ? "The balancer has stopped moving chunks." : nil
     }
 
     private static func isMentioned(rangeAfter owned: Int, _ move: ShardingSnapshot.Move) -> Bool {

@@ -20,24 +20,25 @@ extension ShardsScene {
             return load?.isFailing == true ? "The app's batches are failing. load.errors() shows why." : nil
         }
         return down.count == 1
-            ? "\(first) has no primary, so writes to its ranges wait or fail."
-            : "\(down.count) shards have no primary, so writes to their ranges wait or fail."
+            ? "\(first) has no primary, so writes to its chunks wait or fail."
+            : "\(down.count) shards have no primary, so writes to their chunks wait or fail."
     }
 
-    /// What the shell has just sent.
+    /// Describes the shell's latest insert or query.
     var request: String? {
         var sentences: [String] = []
         if let inserted = data.axis?.inserted, let hottest {
             let (total, shards) = (inserted.reduce(0, +), inserted.count { $0 > 0 })
             let documents = "\(ShardRowsDrawing.count(total)) new documents"
             let subject = total == 1 ? "The new document" : shards == 1 ? "All " + documents : documents
-            let owner = hottest.name + (data.axis?.segments.count == 1 ? ", which has the only range" : "")
+            let owner = hottest.name + (data.axis?.segments.count == 1 ? ", which has the only chunk" : "")
             sentences.append("\(subject) went to \(shards == 1 ? owner : "\(shards) shards").")
         }
         if let asked = data.axis?.query?.shards, let first = asked.first {
-            let all = asked.count == data.shards.count ? "all " : ""
-            let shards = asked.count == 1 ? "only \(data.shards[first].name)" : "\(all)\(asked.count) shards"
-            sentences.append("The query went to \(shards).")
+            let all: String = asked.count == 2 ? "both" : "all \(asked.count)"
+            let several: String = asked.count == data.shards.count ? all : "\(asked.count)"
+            let shards = asked.count == 1 ? "only to \(data.shards[first].name)" : "to \(several) shards"
+            sentences.append("The query went \(shards).")
         }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
@@ -46,19 +47,19 @@ extension ShardsScene {
         if let change = data.resharding {
             return "The collection is being copied with the key \(ShardKeyText.document(change.key))."
         }
-        if data.moves.count > 1 { return "\(data.moves.count) ranges are moving between different pairs of shards." }
+        if data.moves.count > 1 { return "\(data.moves.count) chunks are moving between different pairs of shards." }
         if let move = data.moves.first { return sentence(for: move) }
         if data.hasJustMoved, let move = data.lastMove, move.error == nil {
-            return "A range has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
+            return "A chunk has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }
         if let name = atlas?.pending.first { return "Atlas is starting the servers of \(name)." }
         if let shard = stalledShard {
-            return "Draining \(shard.name) has stalled: only jumbo ranges are left, and the balancer skips them."
+            return "Draining \(shard.name) has stalled: only jumbo chunks are left, and the balancer skips them."
         }
-        return data.balancer == .working ? "The balancer has ranges to move, and starts in its next round." : nil
+        return data.balancer == .working ? "The balancer has chunks to move, and starts in its next round." : nil
     }
 
-    /// A draining shard that has only jumbo ranges left, while the balancer moves nothing else.
+    /// A draining shard that has only jumbo chunks left, while the balancer moves nothing else.
     var stalledShard: ShardingSnapshot.Holder? {
         guard data.balancer == .working, data.moves.isEmpty, let segments = data.axis?.segments else { return nil }
         let draining = segments.filter { data.shards[$0.shard].isDraining }
@@ -72,12 +73,15 @@ extension ShardsScene {
         let owners = data.shards.filter { data.axis == nil ? $0.documents > 0 : $0.chunks > 0 }
         guard let first = owners.first else { return "\(name) is not sharded yet, so one shard would get all of it." }
         if data.axis == nil { return "\(name) is not sharded, so \(first.name) holds all of it." }
+        for shard in data.shards where shard.isDraining && shard.chunks == 0 {
+            if let rest = unsharded[shard.name] { return "\(shard.name) has no chunks of \(name), but \(rest.clause)." }
+        }
         if owners.count == 1 { return "All keys of \(name) belong to \(first.name), so it gets every insert." }
         if let hottest, hottest.share == 1, Set(sampledOwners).count <= 1 {
             return "All new keys belong to \(hottest.name), so it gets every insert."
         }
         if let jumbo = data.axis?.segments.first(where: \.isJumbo) {
-            return "\(data.shards[jumbo.shard].name) has a jumbo range, which the balancer can neither split nor move."
+            return "\(data.shards[jumbo.shard].name) has a jumbo chunk, which the balancer can neither split nor move."
         }
         return isLoaded
             ? "The router sends each new document to the shard that owns its key."
@@ -86,13 +90,13 @@ extension ShardsScene {
 
     func sentence(for move: ShardingSnapshot.Move) -> String {
         let (from, to) = (data.shards[move.from], data.shards[move.to])
-        let start = "A range moves to \(to.name)"
+        let start = "A chunk moves to \(to.name)"
         switch move.reason {
         case .chunksImbalance where from.bytes > to.bytes:
             return "\(start), because \(from.name) holds \(Figure.bytes(from.bytes - to.bytes)) more."
-        case .zoneViolation: return "\(start), because \(from.name) is not in the range's zone."
+        case .zoneViolation: return "\(start), because \(from.name) is not in the chunk's zone."
         case .draining: return "\(start), because \(from.name) is being removed."
-        case .chunksImbalance, nil: return "A range moves from \(from.name) to \(to.name)."
+        case .chunksImbalance, nil: return "A chunk moves from \(from.name) to \(to.name)."
         }
     }
 
@@ -128,7 +132,7 @@ extension ShardsScene {
             }
         }
         return load.lastBatchSeconds.map {
-            Level("Time of a batch", $0, unit: "s", isFailing: load.isFailing, measure: "batchTime")
+            Level("Batch latency", $0, unit: "s", isFailing: load.isFailing, measure: "batchTime")
         }
     }
 
@@ -137,16 +141,16 @@ extension ShardsScene {
         let future = (atlas?.pending ?? []).map { ($0, "starting") } + planned.map { ($0, "not added yet") }
         let rows = data.shards.indices.map(tableRow) + future.map { [$0.0, $0.1, "0", "0", "0 B", "0"] }
         let title = data.namespace.map { "Shards of \($0.text)" } ?? "Shards"
-        let shards = SceneTable(title, columns: ["shard", "state", "ranges", "documents", "size", "new"], rows: rows)
+        let shards = SceneTable(title, columns: ["shard", "state", "chunks", "documents", "size", "new"], rows: rows)
         guard let axis = data.axis, !axis.isSample else { return [shards] }
-        let ranges = axis.segments.map { segment -> [String] in
+        let chunks = axis.segments.map { segment -> [String] in
             let destination = data.moves.first { $0.number == segment.move }.map { data.shards[$0.to].name }
             let note = destination.map { ", moving to \($0)" } ?? (segment.isJumbo ? ", jumbo" : "")
             return [
                 ShardKeyText.interval(segment.range), data.shards[segment.shard].name + note, "\(segment.documents)",
             ]
         }
-        return [shards, SceneTable("Ranges", columns: ["keys", "shard", "documents"], rows: ranges)]
+        return [shards, SceneTable("Chunks", columns: ["keys", "shard", "documents"], rows: chunks)]
     }
 
     private func tableRow(_ index: Int) -> [String] {
@@ -154,6 +158,7 @@ extension ShardsScene {
         var states = [!shard.hasPrimary ? "no primary" : shard.isDraining ? "draining" : "up"]
         if data.axis?.query?.shards.contains(index) == true { states.append("queried") }
         if let share = utilisation[shard.name] { states.append("\(Figure.percent(min(share, 1))) busy") }
+        if let rest = unsharded[shard.name] { states.append(rest.label) }
         states += shard.zones.map { "zone " + $0 }
         return [
             shard.name, states.joined(separator: ", "), "\(shard.chunks)", "\(shard.documents)",

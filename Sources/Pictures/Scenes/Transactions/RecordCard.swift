@@ -57,10 +57,11 @@ struct RecordCard {
     static func draw(_ cards: [RecordCard], in area: Rect, on canvas: Canvas) {
         let locked = cards.indices.filter { cards[$0].state == .locked }
         let shown = (cards.indices.filter { !locked.contains($0) } + locked).suffix(maxCards).sorted()
-        for (index, box) in zip(shown, area.inset(0, 16).rows(shown.count, gap: 12, maxHeight: 88)) {
-            cards[index].draw(in: box, on: canvas)
-        }
-        guard cards.count > shown.count else { return }
+        let boxes: [Rect] = canvas.pick(
+            area.inset(0, 16).rows(shown.count, gap: 12, maxHeight: 88),
+            narrow: area.columns(shown.count, gap: 4, maxWidth: 200))
+        for (index, box) in zip(shown, boxes) { cards[index].draw(in: box, on: canvas) }
+        guard cards.count > shown.count, !canvas.isNarrow else { return }
         canvas.text(
             "\(cards.count - shown.count) more", at: area.bottom.moved(0, -7), .small, anchor: .middle,
             maxWidth: area.width)
@@ -70,13 +71,24 @@ struct RecordCard {
         let ink: Ink = state == .locked ? .warning : state == .committed ? .good : .dim
         canvas.part(title, label: "\(title), \(summary)", commands: commands) {
             canvas.rect(box, .wash, ink, radius: 10, key: "box")
-            let inner = box.inset(11, 0)
-            canvas.text(title, at: Point(inner.x, box.y + 15), .bold, maxWidth: inner.width - 16)
-            let place = owner.isEmpty ? "on \(shard)" : "\(owner), on \(shard)"
-            canvas.text(place, at: Point(inner.x, box.y + 31), .small, maxWidth: inner.width)
-            if state == .locked { drawLock(at: Point(inner.maxX - 6, box.y + 17), on: canvas) }
+            let inner = box.inset(canvas.pick(11, narrow: 6), 0)
+            let top: Double = box.y + canvas.pick(15, narrow: 9.5)
+            let name: Rect = canvas.text(title, at: Point(inner.x, top), .bold, maxWidth: inner.width - 16)
+            if canvas.isNarrow {
+                let room: Double = inner.maxX - name.maxX - 20
+                if TextStyle.small.width(of: owner) <= room {
+                    canvas.text(owner, at: name.right.moved(4, 0), .small, maxWidth: room)
+                }
+            } else {
+                let place = owner.isEmpty ? "on \(shard)" : "\(owner), on \(shard)"
+                canvas.text(place, at: Point(inner.x, box.y + 31), .small, maxWidth: inner.width)
+            }
+            if state == .locked { drawLock(at: Point(inner.maxX - 6, top + 2), on: canvas) }
+            let pitch: Double = canvas.pick(18, narrow: 15.4)
             for (row, line) in lines.enumerated() {
-                let y: Double = box.maxY - 32 + Double(row) * 18 + (lines.count == 1 ? 9 : 0)
+                let y: Double =
+                    canvas.pick(box.maxY - 32, narrow: top + pitch) + (Double(row) + (lines.count == 1 ? 0.5 : 0))
+                    * pitch
                 let value = canvas.text(
                     line.value, at: Point(inner.maxX, y), .bold, state == .idle ? .text : ink, anchor: .end,
                     maxWidth: inner.width - 48)

@@ -11,15 +11,14 @@ struct SequenceDiagram {
     private let lanes: [Lane]
     private let columns: [Rect]
     private let rows: [SequenceRow]
-    /// The rows before this one do not fit.
+    /// The index of the first row that is drawn; earlier rows do not fit.
     private let first: Int
     private let hiddenShards: Int
+    /// The y at which the messages begin.
+    private let top: Double
 
-    private static let maxSessions = 3
-    private static let maxShards = 3
-    private static let top = 40.0
-
-    init(_ snapshot: TransactionsSnapshot, planned: [String], in area: Rect) {
+    init(_ snapshot: TransactionsSnapshot, planned: [String], in area: Rect, layout: SceneLayout) {
+        let top: Double = layout.pick(40, narrow: 33)
         let all = snapshot.sequenceRows
         var sessions: [String] = []
         var shards = Set(snapshot.records.map(\.shard))
@@ -27,19 +26,22 @@ struct SequenceDiagram {
             if case .session(let name) = lane, !sessions.contains(name) { sessions.append(name) }
             if case .shard(let shard) = lane { shards.insert(shard) }
         }
-        // A learner may use other names than the step's.
+        // Show the step's session names, unless the learner has used other names.
         if sessions.allSatisfy(planned.contains) { sessions = planned }
         if shards.isEmpty { shards = Set(snapshot.presentShards.prefix(2)) }
         let stuck: [ShardID] = snapshot.open.flatMap(\.unreached)
         let ordered = shards.sorted()
-        let shown = (ordered.filter(stuck.contains) + ordered.filter { !stuck.contains($0) }).prefix(Self.maxShards)
+        let maxSessions: Int = layout.pick(3, narrow: 2)
+        let maxShards: Int = layout.pick(3, narrow: sessions.count > 1 ? 2 : 3)
+        let shown = (ordered.filter(stuck.contains) + ordered.filter { !stuck.contains($0) }).prefix(maxShards)
         let lanes: [Lane] =
-            (sessions.isEmpty ? ["session"] : sessions).suffix(Self.maxSessions).map(Lane.session)
+            (sessions.isEmpty ? ["session"] : sessions).suffix(maxSessions).map(Lane.session)
             + (shards.count > 1 ? [.coordinator] : []) + shown.sorted().map(Lane.shard)
         let rows = all.filter { $0.lanes.allSatisfy(lanes.contains) }
-        var first = Self.firstFitting(rows, in: area.maxY - Self.top)
-        if first > 0 { first = Self.firstFitting(rows, in: area.maxY - Self.top - 18) }
+        var first = Self.firstFitting(rows, in: area.maxY - top)
+        if first > 0 { first = Self.firstFitting(rows, in: area.maxY - top - 18) }
         (self.snapshot, self.area, self.lanes, self.rows, self.first) = (snapshot, area, lanes, rows, first)
+        self.top = top
         columns = area.columns(lanes.count, gap: 0)
         hiddenShards = shards.count - shown.count
     }
@@ -57,8 +59,8 @@ struct SequenceDiagram {
 
     func draw(on canvas: Canvas) {
         for (lane, column) in zip(lanes, columns) { drawHead(of: lane, in: column, on: canvas) }
-        var y: Double = Self.top + (first > 0 ? 18 : 0)
-        // Rows that do not fit lie at the top, where their locks begin.
+        var y: Double = top + (first > 0 ? 18 : 0)
+        // Hidden rows get the top position, so that their lock bars start there.
         let bottoms: [Double] = rows.indices.map { index in
             if index >= first { y += rows[index].height }
             return y
@@ -66,7 +68,7 @@ struct SequenceDiagram {
         drawLocks(bottoms, on: canvas)
         if first > 0 {
             let text = counted(first, "earlier message")
-            canvas.pill(text, at: Point(area.centre.x, Self.top + 9), .dim, maxWidth: 200, key: "earlier")
+            canvas.pill(text, at: Point(area.centre.x, top + 9), .dim, maxWidth: 200, key: "earlier")
         }
         for index in rows.indices.dropFirst(first) {
             canvas.group(rows[index].key) { draw(rows[index], bottom: bottoms[index], on: canvas) }
@@ -74,7 +76,9 @@ struct SequenceDiagram {
     }
 
     private func drawHead(of lane: Lane, in column: Rect, on canvas: Canvas) {
-        let box = Rect(centre: Point(column.centre.x, 19), min(column.width - 8, 120), 38)
+        let height: Double = canvas.pick(38, narrow: Canvas.twoLineHeight)
+        let box = Rect(
+            centre: column.top.moved(0, height / 2), min(column.width - canvas.pick(8, narrow: 2), 120), height)
         canvas.stroke(.line(box.bottom, column.bottom), .rule)
         let last = SceneCommand("Show the last transaction", "cluster.transactions().at(-1)")
         switch lane {
@@ -94,20 +98,24 @@ struct SequenceDiagram {
             }.first
             let isHung = snapshot.open.contains(where: \.isHung)
             let detail = home.map { (isHung ? "hangs on " : "on ") + $0 } ?? "not chosen yet"
+            let short: String = isHung ? "hangs" : home ?? "none yet"
+            let title: String = canvas.isNarrow && box.width < 94 ? "Coord." : "Coordinator"
             let frame = isHung ? box.inset(-min(6, (column.width - box.width) / 2 - 1), 0) : box
             canvas.part("coordinator", name: "Coordinator", label: "Coordinator, \(detail)", commands: [last]) {
                 canvas.rect(
                     frame, isHung ? .tinted : home == nil ? .dashed : .outline,
                     isHung ? .failure : home == nil ? .dim : .rule, radius: 9, key: "box")
                 canvas.labels(
-                    "Coordinator", detail, at: box.centre, detailInk: isHung ? .failure : .dim, anchor: .middle,
-                    maxWidth: frame.width - 6)
+                    title, canvas.pick(detail, narrow: short), at: box.centre, detailInk: isHung ? .failure : .dim,
+                    anchor: .middle,
+                    maxWidth: frame.width - canvas.pick(6, narrow: 2))
             }
         case .shard(let shard):
             let name = snapshot.name(of: shard)
             let isPrepared = snapshot.open.contains { $0.prepared.contains(shard) }
             let detail =
-                hiddenShards > 0 && lane == lanes.last ? "and \(hiddenShards) more" : isPrepared ? "prepared" : ""
+                hiddenShards > 0 && lane == lanes.last
+                ? canvas.pick("and ", narrow: "+") + "\(hiddenShards) more" : isPrepared ? "prepared" : ""
             let members = SceneCommand("List its members", "cluster.members(\(name))")
             canvas.part(name, label: "\(name) \(detail)", ink: .owner(shard.slot), commands: [members, last]) {
                 canvas.node(box, name, detail, border: .owner(shard.slot))
@@ -168,11 +176,15 @@ struct SequenceDiagram {
 
     private func drawLabel(of row: SequenceRow, from start: Double, direction: Double, y: Double, on canvas: Canvas) {
         let gap = columns[0].width
-        let width: Double = min(TextStyle.small.width(of: row.label), gap + 10)
-        let centre = Point(start + direction * gap / 2, y - 9)
+        let maxWidth: Double = canvas.pick(gap + 10, narrow: 170)
+        let width: Double = min(TextStyle.small.width(of: row.label), maxWidth)
+        // In the narrow layout, a long label begins at its sender and crosses the next lane.
+        let reach: Double = canvas.pick(gap, narrow: max(gap, width + 12)) / 2
+        var centre = Point(start + direction * reach, y - 9)
+        if canvas.isNarrow { centre.x = min(max(centre.x, area.x + width / 2), area.maxX - width / 2) }
         // Keeps a long label readable where it touches a lane.
-        if width > gap - 26 { canvas.rect(Rect(centre: centre, min(width, gap + 10) - 10, 13), .solid, .card) }
-        canvas.text(row.label, at: centre, .small, row.ink, anchor: .middle, maxWidth: gap + 10, key: "label")
+        if width > gap - 26 { canvas.rect(Rect(centre: centre, width - 10, 13), .solid, .card) }
+        canvas.text(row.label, at: centre, .small, row.ink, anchor: .middle, maxWidth: maxWidth, key: "label")
     }
 }
 

@@ -12,18 +12,18 @@ struct SequenceRow {
         case arrow(from: Lane, to: Lane)
         /// An arrow that ends before its lane.
         case lost(from: Lane, to: Lane)
-        /// On a lane, or above the shards.
+        /// A note on a lane or, if nil, centred on the shard lanes.
         case note(Lane?)
     }
 
     let key: String
     let shape: Shape
-    /// Empty if the row above says the same.
+    /// Empty if the row above has the same label.
     var label: String
     let ink: Ink
     var transaction: UInt32?
     var locks: ShardID?
-    /// Nil for none, and empty for all of the transaction's shards.
+    /// The shards whose locks this row releases: nil for none, empty for all of the transaction's shards.
     var releases: [ShardID]?
 
     var height: Double {
@@ -43,7 +43,7 @@ extension TransactionsSnapshot {
     /// The rows of the diagram, the oldest first.
     var sequenceRows: [SequenceRow] {
         var rows: [SequenceRow] = []
-        // Who answers the client, and the shards that are involved.
+        // For each transaction, the lane that replies to the client, and the participating shards.
         var committers: [UInt32: SequenceRow.Lane] = [:]
         var participants: [UInt32: [ShardID]] = [:]
         for entry in entries {

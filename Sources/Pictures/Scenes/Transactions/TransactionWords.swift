@@ -48,7 +48,10 @@ extension TransactionsSnapshot {
 extension TransactionLog.Change {
     /// Such as "accounts 1".
     var subject: String {
-        let id: String? = (after ?? before)?["_id"].map(ValueText.of)
+        let id: String? = (after ?? before)?["_id"].map { value in
+            // Only the end of an ObjectId differs between the documents of a transaction.
+            if case .objectID(let id) = value { "\u{2026}" + String(id.hex.suffix(6)) } else { ValueText.of(value) }
+        }
         return namespace.collection + (id.map { " " + $0.prefix(40) } ?? "")
     }
 

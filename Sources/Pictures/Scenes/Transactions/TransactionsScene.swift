@@ -30,7 +30,7 @@ package struct TransactionsScene: Scene {
         self.sagas = sagas
     }
 
-    /// Sessions and documents.
+    /// The names of the sessions and documents.
     package var extraParts: [String] {
         let documents: [String] = snapshot.records.map { record in
             let id: String = record.id.string ?? ValueText.of(record.id)
@@ -44,13 +44,13 @@ package struct TransactionsScene: Scene {
 
     package func draw(on canvas: Canvas, target: Self?) {
         let cards = RecordCard.all(in: snapshot)
-        let area = Rect(0, 0, cards.isEmpty ? 720 : 548, 300)
+        let area: Rect = cards.isEmpty ? canvas.bounds : canvas.pick(Rect(0, 0, 548, 300), narrow: Rect(0, 0, 352, 180))
         if sagas.isEmpty {
-            SequenceDiagram(snapshot, planned: planned, in: area).draw(on: canvas)
+            SequenceDiagram(snapshot, planned: planned, in: area, layout: canvas.layout).draw(on: canvas)
         } else {
             SagaRows(sagas: sagas, planned: planned).draw(in: area, on: canvas)
         }
-        RecordCard.draw(cards, in: Rect(562, 0, 158, 300), on: canvas)
+        RecordCard.draw(cards, in: canvas.pick(Rect(562, 0, 158, 300), narrow: Rect(0, 183, 352, 49)), on: canvas)
     }
 
     package var caption: String {

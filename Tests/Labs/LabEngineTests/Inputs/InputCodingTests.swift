@@ -13,6 +13,8 @@ struct InputCodingTests {
         (.fill(1, "M40"), #"{"do":"fill","number":1,"text":"M40"}"#),
         (.reveal(3), #"{"do":"reveal","number":3}"#),
         (.answer(1, "1,3"), #"{"do":"answer","number":1,"text":"1,3"}"#),
+        (.runTry("a=1"), #"{"do":"try","text":"a=1"}"#),
+        (.restart, #"{"do":"restart"}"#),
         (.undo(2), #"{"do":"undo","number":2}"#),
     ]
 

@@ -34,9 +34,10 @@ struct BundledAnswersTests {
                     var copy = session
                     copy.records[copy.current].quizzes[quiz.number - 1] = QuizRecord()
                     copy.type(.answer(quiz.number, text.trimmed))
-                    copy.gradePredictions()
-                    let expected = QuizRecord(state: isRight ? .right : .open, wrongTries: isRight ? 0 : 1, tried: true)
-                    #expect(copy.records[copy.current].quizzes[quiz.number - 1] == expected, "\(quiz.ask) \(text)")
+                    _ = copy.settlePredictions(atCheckWith: [])
+                    let record = copy.records[copy.current].quizzes[quiz.number - 1]
+                    #expect(record.tried && record.wrongTries == (isRight ? 0 : 1), "\(quiz.ask) \(text)")
+                    #expect(copy.isAnswered(quiz: quiz.number) == (isRight || quiz.predict))
                 }
             }
         }
@@ -51,6 +52,24 @@ struct BundledAnswersTests {
             session.type(.command("traffic.configure('edge', { layer: 7, routes: \(routes) }); wait('3m')"))
             let advice = session.verdictsOfCheck().flatMap(\.reasons).compactMap(\.message).map(ProseLiteral.unquoted)
             #expect(Set(advice.map { $0.contains("Your routes are right") }) == [reports == "back"], "\(advice)")
+        }
+    }
+
+    @Test("Advice on a stalled removal names the next obstacle")
+    func stalledRemoval() throws {
+        var session: Session = try start("mongodb/removing-a-shard")
+        try session.solveSteps(before: 4)
+        for (command, expected) in [
+            ("wait('1s')", "is not draining"),
+            ("db.adminCommand({ removeShard: second })", "balancing is disabled"),
+            ("sh.enableBalancing('post.parcels')", "needs more time"),
+            ("wait('2m')", "primary shard of billing"),
+            ("db.adminCommand({ movePrimary: 'billing', to: 'shard-01' })", "still holds post.rates"),
+            ("sh.moveCollection('post.rates', 'shard-01')", "once more"),
+        ] {
+            session.type(.command(command))
+            let advice = session.verdictsOfCheck().flatMap(\.reasons).compactMap(\.message).map(ProseLiteral.unquoted)
+            #expect(advice.first?.contains(expected) == true, "\(command): \(advice)")
         }
     }
 }

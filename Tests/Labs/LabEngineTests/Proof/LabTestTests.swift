@@ -229,4 +229,18 @@ struct TeachingTests {
         #expect(try report(second).failures.map(\.kind) == [.shownCommandsOnly])
         #expect(try report(second).failures.map(\.stepNumber) == [2])
     }
+
+    @Test("A second guided step with a prediction gets a warning")
+    func skippedPredictions() throws {
+        let predicted = Self.step + "\n```quiz points=0\nask: How many?\npredict: true\nanswer: 1\n```\n\n"
+        let first = Sample.head + predicted.replacing("NAME", with: "a")
+        func warned(_ text: String) throws -> [Int?] {
+            let report = try report(text)
+            #expect(report.failures == [])
+            return report.results.filter { $0.kind == .shownCommandsOnly && $0.warning != nil }.map(\.stepNumber)
+        }
+        #expect(try warned(first) == [])
+        #expect(try warned(first + predicted.replacing("NAME", with: "b")) == [2])
+        #expect(try warned(first + Self.step.replacing("NAME", with: "b")) == [1])
+    }
 }

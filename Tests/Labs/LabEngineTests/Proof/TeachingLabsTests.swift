@@ -24,18 +24,18 @@ struct TeachingLabsTests {
         if case .options(let options) = quiz.response { options } else { nil }
     }
 
-    @Test("At most 11 steps pass for somebody who only runs the shown lines")
+    @Test("Shown lines and default controls solve at most one step of a lab, and five in all")
     func shownCommandsOnly() throws {
         #expect(Self.labs.count >= 27)
-        var guided: [String] = []
+        var guided: [(lab: String, step: Int)] = []
         for lab in Self.labs {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"))
             for step in session.plan.steps {
                 try session.solveSteps(before: step.number)
-                if StepProof(entry: session).shownCommandsSolveTasks { guided.append("\(lab.id) \(step.number)") }
+                if StepProof(entry: session).shownCommandsSolveTasks { guided.append((lab.id, step.number)) }
             }
         }
-        #expect(guided.count <= 11, "\(guided)")
+        #expect(guided.count <= 5 && Set(guided.map(\.lab)).count == guided.count, "\(guided)")
     }
 
     @Test("Tasks that are judged again only after a change show what a check finds")

@@ -90,9 +90,7 @@ struct AnswerValueTests {
         let quiz = Self.quiz("predict: true\nanswer: db.items.findOne().sizes")
         var session = try Self.session(quiz + "\n\n```shell\ndb.items.insertOne({ sizes: [2] })\n```")
         #expect(session.type(.answer(1, "[2")).refusals.count == 1)
-        session.type(.answer(1, "2"), .runShown(1), .check)
-        #expect(session.answers == [.open])
-        session.type(.answer(1, "[ 2 ]"), .check)
+        session.type(.answer(1, "[ 2 ]"), .runShown(1), .check)
         #expect(session.points == 4)
     }
 

@@ -98,7 +98,9 @@ struct PresentationTests {
         var session = try start()
         _ = session.handle(.runShown(1))
         #expect(
-            session.currentVerdicts.map(\.quantity?.sentence) == ["1 item are in north; at least 2 items", nil, nil])
+            session.currentVerdicts.map(\.quantity?.sentence) == [
+                "1 item are in north (goal: at least 2 items)", nil, nil,
+            ])
         #expect(session.quantities(in: session.stepStartSandbox).map(\.value) == [0])
     }
 
@@ -173,13 +175,20 @@ struct PresentationTests {
     }
 
     @Test(arguments: [
-        (13.04, "%", 25.0, "13 % x; at least 25 %"), (24.996, "%", 25, "24.996 % x; at least 25 %"),
-        (12_400, "", 1e6, "12,400 x; at least 1,000,000"), (2.5, "$", 3, "$2.50 x; at least $3"),
-        (1, "queries", 2, "1 query x; at least 2 queries"), (1, "ms", -0.5, "1 ms x; at least -0.5 ms"),
-        (1e300, "s", 1, "1e+300 s x; at least 1 s"),
+        (13.04, "%", 25.0, "13 % x (goal: at least 25 %)"), (24.996, "%", 25, "24.996 % x (goal: at least 25 %)"),
+        (12_400, "", 1e6, "12,400 x (goal: at least 1,000,000)"), (2.5, "$", 3, "$2.50 x (goal: at least $3)"),
+        (1, "queries", 2, "1 query x (goal: at least 2 queries)"), (1, "ms", -0.5, "1 ms x (goal: at least -0.5 ms)"),
+        (1e300, "s", 1, "1e+300 s x (goal: at least 1 s)"),
     ])
     func sentences(value: Double, unit: String, limit: Double, text: String) {
         #expect(Quantity(value: value, unit: unit, label: "x", limit: limit, isMinimum: true).sentence == text)
+    }
+
+    @Test func aMaximumOfZeroAndAMissingValue() {
+        var quantity = Quantity(value: 0, unit: "parcels", label: "left", limit: 0, isMinimum: false)
+        #expect(quantity.sentence == "0 parcels left (goal: 0)")
+        quantity.value = nil
+        #expect(quantity.sentence == "Not measured yet")
     }
 
     @Test(arguments: [(24.0, 12.0, 0.5), (12, 12, 1), (3, 0, 0), (0, 0, 1)])

@@ -47,8 +47,7 @@ struct QuizTests {
         #expect(session.type(.command("db.items.countDocuments()")) == [.output("3")])
         #expect(session.type(.answer(1, "1.5")) == [.answered(quiz: 1, right: nil, why: [])])
         session.type(.runShown(1), .fill(1, Shop.size(session)), .fill(2, "1"), .check)
-        #expect(!session.hasPassed(step: 3))
-        session.type(.answer(1, "2.05"), .check)
+        #expect(session.type(.answer(1, "2.05")).refusals.count == 1)
         #expect(session.hasPassed(step: 3))
         #expect(session.points(ofStep: 3).points == 8)
     }

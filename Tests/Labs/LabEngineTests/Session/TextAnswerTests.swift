@@ -25,9 +25,9 @@ struct TextAnswerTests {
         #expect(session.points == (isRight ? 4 : 0))
     }
 
-    @Test("Variables are replaced, and a prediction is graded at once")
+    @Test("Variables are replaced")
     func variables() throws {
-        var session = try Self.session("ask: Which?\npredict: true\ntext: very ${size}")
+        var session = try Self.session("ask: Which?\ntext: very ${size}")
         let answer = session.plan.replaced("very ${size}")
         #expect(session.type(.answer(1, answer)) == [.answered(quiz: 1, right: true, why: [])])
     }

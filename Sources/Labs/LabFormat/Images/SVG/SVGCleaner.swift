@@ -109,7 +109,7 @@ struct SVGCleaner {
         return content
     }
 
-    /// Nil to drop the attribute.
+    /// The attribute's sanitized value, or nil to drop the attribute.
     private mutating func cleaned(
         _ attribute: XMLScanner.Attribute, of element: String
     ) throws(ImageProblem) -> ArraySlice<UInt8>? {

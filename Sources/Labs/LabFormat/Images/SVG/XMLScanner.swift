@@ -2,7 +2,7 @@
 struct XMLScanner {
     struct Attribute {
         let name: String
-        /// With its references replaced.
+        /// The value with its character references decoded.
         let value: ArraySlice<UInt8>
     }
 

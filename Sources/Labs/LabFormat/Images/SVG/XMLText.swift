@@ -44,7 +44,7 @@ enum XMLText {
         return result + rest
     }
 
-    /// For an element's content, or an attribute's value in double quotes.
+    /// Escapes text for an element's content, or for an attribute's value in double quotes.
     static func append(escaping text: ArraySlice<UInt8>, to output: inout [UInt8]) {
         var start = text.startIndex
         for index in text.indices {

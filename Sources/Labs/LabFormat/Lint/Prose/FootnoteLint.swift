@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// Every footnote of a file is defined once, and referred to.
+/// Checks that every footnote of a file is defined once and referenced.
 struct FootnoteLint {
     private var definitions: [(name: String, offset: Int)] = []
     private var undefined: [(name: String, offset: Int, isInProse: Bool)] = []

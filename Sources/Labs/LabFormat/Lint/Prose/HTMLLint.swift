@@ -1,4 +1,4 @@
-/// Reports the HTML that is shown as typed, with the Markdown that does the same.
+/// Reports unsupported HTML, which is shown as typed, and suggests the equivalent Markdown.
 enum HTMLLint {
     private static let markdown: [(tags: [String], remedy: String)] = [
         (["b", "strong"], "Write `**bold**`"), (["i", "em"], "Write `*emphasis*`"),

@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// Checks that a link leads somewhere that learners can go.
+/// Checks that a link has a target that learners can open.
 struct LinkLint {
     typealias Mistake = (message: String, remedy: String)
 
@@ -12,7 +12,7 @@ struct LinkLint {
     private let own: FileAnchors
     /// Nil leaves links to other files unchecked.
     private let index: LibraryIndex?
-    /// By file; nil for one that does not exist.
+    /// Caches the anchors by file; nil for a file that does not exist.
     private var places: [String: [String: LinkPlace]?] = [:]
 
     init(file: String, anchors: FileAnchors, index: LibraryIndex?) {
@@ -39,6 +39,8 @@ struct LinkLint {
         case .enhancements(let topic, let anchor):
             let id = topic.isEmpty ? "enhancements" : "\(topic)/enhancements"
             return mistake(in: id, "file `\(id).md`", anchor: anchor)
+        case .scene(let names):
+            return names.isEmpty ? ("This link names no part of the scene", "Write it as `scene:router,keys`") : nil
         case .unsupported: return unsupported(destination)
         }
     }

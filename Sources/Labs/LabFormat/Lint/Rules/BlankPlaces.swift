@@ -1,4 +1,4 @@
-/// Prose contains no `{{...}}`, where learners would read the answer.
+/// Reports `{{...}}` in prose, where learners would read the answer.
 enum BlankPlaces: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
@@ -13,7 +13,13 @@ enum BlankPlaces: LabRule {
     private static func nodes(_ nodes: [LabNode], _ linted: LintedLab) {
         for node in nodes {
             switch node {
-            case .quiz(let block): report(in: linted.source.block(at: block.line), linted)
+            case .quiz(let block):
+                let values: Int = block.experiment.texts.reduce(0) { $0 + $1.ranges(of: "{{=").count }
+                let range: Range<Int> = linted.source.block(at: block.line)
+                // Only `result` and `explain` may hold values.
+                let areAllowed = values > 0 && linted.source.text(range).ranges(of: "{{=").count == values
+                report(in: range, linted, mayHoldValues: areAllowed)
+            case .controls(let block): report(in: linted.source.block(at: block.line), linted)
             case .view(let block): report(in: linted.source.block(at: block.line), linted)
             case .check(let block):
                 report(in: linted.source.line(block.line), linted)
@@ -36,8 +42,10 @@ enum BlankPlaces: LabRule {
         }
     }
 
-    private static func report(in range: Range<Int>, _ linted: LintedLab) {
-        find(in: range, of: linted.source, mayHoldValues: false) { linted.findings.report(.blank, at: $0, $1, $2) }
+    private static func report(in range: Range<Int>, _ linted: LintedLab, mayHoldValues: Bool = false) {
+        find(in: range, of: linted.source, mayHoldValues: mayHoldValues) {
+            linted.findings.report(.blank, at: $0, $1, $2)
+        }
     }
 
     private static func find(

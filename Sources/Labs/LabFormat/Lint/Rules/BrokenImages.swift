@@ -5,7 +5,7 @@ enum BrokenImages {
     static let extensions = [".png", ".jpg", ".jpeg", ".svg"]
     private static let maxBytes = 500
 
-    /// With offsets in the text.
+    /// The broken images in a text, with their offsets in it.
     static func all(in markdown: String) -> [(offset: Int, remedy: String)] {
         guard markdown.containsBytes(of: "![") else { return [] }
         let bytes = Array(markdown.utf8)

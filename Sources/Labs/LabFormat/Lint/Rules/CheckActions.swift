@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// Finds actions that a check would take for assertions, and the reverse.
+/// Finds actions that a check would treat as assertions, and vice versa.
 struct CheckActions {
     /// The names of functions that return nothing.
     private var procedures: Set<String> = []

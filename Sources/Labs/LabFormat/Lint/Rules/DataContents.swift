@@ -1,6 +1,6 @@
 import DataFiles
 
-/// Every data file can be turned into documents. Diagnostics point into the file.
+/// Checks that every data file can be converted to documents. Diagnostics point into the file.
 enum DataContents: LabRule {
     static func check(_ linted: LintedLab) {
         var documents = 0

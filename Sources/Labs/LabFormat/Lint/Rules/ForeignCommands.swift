@@ -61,8 +61,8 @@ struct ForeignCommands {
         }
     }
 
-    /// Whether a line calls a program: its first word is one's name, or two words stand side by side and the shell does not
-    /// know the first.
+    /// Whether a line calls a program: its first word is a known program, or it starts with two words and the shell
+    /// does not know the first.
     private func isSystemCommand(_ line: String, problem: Int?) -> Bool {
         let word = String(line.prefix { $0.isLetter || $0.isNumber || "-_./".contains($0) })
         let name = String(word.prefix { $0.isLetter || $0.isNumber || $0 == "_" })

@@ -1,7 +1,7 @@
 import ShellSyntax
 import Wording
 
-/// The steps' minutes add up to the lab's.
+/// Checks that the steps' minutes add up to the lab's.
 enum MinutesSum: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
@@ -16,7 +16,7 @@ enum MinutesSum: LabRule {
     }
 }
 
-/// A step's modes are among its lab's.
+/// Checks that a step's modes are among its lab's.
 enum StepModes: LabRule {
     static func check(_ linted: LintedLab) {
         let modes = linted.lab.modes
@@ -32,7 +32,7 @@ enum StepModes: LabRule {
     }
 }
 
-/// The keys of `sandbox` are those that a sandbox takes.
+/// Reports unknown keys of `sandbox`.
 enum SandboxKeys: LabRule {
     static func check(_ linted: LintedLab) {
         guard let known = linted.sandboxKeys else { return }
@@ -46,7 +46,7 @@ enum SandboxKeys: LabRule {
     }
 }
 
-/// A lab's prerequisites are labs.
+/// Checks that a lab's prerequisites exist and do not include the lab itself.
 enum Prerequisites: LabRule {
     static func check(_ linted: LintedLab) {
         for reference in linted.lab.prerequisites where reference.name == linted.lab.id {
@@ -60,7 +60,7 @@ enum Prerequisites: LabRule {
     }
 }
 
-/// A step's enhancement is defined in a topic's enhancement file.
+/// Checks that a step's enhancement is defined in a topic's enhancement file.
 enum EnhancementReferences: LabRule {
     static func check(_ linted: LintedLab) {
         guard let index = linted.index else { return }

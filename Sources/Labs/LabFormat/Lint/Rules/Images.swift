@@ -7,7 +7,7 @@ struct Images: LabRule {
 
     private let files: LabFiles
     private let findings: Findings
-    /// By path.
+    /// The result of reading each image, by path.
     private var results: [String: Result<[SVGRemoval], ImageProblem>] = [:]
     private var listing: [String] = []
 
@@ -46,7 +46,8 @@ struct Images: LabRule {
         if results.values.contains(.failure(.file(.missing))) { listing = files.listing() }
     }
 
-    /// Released versions looked for images neither in values, headings and footnotes, nor across fenced blocks.
+    /// Whether released versions accepted this image. They did not check images in values, headings and footnotes, or
+    /// those defined beyond a fenced block.
     private func wasAccepted(_ image: ProseReference, in text: LabText, at offset: Int) -> Bool {
         let source = findings.source
         let line = source.line(source.lineNumber(at: offset)).lowerBound

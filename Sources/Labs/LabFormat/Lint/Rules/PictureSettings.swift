@@ -12,7 +12,7 @@ package struct KnownMetric: Sendable, Hashable {
     }
 }
 
-/// A picture names a metric that exists, and has no keys without effect.
+/// Checks that a picture names an existing metric and has no keys without effect.
 enum PictureSettings: LabRule {
     static func check(_ linted: LintedLab) {
         for case .view(let block) in linted.lab.intro + linted.lab.steps.flatMap(\.nodes) {

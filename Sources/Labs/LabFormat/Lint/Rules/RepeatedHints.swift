@@ -1,4 +1,4 @@
-/// No hint repeats another one of the lab.
+/// Reports a hint that repeats another one in the lab.
 enum RepeatedHints: LabRule {
     static func check(_ linted: LintedLab) {
         var lines: [[UInt8]: Int] = [:]
@@ -19,7 +19,7 @@ enum RepeatedHints: LabRule {
         guard bytes.allSatisfy({ $0 < 0x80 }) else {
             return text.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap { $0.utf8 + [Byte.space] }
         }
-        // The same for ASCII, without the cost of Unicode's character properties.
+        // Fast path for ASCII, which avoids the cost of Unicode's character properties.
         var words: [UInt8] = []
         words.reserveCapacity(bytes.count + 1)
         for byte in bytes + [Byte.space] {

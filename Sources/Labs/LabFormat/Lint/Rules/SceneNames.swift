@@ -1,7 +1,7 @@
 import ShellSyntax
 import Wording
 
-/// `scene` names a scene that the program has.
+/// Checks that `scene` names a known scene.
 enum SceneNames: LabRule {
     static func check(_ linted: LintedLab) {
         guard let known = linted.scenes else { return }

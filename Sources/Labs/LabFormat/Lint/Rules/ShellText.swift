@@ -1,6 +1,6 @@
 import ShellSyntax
 
-/// Commands, checks and expressions parse, and use only names that the shell knows.
+/// Checks that commands, checks and expressions parse and use only names that the shell knows.
 enum ShellText: LabRule {
     static func check(_ linted: LintedLab) {
         var reader = ShellReader(linted)
@@ -13,7 +13,7 @@ enum ShellText: LabRule {
 /// Reads a lab's shell code in the order in which a session runs it, so that it knows which names are declared.
 private struct ShellReader {
     private var linted: LintedLab
-    private let samples: [String: String]
+    private var samples: [String: String]
     /// Names declared by the lab's set-ups and `shell given` blocks, which checks may use.
     private var prepared: Set<String>
     /// Names declared by the set-ups and by learners' commands.
@@ -49,12 +49,14 @@ private struct ShellReader {
         for block in step.given { prepare(program(MappedText(block.fragment), declared: declared), of: block) }
         let before = declared
         for block in step.shells { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
+        if let block = step.controls { controls(block) }
         var solved = declared
         for block in step.solutions { solved.formUnion(program(MappedText(block.fragment), declared: before)) }
         for block in step.wrongs { _ = program(MappedText(block.fragment), declared: before) }
         for block in step.checks { check(block) }
         for block in step.goals { expression(block.value, declared: prepared) }
         for block in step.quizzes {
+            if let when = block.experiment.when { expression(when, declared: prepared) }
             if case .expression(let answer, _) = block.response {
                 expression(
                     answer, declared: solved, plainRemedy: "For a plain-text answer, use `text:` instead of `answer:`")
@@ -64,6 +66,12 @@ private struct ShellReader {
         if let passed = step.passed { values(in: passed) }
         for block in step.views { rows(of: block, declared: before) }
         declared = solved
+    }
+
+    private func controls(_ block: ControlsBlock) {
+        var reader: ShellReader = self
+        for control in block.controls { reader.samples[control.name] = control.initial.value }
+        _ = reader.program(MappedText(block.run, in: linted.source), declared: declared)
     }
 
     /// Earlier releases did not read `rows`, so its mistakes are warnings.
@@ -92,7 +100,7 @@ private struct ShellReader {
         }
     }
 
-    /// `plainRemedy` says how to write a plain text in this place, if there can be one.
+    /// `plainRemedy` says how to write plain text here, if plain text is allowed.
     private func expression(_ excerpt: Excerpt, declared: Set<String>, plainRemedy: String? = nil, warns: Bool = false)
     {
         let text = substituted(MappedText(excerpt, in: linted.source))
@@ -158,7 +166,7 @@ private struct ShellReader {
         }
     }
 
-    /// The expressions of a closing text, which are evaluated like those of checks.
+    /// Checks the expressions of a `passed` text, which are evaluated like those of checks.
     private func values(in text: Prose) {
         for value in values(in: text.markdown, from: linted.source.line(text.line).lowerBound) {
             let readable = ShellVariables.occurrences(in: Array(value.text.utf8)).isEmpty ? value.text : "null"
@@ -186,7 +194,8 @@ private struct ShellReader {
         return (linted.vocabulary?.problems(in: program, declared: declared) ?? []) + (misspelled ?? [])
     }
 
-    /// Reports problems in commands; of a line that is no command of the database shell, only that.
+    /// Reports problems in commands. A line that is not a database shell command gets only one diagnostic, which says
+    /// so.
     private func report(
         _ rule: Rule, _ problems: [SyntaxDiagnostic], inCommands text: MappedText, _ declared: Set<String>
     ) {

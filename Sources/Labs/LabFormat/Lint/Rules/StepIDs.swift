@@ -1,4 +1,4 @@
-/// No two steps have one id.
+/// Checks that step ids are unique.
 enum StepIDs: LabRule {
     static func check(_ linted: LintedLab) {
         var lines: [String: Int] = [:]

@@ -1,7 +1,7 @@
 import ShellSyntax
 import Wording
 
-/// `needs` names steps that come before.
+/// Checks that `needs` names earlier steps.
 enum StepNeeds: LabRule {
     static func check(_ linted: LintedLab) {
         let ids = linted.lab.steps.map(\.id)

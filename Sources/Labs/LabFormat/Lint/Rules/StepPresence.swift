@@ -1,4 +1,4 @@
-/// A lab has steps, and each step is checked and has a solution, or is marked as reading.
+/// Checks that a lab has steps, and that each step is checked and has a solution, or is marked as reading.
 enum StepPresence: LabRule {
     static func check(_ linted: LintedLab) {
         if linted.lab.steps.isEmpty {

@@ -1,4 +1,4 @@
-/// Within a step, a title names one check or goal, and one solution or wrong answer.
+/// Reports duplicate titles among a step's checks and goals, its solutions, and its wrong answers.
 enum StepTitles: LabRule {
     static func check(_ linted: LintedLab) {
         for step in linted.lab.steps {

@@ -1,4 +1,4 @@
-/// Every `${x}` names a declared variable, and every variable is used.
+/// Checks that every `${x}` names a declared variable, and that every variable is used.
 enum VariableUse: LabRule {
     static func check(_ linted: LintedLab) {
         var reader = VariableUses(linted)
@@ -11,7 +11,7 @@ enum VariableUse: LabRule {
         checkDifference(linted)
     }
 
-    /// `not: other` leaves at least one value, whichever the other variable has.
+    /// Checks that `not: other` leaves at least one value, whatever the other variable's value is.
     private static func checkDifference(_ linted: LintedLab) {
         for variable in linted.lab.variables where variable.not != nil && variable.valueCount < 2 {
             linted.findings.report(

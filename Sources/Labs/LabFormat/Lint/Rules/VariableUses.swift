@@ -3,7 +3,7 @@ import ShellSyntax
 /// Visits every text of a lab in which variables are replaced.
 struct VariableUses {
     private var linted: LintedLab
-    private let declared: Set<String>
+    private var declared: Set<String>
     private(set) var used: Set<String> = []
 
     init(_ linted: LintedLab) {
@@ -59,6 +59,7 @@ struct VariableUses {
             case .goal(let block): self.block(block.line)
             case .quiz(let block): self.block(block.line)
             case .fill(let block): fill(block)
+            case .controls(let block): controls(block)
             case .view(let block): self.block(block.line)
             // The code of `given` is read with the step's set-up, and prose with the lab's texts.
             case .given, .prose, .code: break
@@ -75,8 +76,18 @@ struct VariableUses {
         }
     }
 
-    /// A block whose whole content is text, from its opening fence to the closing one.
+    /// Reads a whole block as plain text, from its opening fence to the closing one.
     private mutating func block(_ line: Int) { plain(linted.source.block(at: line)) }
+
+    private mutating func controls(_ block: ControlsBlock) {
+        let variables: Set<String> = declared
+        for control in block.controls where !declared.insert(control.name).inserted {
+            linted.findings.report(
+                .value, atLine: block.line, "`\(control.name)` is both a control and a variable", "Rename one of them")
+        }
+        self.block(block.line)
+        declared = variables
+    }
 
     private mutating func fill(_ block: FillBlock) {
         for (piece, offset) in zip(block.fragment.pieces, block.fragment.offsets) {

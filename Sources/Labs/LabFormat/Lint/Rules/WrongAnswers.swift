@@ -1,7 +1,8 @@
 import ShellSyntax
 import Wording
 
-/// Each wrong answer names the checks that it fails, and each `check keep` has a wrong answer that breaks it.
+/// Checks that each wrong answer names the checks that it fails, and that each `check keep` has a wrong answer that
+/// breaks it.
 enum WrongAnswers: LabRule {
     static func check(_ linted: LintedLab) {
         for step in linted.lab.steps {

@@ -12,7 +12,7 @@ enum Comments {
         bytes.offset(of: closing, from: start + 2).map { $0 + closing.count }
     }
 
-    /// The comments of a text, without what only looks like one in code, and the start of one that is not closed.
+    /// The comments of a text, excluding look-alikes in code, and the start of an unclosed one.
     static func find(in text: LabText) -> (closed: [Range<Int>], unclosed: Int?) {
         guard text.markdown.containsBytes(of: "<!--") else { return ([], nil) }
         let bytes = Array(text.markdown.utf8)

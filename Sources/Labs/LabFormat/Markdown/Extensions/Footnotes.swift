@@ -9,7 +9,7 @@ final class Footnotes {
     private var used: [String] = []
     private var isUsed: Set<String> = []
 
-    /// For a text without definitions.
+    /// Creates an empty set, for a text without definitions.
     init() {
         numbers = [:]
         nextNumber = 1

@@ -76,6 +76,6 @@ enum Strikethrough {
 }
 
 extension Unicode.Scalar {
-    /// As CommonMark defines it.
+    /// Whether this is punctuation as CommonMark defines it.
     var isPunctuation: Bool { isASCII ? Byte.isPunctuation(UInt8(value)) : Character(self).isPunctuation }
 }

@@ -31,7 +31,7 @@ let clientBulkWrite = Method(
 private struct ClientBatch {
     var operations: [BSONValue] = []
     var namespaces: [String] = []
-    /// By position; nil for updates and deletes.
+    /// The `_id` inserted by each operation; nil for updates and deletes.
     var insertedIDs: [BSONValue?] = []
 
     mutating func place(of namespace: String) -> BSONValue {

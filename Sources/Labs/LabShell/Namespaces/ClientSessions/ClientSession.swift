@@ -30,13 +30,13 @@ struct ClientSession: Sendable {
     /// Concerns and read preference of the transaction; `defaults` are the session's.
     var options: BSONDocument = [:]
     let defaults: BSONDocument
-    /// Where it was started.
+    /// The connection on which the session was started.
     var home: Connection
-    /// The latest operation time that it has seen.
+    /// The latest operation time that the session has seen.
     var operationTime: BSONTimestamp?
     /// In a snapshot session, the cluster time of its first read.
     var snapshotTime: BSONTimestamp?
-    /// The latest `$clusterTime` that it has seen.
+    /// The latest `$clusterTime` that the session has seen.
     var clusterTime: BSONDocument?
     /// The argument of `startSession`.
     var startOptions: BSONDocument = [:]
@@ -53,7 +53,7 @@ struct ClientSession: Sendable {
         clusterTime = signed
     }
 
-    /// The connection of the databases that use it; `place` is its position.
+    /// The connection for database objects of this session. `place` is the session's index.
     func link(_ place: Int) -> Connection {
         var link = home
         link.session = place
@@ -61,18 +61,18 @@ struct ClientSession: Sendable {
     }
 }
 
-/// Where the commands of a database object go, in which session, and what holds for all of them.
+/// The target node, session and options for the commands of a database object.
 struct Connection: Sendable, Hashable {
-    /// The position of its session; nil for the implicit session, which only makes writes retryable.
+    /// The index of the session; nil for the implicit session, which only makes writes retryable.
     var session: Int?
-    /// A node other than the first router.
+    /// The target node; nil for the first router.
     var node: String?
-    /// As it was opened; `Machine.options(of:)` has the current ones.
+    /// The options that the connection was opened with. `Machine.options(of:)` has the current ones.
     var options = ConnectionOptions()
     /// Distinguishes connections to the same node; 0 for the first.
     var number = 0
 
-    /// What a connection shares with its sessions.
+    /// Identifies a connection. Its sessions have the same identity.
     struct Identity: Sendable, Hashable {
         let node: String?
         let number: Int

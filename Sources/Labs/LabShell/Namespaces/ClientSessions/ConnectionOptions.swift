@@ -9,7 +9,7 @@ struct ConnectionOptions: Sendable, Hashable {
     var writeConcern: BSONDocument?
     var readPreference: BSONDocument?
 
-    /// What a transaction on the connection has unless its session or `startTransaction` says otherwise.
+    /// The default transaction options, which a session or `startTransaction` can override.
     var ofTransactions: BSONDocument {
         var options = BSONDocument()
         if let readConcern { options.append("readConcern", .document(readConcern)) }
@@ -76,7 +76,7 @@ extension ConnectionOptions {
         return .none
     }
 
-    /// `region:eu,disk:ssd`.
+    /// Parses tags such as `region:eu,disk:ssd`.
     private static func tags(_ text: String) -> BSONDocument {
         var tags = BSONDocument()
         for pair in text.split(separator: ",") {

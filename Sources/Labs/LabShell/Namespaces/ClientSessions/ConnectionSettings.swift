@@ -5,12 +5,12 @@ extension Machine {
     /// The options of the running method's connection.
     var connectionOptions: ConnectionOptions { options(of: connection) }
 
-    /// What its connection string asks for, unless a setter has changed that since.
+    /// The options from the connection string, with any later changes made by setters.
     func options(of link: Connection) -> ConnectionOptions {
         guard !state.client.settings.isEmpty, var options = state.client.settings[link.identity] else {
             return link.options
         }
-        // A session may have turned them off.
+        // A session may have disabled retryable writes.
         if !link.options.retriesWrites { options.retriesWrites = false }
         return options
     }

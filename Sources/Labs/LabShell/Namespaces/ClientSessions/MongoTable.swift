@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import ShellSyntax
 
-/// What a connection has, whether `db.getMongo()` or `Mongo(...)` gave it.
+/// The methods shared by connections from `db.getMongo()` and `Mongo(...)`.
 private let connectionMethods: [Method] =
     connectionSettings + [
         startSession, clientBulkWrite,
@@ -66,7 +66,7 @@ let mongoTable = MemberTable(
     "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions),
     additions: connectionShortcuts)
 
-/// `Mongo("shard-01")`: a connection of its own.
+/// A separate connection, such as `Mongo("shard-01")`.
 let connectionTable = MemberTable(
     "Mongo", "A separate connection",
     constructor: Method(

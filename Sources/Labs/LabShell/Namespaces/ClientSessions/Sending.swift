@@ -15,7 +15,7 @@ extension Machine {
         var reply = run(wrapped, on: database)
         if isRetryable(wrapped, traits), Self.asksForRetry(reply, isRead: Self.isRead(traits)) {
             let second = run(wrapped, on: database)
-            // If the second attempt found nothing to do, the first one's error tells what happened.
+            // If the retry performed no writes, the error of the first attempt is the one to report.
             if !Self.labels(of: second).contains("NoWritesPerformed") { reply = second }
         }
         note(reply)
@@ -26,14 +26,14 @@ extension Machine {
         reply["errorLabels"]?.array?.compactMap(\.string) ?? []
     }
 
-    /// Whether to send a command again. For writes the server decides by a label, for reads the code does.
+    /// Whether to retry a command. For writes the server's error labels decide; for reads, the error code.
     private static func asksForRetry(_ reply: BSONDocument, isRead: Bool) -> Bool {
         if !isRead, reply["errorLabels"] != nil { return labels(of: reply).contains("RetryableWriteError") }
         let isWithoutMajority = isRead && reply["ok"]?.truthy == false && reply["code"]?.int64 == 134
         return isWithoutMajority || RetryableErrors.ask(for: reply)
     }
 
-    /// Adds what the connection string asks for, unless the command says otherwise.
+    /// Adds the connection's concerns and read preference, unless the command sets its own.
     private func withDefaults(_ command: BSONDocument, _ traits: CommandTraits) -> BSONDocument {
         let options = connectionOptions
         guard options != ConnectionOptions(), !isInTransaction else { return command }
@@ -92,7 +92,7 @@ extension Machine {
         return command
     }
 
-    /// Makes a write outside of sessions retryable by the connection's implicit session.
+    /// Makes a write outside an explicit session retryable, using the connection's implicit session.
     private mutating func retryable(_ command: BSONDocument, _ traits: CommandTraits, on database: String)
         -> BSONDocument
     {
@@ -143,7 +143,7 @@ extension Machine {
         return ClientSession(id: BSONBinary(subtype: 4, bytes: bytes), kind: kind, defaults: defaults, home: home)
     }
 
-    /// Whether a command is a retryable write: not for many documents, and not unacknowledged.
+    /// Whether a command is a retryable write. Multi-document and unacknowledged writes are not.
     private func isRetryableWrite(_ command: BSONDocument, _ traits: CommandTraits) -> Bool {
         guard traits.contains(.changesDocuments), connectionOptions.retriesWrites,
             command["writeConcern"]?.document?["w"]?.int64 != 0
@@ -172,7 +172,7 @@ extension Machine {
         !traits.isDisjoint(with: [.readsDocuments, .readsCatalog])
     }
 
-    /// Whether a command is an aggregation with `$out` or `$merge`, which is not sent again.
+    /// Whether a command is an aggregation with `$out` or `$merge`, which must not be retried.
     private static func writesResults(_ command: BSONDocument) -> Bool {
         let last = command["pipeline"]?.array?.last?.document
         return last?["$out"] != nil || last?["$merge"] != nil
@@ -180,8 +180,8 @@ extension Machine {
 }
 
 extension ClientSession {
-    /// The read concern of a command in a snapshot session. Each command gets it, so that the server refuses those that
-    /// cannot read at a time.
+    /// The read concern of a command in a snapshot session. Every command gets it, so that the server rejects those
+    /// that do not support snapshot reads.
     fileprivate func snapshotConcern(_ given: BSONDocument?) -> BSONDocument {
         var concern = given ?? ["level": "snapshot"]
         if let snapshotTime { concern["atClusterTime"] = .timestamp(snapshotTime) }

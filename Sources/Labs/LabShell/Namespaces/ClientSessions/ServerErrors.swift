@@ -3,7 +3,7 @@ import ShellSyntax
 
 /// Errors of the server as the driver throws them.
 extension ShellError {
-    /// Fields of a reply that an error has under other names, or not at all.
+    /// Reply fields that are not copied to `properties`, because they are renamed or dropped.
     private static let renamed: Set<String> = [
         "ok", "errmsg", "code", "codeName", "errorLabels", "$clusterTime", "operationTime",
     ]
@@ -58,7 +58,7 @@ extension Machine {
         }.joined(separator: "\n")
     }
 
-    /// The properties of an error that a learner caught and threw again.
+    /// The properties of an error that a learner caught and rethrew.
     mutating func properties(of fields: PropertyMap) -> BSONDocument {
         var properties = BSONDocument()
         for name in ["errInfo", "result", "writeErrors"] {

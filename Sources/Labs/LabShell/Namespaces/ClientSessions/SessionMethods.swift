@@ -11,7 +11,7 @@ extension Machine {
         return place
     }
 
-    /// Refuses a session that has ended.
+    /// Throws if the session has ended.
     func requireOpen(_ place: Int?, at span: SourceSpan?) throws(Interruption) {
         guard let place, state.client.sessions.indices.contains(place), state.client.sessions[place].isEnded else {
             return
@@ -57,7 +57,7 @@ extension Machine {
         return position.map { globals.names[$0] }
     }
 
-    /// Refuses a read from secondaries in a transaction.
+    /// Throws if a read in a transaction has a read preference other than primary.
     func requirePrimary(for command: BSONDocument, at span: SourceSpan?) throws(Interruption) {
         guard let place = connection.session, state.client.sessions[place].isInTransaction,
             CommandTable.definition(of: command)?.traits.contains(.readsDocuments) == true
@@ -69,7 +69,6 @@ extension Machine {
                 "MongoTransactionError", "Read preference in a transaction must be primary, not: \(mode)", at: span))
     }
 
-    /// - Parameter limit: `maxTimeMS` for the commit.
     mutating func commitTransaction(_ place: Int, _ call: Call) throws(Interruption) {
         switch state.client.sessions[place].transaction {
         case .none: throw transactionError("No transaction started", call)
@@ -120,9 +119,9 @@ extension Machine {
         }
     }
 
-    /// Labels an error after which the transaction may be committed or not.
+    /// Adds UnknownTransactionCommitResult to an error that leaves it unknown whether the transaction committed.
     ///
-    /// Source: the drivers' specification of transactions, UnknownTransactionCommitResult.
+    /// Source: the drivers' specification of transactions.
     private static func unknownCommit(_ interruption: Interruption) -> Interruption {
         guard case .error(var error) = interruption, let code = error.code else { return interruption }
         let isUnknown =
@@ -222,7 +221,7 @@ let startSession = Method(
     return try machine.object(.session(machine.state.client.sessions.count - 1))
 }
 
-/// What sessions and transactions take.
+/// The options of `startSession` and `startTransaction`.
 enum SessionOptions {
     static let concerns: [MethodOption] = [
         MethodOption("readConcern", .other("a document with a level"), "Which data a transaction reads."),

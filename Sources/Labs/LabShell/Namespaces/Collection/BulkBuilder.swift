@@ -83,7 +83,7 @@ let bulkTable = MemberTable(
         },
     ])
 
-/// Adds an operation on the selected documents; `field` takes the argument.
+/// A method that adds an operation on the selected documents. Its argument is stored in `field`.
 private func finishing(_ name: String, as operation: String, field: String? = nil, _ summary: String) -> Method {
     Method(name, field.map { [.of(.documentOrArray, $0)] } ?? [], .computes, summary, result: "bulk") {
         (machine, call) throws(Interruption) in

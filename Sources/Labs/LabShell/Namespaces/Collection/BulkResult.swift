@@ -20,7 +20,7 @@ struct BulkStatement {
     let document: BSONDocument
 }
 
-/// What a bulk write has done so far.
+/// The accumulated result of a bulk write.
 struct BulkResult {
     private var inserted: Int32 = 0
     private var matched: Int32 = 0
@@ -32,7 +32,7 @@ struct BulkResult {
     private(set) var writeConcernError: BSONDocument?
     var isAcknowledged = true
 
-    /// Adds the reply of a command; nil for one that is not awaited.
+    /// Adds the reply of a command; `reply` is nil for an unacknowledged write.
     ///
     /// - Parameter places: the positions of the command's statements in the bulk write.
     mutating func add(_ reply: BSONDocument?, of places: [Int], _ statements: [BulkStatement], isOrdered: Bool) {
@@ -95,9 +95,9 @@ struct BulkResult {
         ]
     }
 
-    /// The error of a bulk write, with all that it has done.
+    /// The error of a bulk write, including its partial result; nil if nothing failed.
     ///
-    /// - Parameter failure: the error of a whole command; nil if statements failed or a write concern.
+    /// - Parameter failure: the error of a whole command; nil if only statements or the write concern failed.
     func error(_ failure: ShellError? = nil, at span: SourceSpan) -> ShellError? {
         var error: ShellError
         if let failure {

@@ -7,7 +7,7 @@ private struct BulkOperation {
     let fields: [String]
     let options: [MethodOption]
 
-    /// What applies to the whole bulk write, not to a single operation.
+    /// Options that apply to the whole bulk write, not to a single operation.
     private static let shared: Set<String> = [
         "maxTimeMS", "comment", "writeConcern", "let", "bypassDocumentValidation",
     ]
@@ -66,8 +66,8 @@ extension Machine {
             remedy: near.map { "Did you mean \($0)?" } ?? "Valid operations: \(known.joined(separator: ", ")).")
     }
 
-    /// Sends writes as drivers do: one command for each run of statements of a kind or, if the order is free, for each
-    /// kind. Errors are thrown when nothing more is to be sent.
+    /// Sends writes as drivers do: one command per run of statements of the same kind or, if unordered, one per kind.
+    /// Write errors are thrown after the last command has been sent.
     mutating func writeBulk(
         _ statements: [BulkStatement], _ options: BSONDocument, _ call: Call
     ) throws(Interruption) -> BulkResult {

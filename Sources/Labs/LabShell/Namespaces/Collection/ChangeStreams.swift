@@ -34,13 +34,13 @@ extension CursorState {
     /// Whether a getMore waits for new results.
     var awaitsData: Bool { command["awaitData"]?.truthy == true || changeStream != nil }
 
-    /// Where a change stream continues after the events that were read.
+    /// The token for resuming a change stream after the events read so far.
     var resumeToken: BSONValue? {
         if position >= buffer.count, let batchToken { return batchToken }
         return position > 0 ? buffer[position - 1]["_id"] : tokenBeforeBatch
     }
 
-    /// What the prompt shows of a change stream, whose events it leaves unread.
+    /// The text that the prompt shows for a change stream, without consuming its events.
     var changeStreamCaption: String? {
         guard let changeStream else { return nil }
         let watched = changeStream["allChangesForCluster"] == true ? "the cluster" : database

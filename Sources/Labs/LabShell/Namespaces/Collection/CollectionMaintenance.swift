@@ -16,7 +16,7 @@ private func collectionCommand(
     }
 }
 
-/// Checks and changes of a collection as a whole.
+/// Methods that validate, analyze or change a collection as a whole.
 let collectionMaintenance: [Method] = [
     Method(
         "validate", [.any("options").optional], .reads, "Checks documents and indexes; pass true for a full check.",

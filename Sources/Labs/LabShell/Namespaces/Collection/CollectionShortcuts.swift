@@ -40,7 +40,7 @@ extension Machine {
     }
 }
 
-/// Methods that abbreviate a command or another method.
+/// Convenience methods that wrap a command or another method.
 let collectionShortcuts: [Method] = [
     statistic("storageSize", "The documents' size on disk, in bytes."),
     statistic("totalIndexSize", "The indexes' size in bytes."),

@@ -2,7 +2,7 @@ import BSON
 import ShellSyntax
 
 extension Machine {
-    /// Whether a write's reply is not awaited: `w: 0`, which transactions do not have.
+    /// Whether a write is unacknowledged (`w: 0`). Writes in a transaction never are.
     func isUnacknowledged(_ options: BSONDocument) -> Bool {
         if let place = connection.session, state.client.sessions[place].isInTransaction { return false }
         return (options["writeConcern"]?.document ?? connectionOptions.writeConcern)?["w"]?.int64 == 0
@@ -24,7 +24,7 @@ extension Machine {
         return nil
     }
 
-    /// The same for a single statement, whose error is thrown.
+    /// Sends a write with a single statement and throws its write error, if any.
     fileprivate mutating func write(
         _ kind: BulkStatement.Kind, _ statement: BSONDocument, _ options: BSONDocument, _ call: Call
     ) throws(Interruption) -> BSONDocument? {
@@ -37,7 +37,7 @@ extension Machine {
         return reply
     }
 
-    /// A document to insert, with an `_id` as its first field.
+    /// Prepends a new `_id` to a document that has none.
     mutating func withID(_ document: BSONDocument) -> BSONDocument {
         if document["_id"] != nil { return document }
         var identified: BSONDocument = ["_id": .objectID(newObjectID())]
@@ -86,7 +86,7 @@ extension Machine {
     }
 }
 
-/// mongosh checks this before it sends the update.
+/// Throws if an update has no operators or a replacement has some. mongosh checks this on the client.
 func checkUpdate(_ change: BSONValue, isReplacement: Bool, at span: SourceSpan) throws(Interruption) {
     guard case .document(let document) = change else { return }
     let hasOperators = document.first?.key.hasPrefix("$") ?? false

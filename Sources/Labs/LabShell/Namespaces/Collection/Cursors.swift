@@ -6,7 +6,7 @@ extension Machine {
         if case .cursor(let cursor) = state.heap[reference] { cursor } else { nil }
     }
 
-    /// Sends the cursor's command, unless that has been done.
+    /// Sends the cursor's command if it has not been sent yet.
     mutating func open(_ reference: Reference, at span: SourceSpan?) throws(Interruption) {
         guard var cursor = cursor(reference), cursor.id == nil else { return }
         let reply = try using(cursor.connection) { (machine) throws(Interruption) in
@@ -97,7 +97,7 @@ extension Machine {
         return text + Self.moreHint
     }
 
-    /// Ends a page that is not the last.
+    /// Appended to every page except the last.
     static let moreHint = "\nType \"it\" for more"
 
     mutating func hasNext(_ reference: Reference, at span: SourceSpan?) throws(Interruption) -> Bool {
@@ -110,7 +110,7 @@ extension Machine {
         return true
     }
 
-    /// How long `next` and `hasNext` wait. In mongosh they wait forever, but here nobody else could type a write.
+    /// The timeout of `next` and `hasNext`. mongosh waits forever, but here there is no second shell to write from.
     private static let maxWaitMs: Int64 = 60_000
 
     /// Like `hasNext`, but waits for a document while a change stream or an `awaitData` cursor is open.

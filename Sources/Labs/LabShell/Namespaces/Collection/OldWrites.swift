@@ -63,12 +63,12 @@ private func removed(_ name: String, _ replacement: String) -> Method {
 }
 
 extension Machine {
-    /// Prints mongosh's warning, once in an input.
+    /// Prints mongosh's deprecation warning, once per input.
     fileprivate mutating func warn(_ call: Call, _ name: String, _ replacement: String) throws(Interruption) {
         try warn("DeprecationWarning: Collection.\(name)() is deprecated. Use \(replacement).")
     }
 
-    /// A flag among a method's options, and the options without it.
+    /// Removes a flag from a method's options. Returns its value and the remaining options.
     fileprivate mutating func taking(
         _ name: String, from options: Value, at span: SourceSpan
     ) throws(Interruption) -> (Bool, Value) {

@@ -218,7 +218,7 @@ extension Machine {
                     "", "A command needs a name.", at: call.span, remedy: "For example: db.runCommand({ ping: 1 })."))
         }
         for (name, value) in readFields(try options(call[1], at: call.span)) { body[name] = value }
-        // Drivers make writes retryable in their write methods, but never a plain command.
+        // Drivers make writes retryable in their write methods, but never in `runCommand`.
         let retriesWrites = connection.options.retriesWrites
         if world.rules.cluster.changesKeysOnlyWithTransactionNumber { connection.options.retriesWrites = false }
         defer { connection.options.retriesWrites = retriesWrites }

@@ -19,7 +19,8 @@ private func change(
     }
 }
 
-/// A method whose document holds the command's subject under `subject`, as db.createUser({user: ...}).
+/// A method that takes the user or role name from the `subject` field of its argument, as in db.createUser({user:
+/// ...}).
 private func making(_ name: String, subject: String, _ summary: String, example: String) -> Method {
     Method(name, [.document(subject), writeConcern], .writes, summary, example: example) {
         (machine, call) throws(Interruption) in
@@ -35,7 +36,7 @@ private func making(_ name: String, subject: String, _ summary: String, example:
     }
 }
 
-/// A method that changes by the fields of its second argument, as db.updateUser("ada", {pwd: ...}).
+/// A method that sends the fields of its second argument as changes, as in db.updateUser("ada", {pwd: ...}).
 private func updating(_ name: String, _ summary: String, example: String) -> Method {
     Method(name, [.string("name"), .document("changes"), writeConcern], .writes, summary, example: example) {
         (machine, call) throws(Interruption) in
@@ -140,7 +141,7 @@ let roleMethods: [Method] = [
 ]
 
 extension Machine {
-    /// The field for a write concern that is an argument of its own; none if it was left out.
+    /// The `writeConcern` field for a write concern passed as a separate argument; empty if it was omitted.
     mutating func writeConcern(_ value: Value, _ call: Call) throws(Interruption) -> [(String, BSONValue)] {
         value.isNullish ? [] : [("writeConcern", .document(try bsonDocument(value, at: call.span)))]
     }

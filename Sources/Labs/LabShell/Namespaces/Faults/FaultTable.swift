@@ -6,7 +6,8 @@ private func fault(
     platformMethod("faults", name, parameters, effect, summary, example: example)
 }
 
-/// Nodes are named by host ("shard-01-b"), by set ("shard-01", "config": its primary now), as "mongos" or "client".
+/// Nodes are named by host ("shard-01-b"), by replica set ("shard-01" or "config", meaning its current primary), or as
+/// "mongos" or "client".
 let faultTable = namespace(
     "faults", "Fault injection for processes, disks, clocks and the network",
     [

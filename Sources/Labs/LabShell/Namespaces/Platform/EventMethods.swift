@@ -41,5 +41,5 @@ private let off = Method(
     return .bool(true)
 }
 
-/// `events.on` and `events.off`, beside what the platform answers.
+/// `events.on` and `events.off`, which the shell implements instead of the platform.
 let listenerMethods = [on, off]

@@ -1,7 +1,7 @@
 import BSON
 import CloudPlatform
 
-/// The shell's table of a namespace that the platform answers, with the shell's `own` methods before them.
+/// The method table of a platform namespace. `own` are methods that the shell implements; they are listed first.
 func platformTable(_ namespace: PlatformNamespace, own: [Method] = []) -> MemberTable {
     LabShell.namespace(
         namespace.name, namespace.summary,
@@ -21,7 +21,7 @@ extension Method {
             example: declared.isProperty ? name : "\(name)(\(declared.example))", unit: declared.unit,
             isProperty: declared.isProperty, onlyReads: onlyReads
         ) { (machine, call) throws(Interruption) in
-            let value = try machine.platform(name, call.arguments, at: call.span)
+            let value = try machine.platform(name, call.arguments, parameters: declared.parameters, at: call.span)
             return declared.caption.map { machine.captioned(value, $0) } ?? value
         }
     }

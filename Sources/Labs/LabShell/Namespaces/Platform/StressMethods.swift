@@ -2,16 +2,17 @@ import CloudPlatform
 import ShellSyntax
 import SimKernel
 
-/// How long a test and its last requests may take: a load lasts a day at most.
+/// The timeout for a test and its last requests. A load lasts at most a day.
 private let timeLimit: Micros = .hours(48)
 
-/// `stress.run`, beside what the platform answers.
+/// `stress.run`, which the shell implements instead of the platform.
 let stressRun = Method(
     "run", [.options(StressPlan.options)], .waits, "Runs a stress test to completion and returns its report.",
     example: "stress.run(\(StressPlan.example))"
 ) { (machine, call) throws(Interruption) in
     _ = try machine.simulation(for: "stress.run", at: call.span)
-    let began = try machine.platform("stress.start", call.arguments, at: call.span)
+    let began = try machine.platform(
+        "stress.start", call.arguments, parameters: [.options(StressPlan.options)], at: call.span)
     let name = try machine.member(began, "test", at: call.span)
     machine.beginWaiting()
     let end = machine.world.now + timeLimit

@@ -56,7 +56,7 @@ struct Address {
 }
 
 extension Connection {
-    /// What the prompt shows for it.
+    /// The connection string that the prompt shows.
     var text: String {
         guard let node, node.contains("/") else { return "mongodb://\(node ?? "")/" }
         if node.contains("://") { return node }

@@ -4,7 +4,7 @@ import ShardCluster
 import ShellSyntax
 
 extension Machine {
-    /// For `db = connect(...)`; false if the value is no database.
+    /// Handles `db = connect(...)`. Returns false if the value is not a database.
     mutating func connectDatabase(to value: Value) -> Bool {
         guard case .object(let reference) = value else { return false }
         switch state.heap[reference] {
@@ -42,7 +42,7 @@ extension Machine {
         }
     }
 
-    /// For `connect`.
+    /// Opens the connection for `connect(...)`.
     fileprivate mutating func connect(
         to text: String, at span: SourceSpan
     ) throws(Interruption) -> (connection: Connection, database: String) {
@@ -52,7 +52,7 @@ extension Machine {
         return (numbered(Connection(node: node, options: address.options)), address.database)
     }
 
-    /// For `Mongo`, which reports a single node's failure as the error of a ping.
+    /// Opens the connection for `Mongo(...)`. If the address is a single node, a failure is reported as a ping error.
     mutating func openAndPing(_ text: String, at span: SourceSpan) throws(Interruption) -> Connection {
         let address = world.remote == nil ? try address(text, at: span) : nil
         guard let address, address.hosts.count == 1, address.replicaSet == nil else {
@@ -67,7 +67,7 @@ extension Machine {
 extension SandboxPointer {
     private var isBuiltManually: Bool { cluster.servers.isInUse }
 
-    /// Asks the seeds in turn, as a driver does. Returns the node for commands; nil for the first router.
+    /// Tries the seed hosts in turn, as a driver does. Returns the node for commands; nil for the first router.
     fileprivate func discover(_ address: Address, at span: SourceSpan) throws(Interruption) -> String? {
         var failure: ShellError?
         for host in address.hosts {

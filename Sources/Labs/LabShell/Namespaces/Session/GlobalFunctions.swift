@@ -123,23 +123,23 @@ let regexpNamespace = MemberTable(
         return try machine.object(.regularExpression(regex))
     }, [])
 
-/// In the order of the reference: what MongoDB's shell has.
+/// The tables of mongosh's API, in the order of the reference.
 let databaseTables: [MemberTable] = [
     databaseTable, collectionTable, cursorTable, explainableTable, bulkTable, bulkFindTable, mongoTable, sessionTable,
     connectionTable,
     shardingTable, replicaSetTable,
 ]
 
-/// What only the sandbox has.
+/// The tables that exist only in the sandbox.
 let sandboxTables: [MemberTable] =
     [globalFunctions, clusterTable, faultTable]
     + Platform.namespaces.filter { $0.name != "cluster" }.map { platformTable($0, own: ownMethods[$0.name] ?? []) }
     + [sagaTable, serverTable]
 
-/// What the shell adds to namespaces that the platform answers.
+/// Methods that the shell adds to platform namespaces.
 private let ownMethods: [String: [Method]] = ["events": listenerMethods, "stress": [stressRun]]
 
-/// What JavaScript and BSON have.
+/// The tables of JavaScript's built-ins and the BSON types.
 let languageTables: [MemberTable] =
     [
         arrayTable, stringTable, numberTable, booleanTable, objectTable, functionTable, dateTable, setTable, mapTable,

@@ -3,14 +3,14 @@ import LabSandbox
 import ShellSyntax
 import SimKernel
 
-/// The function that `meanwhile` calls beside a command, as a second shell would.
+/// The function that `meanwhile` calls periodically while a command runs, as a second shell would.
 struct Monitor {
     let function: Value
     let span: SourceSpan
     let every: Micros
-    /// When it is called next.
+    /// The time of the next call.
     var next: Micros
-    /// What it printed last; only a change is printed again.
+    /// The last text printed. A result is only printed if it differs.
     var shown = ""
     var error: Interruption?
 }
@@ -38,7 +38,7 @@ let meanwhileMethod = Method(
 }
 
 extension Machine {
-    /// Sends a command; a monitor is called until the reply is there.
+    /// Sends a command, and calls the monitor periodically until the reply arrives.
     mutating func run(_ command: BSONDocument, on database: String) -> BSONDocument {
         let node = connection.node
         guard let world = world.simulation else { return world.run(command, database: database, on: node) }

@@ -19,7 +19,7 @@ private func leaving(_ name: String) -> Method {
     }
 }
 
-/// What mongosh has beside the functions of JavaScript.
+/// Global functions of mongosh that are not part of JavaScript.
 let shellFunctions: [Method] = [
     Method(
         "sleep", [.number("milliseconds")], .waits, "Lets virtual time pass, as wait does, without a summary.",

@@ -9,7 +9,9 @@ import SimKernel
 extension Machine {
     mutating func span(_ value: Value, named name: String, _ call: Call) throws(Interruption) -> Micros {
         do {
-            return try Span.parse(try bson(of: value, at: call.span), named: name)
+            let duration: BSONValue = try bson(of: value, at: call.span)
+            try checkMarks(in: duration, at: call.span)
+            return try Span.parse(rules.isExtended ? DurationSpelling.normalized(duration) : duration, named: name)
         } catch let error as CommandError {
             throw .error(ShellError("", error.message, at: call.span))
         } catch let interruption as Interruption {

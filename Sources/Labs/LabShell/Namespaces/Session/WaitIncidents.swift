@@ -3,9 +3,9 @@ import ShardCluster
 import SimKernel
 import Wording
 
-/// Elections and faults during a wait, and the faults that last.
+/// Summarises the elections and faults during a wait, and the faults that are still active.
 extension SandboxPointer {
-    /// Older entries and further names are left out.
+    /// Limits on the entries read and the names listed. Older entries and further names are omitted.
     private static let maxEntries = 200
     private static let maxNames = 4
 
@@ -84,7 +84,7 @@ extension SandboxPointer {
         lostWrites(since: event).map { "\($0.database) lost \(counted($0.count, "acknowledged write"))" }
     }
 
-    /// Processes that do not run, and other faults.
+    /// Processes that are down or paused, and other faults that are still active.
     private func lasting(_ cluster: Cluster) -> [String] {
         let (down, paused) = stopped
         let nodes = cluster.allMembers + cluster.routers.indices.map { .router($0) }
@@ -126,6 +126,6 @@ extension SandboxPointer {
 }
 
 extension Fault {
-    /// Its nodes are told of as down, and as up again.
+    /// Kills are not listed as faults: the summary reports their nodes as down or up again.
     fileprivate var isKill: Bool { if case .killed = kind { true } else { false } }
 }

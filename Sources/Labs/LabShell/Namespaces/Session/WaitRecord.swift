@@ -4,7 +4,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// The counters when an input's first `wait` began, for the summary that its last one prints.
+/// The counters at the start of an input's first `wait`, for the summary that its last `wait` prints.
 struct WaitRecord: Sendable {
     var start: Start?
 
@@ -16,7 +16,7 @@ struct WaitRecord: Sendable {
         var requests: RequestCounts
         var moves: Int
         var partitionMoves: Int
-        /// The platform's events so far.
+        /// The number of platform events so far.
         var events: Int
         var stores: [StoreCounts]
         var hasCluster: Bool
@@ -43,7 +43,7 @@ extension SandboxPointer {
 
     private func loadCount(_ name: String) -> Double { fact("load." + name)?.double ?? 0 }
 
-    /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 ranges moved`, or `2,927 requests answered, 3 failed`, and
+    /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 chunks moved`, or `2,927 requests answered, 3 failed`, and
     /// then elections and faults.
     fileprivate func summary(since start: WaitRecord.Start) -> String {
         var parts: [String] = []
@@ -63,7 +63,7 @@ extension SandboxPointer {
             )
         }
         let moves = movesText(since: start.moves)
-        if !moves.isEmpty || batches > 0 || failed > 0 { parts.append(moves.isEmpty ? "0 ranges moved" : moves) }
+        if !moves.isEmpty || batches > 0 || failed > 0 { parts.append(moves.isEmpty ? "0 chunks moved" : moves) }
         let partitions = partitionMoves - start.partitionMoves
         if partitions > 0 { parts.append(plural(Double(partitions), "partition moved", "partitions moved")) }
         var incidents = incidents(since: start)
@@ -82,7 +82,7 @@ extension SandboxPointer {
         return (parts + incidents).joined(separator: "; ")
     }
 
-    /// `52 ranges moved`, or `0 ranges moved, 1 move failed: ` and the last error; empty if there was no migration.
+    /// `52 chunks moved`, or `0 chunks moved, 1 move failed: ` and the last error; empty if there was no migration.
     private func movesText(since first: Int) -> String {
         let ended = cluster.migrations.history.suffix(from: first)
         guard !ended.isEmpty else { return "" }
@@ -90,7 +90,7 @@ extension SandboxPointer {
         for migration in ended {
             if case .failed(let error) = migration.outcome { errors.append(error.message) }
         }
-        let moved = plural(Double(ended.count - errors.count), "range moved", "ranges moved")
+        let moved = plural(Double(ended.count - errors.count), "chunk moved", "chunks moved")
         guard let last = errors.last else { return moved }
         return "\(moved), \(plural(Double(errors.count), "move", "moves")) failed: \(last)"
     }
@@ -99,7 +99,7 @@ extension SandboxPointer {
         "\(NumberText.grouped(count)) \(count == 1 ? one : many)"
     }
 
-    /// 250,000 and 40.9 M.
+    /// Formats a count as `250,000` or `40.9 M`.
     private static func magnitude(_ count: Double) -> String {
         count < 1_000_000 ? NumberText.grouped(count) : NumberText.fixed(count / 1_000_000, 1) + " M"
     }

@@ -57,7 +57,7 @@ extension Machine {
         }
     }
 
-    /// The number of documents by shard: all from the shards' counters, with a filter by explaining a find.
+    /// The number of documents per shard: from the shards' counters, or from explaining a find if there is a filter.
     fileprivate mutating func whereDocuments(_ call: Call) throws(Interruption) -> BSONDocument {
         let name = try namespace(call[0], at: call.span)
         let filter = try bsonDocument(call[1], at: call.span)
@@ -104,26 +104,10 @@ extension Machine {
             return moves.filter { move in move.end.map { $0 >= since && $0 <= until } ?? false }.map(\.document)
         }
         let cluster = try simulation(for: "cluster.migrations", at: call.span).cluster
-        var result: [BSONDocument] = []
-        for record in cluster.migrations.history {
+        return cluster.migrations.history.compactMap { record in
             let end = VirtualDate.ms(record.end)
-            guard end >= since, end <= until else { continue }
-            var document: BSONDocument = [
-                "ns": .string(record.namespace.text), "from": .string(cluster[record.from].name),
-                "to": .string(cluster[record.to].name),
-                "min": .document(record.range.min.document), "max": .document(record.range.max.document),
-                "documents": .int64(Int64(record.documents)), "bytes": .int64(record.bytes),
-                "start": .date(VirtualDate.ms(record.start)), "end": .date(end),
-            ]
-            switch record.outcome {
-            case .committed: document.append("state", "committed")
-            case .failed(let error):
-                document.append("state", "failed")
-                document.append("error", .string(error.message))
-            }
-            result.append(document)
+            return end >= since && end <= until ? cluster.document(of: record) : nil
         }
-        return result
     }
 
     fileprivate mutating func plain(_ documents: [BSONDocument]) throws(Interruption) -> Value {

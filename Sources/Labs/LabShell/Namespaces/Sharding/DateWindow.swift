@@ -6,11 +6,14 @@ import ShellSyntax
 import SimKernel
 
 extension Machine {
-    /// The ends of the window of `cluster.events` or `cluster.migrations`, in milliseconds since 1970.
+    /// The time bounds for `cluster.events` or `cluster.migrations`, in milliseconds since 1970.
     ///
-    /// Unlike the platform's methods, these two ignore unknown fields and ends that are not dates.
+    /// Unlike the platform's methods, these two ignore unknown fields and bounds that are not dates.
     mutating func dateWindow(_ call: Call) throws(Interruption) -> (since: Int64, until: Int64) {
-        let window = try bsonDocument(call[0], at: call.span)
+        var window = try bsonDocument(call[0], at: call.span)
+        for key in ["last", "for"] where rules.isExtended {
+            if let duration = window[key] { window = window.setting(key, DurationSpelling.normalized(duration)) }
+        }
         var since = Int64.min
         do throws(CommandError) {
             if window["for"] != nil {

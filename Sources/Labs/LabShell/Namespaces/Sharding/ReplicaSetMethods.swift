@@ -185,7 +185,7 @@ private let reading: [Method] = [
     secondaryOk("secondaryOk", of: "rs"),
 ]
 
-/// `rs` and `db` both have these.
+/// The replication reports shared by `rs` and `db`.
 func replicationReports(of owner: String) -> [Method] {
     [
         Method(

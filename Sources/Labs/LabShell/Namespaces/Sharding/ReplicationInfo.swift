@@ -30,7 +30,7 @@ extension Machine {
         ]
     }
 
-    /// The same as mongosh prints it.
+    /// `oplogExtent`, formatted as mongosh prints it.
     mutating func replicationInfo(_ call: Call) throws(Interruption) -> String {
         let extent = try oplogExtent(call)
         func text(_ field: String) -> String {

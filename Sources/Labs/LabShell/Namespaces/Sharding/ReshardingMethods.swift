@@ -44,7 +44,7 @@ private let shardAndDistributeMethod = Method(
     return machine.value(of: .document(try machine.command(distribution, on: "admin", at: call.span)))
 }
 
-/// Resharding, and what works like it.
+/// Resharding and the operations built on it, such as `moveCollection`.
 let reshardingMethods: [Method] = [
     shardAndDistributeMethod,
     reshardCollectionMethod,

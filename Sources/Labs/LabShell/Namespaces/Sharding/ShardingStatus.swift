@@ -139,7 +139,7 @@ extension Machine {
 }
 
 extension BSONDocument {
-    /// The fields whose names pass.
+    /// A copy with only the fields whose names satisfy `isWanted`.
     func filterFields(_ isWanted: (String) -> Bool) -> BSONDocument {
         var result = BSONDocument()
         for (key, value) in self where isWanted(key) { result.append(key, value) }

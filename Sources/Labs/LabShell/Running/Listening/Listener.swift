@@ -9,12 +9,12 @@ struct Listener: Sendable {
 /// The registered listeners.
 struct Listeners: Sendable {
     static let limit = 64
-    /// The limit on events that listeners cause, each the result of the one before.
+    /// The maximum number of events that listeners may cause in a row.
     static let chainLimit = 1_000
 
     private(set) var all: [Listener] = []
     private(set) var made = 0
-    /// The number of the sandbox's events that listeners were called for.
+    /// How many of the sandbox's events have been dispatched to listeners.
     var notifiedCount = 0
 
     mutating func add(_ event: String, _ function: Value) -> Int {

@@ -5,7 +5,7 @@ import ShellSyntax
 import SimKernel
 
 extension Machine {
-    /// Not in a fork: a listener called there could still change the learner's variables.
+    /// Whether to call listeners. They are disabled in a fork, where they could still change the learner's variables.
     private var listens: Bool { !state.client.listeners.all.isEmpty && !isOnCopy && !isNotifying }
 
     /// Calls listeners, in order, for the events since the last call. Events that they cause themselves follow after they

@@ -1,0 +1,48 @@
+extension KeySet {
+    static let controls = KeySet(
+        BlockKind.controls.phrase,
+        [
+            YAMLKey(
+                "settings", .list(.mapping(control), count: 1...Control.maxCount), "The controls.",
+                required: "Add a list of controls: `settings: ...`"),
+            YAMLKey(
+                "run", .text, "The commands of a try, in which `${name}` is the value of a control.",
+                required: "Add the commands of a try below `run: |`"),
+            YAMLKey("button", .prose, "The label of the button that runs a try."),
+        ])
+
+    private static let control = KeySet(
+        "a control",
+        [
+            YAMLKey(
+                "name", .pattern("^[A-Za-z][A-Za-z0-9_]*$"), "Its name in `run` and in `:try`.",
+                required: "Add `name: ...`"),
+            YAMLKey("label", .prose, "The words beside the control.", required: "Add `label: ...`"),
+            YAMLKey("choice", .list(.mapping(controlOption)), "The values to choose from."),
+            YAMLKey("slider", .mapping(slider), "A range of whole numbers."),
+            YAMLKey("switch", .list(.prose, count: 2...2), "What the list of tries calls `false` and `true`."),
+            YAMLKey("unit", .text, "The word after a slider's number.", appliesTo: "slider"),
+            YAMLKey("default", .text, "The value at the start; by default the first."),
+            YAMLKey("solution", .text, "A value that passes the step, for `test --strict`."),
+            counterparts,
+        ], exactlyOne: ["choice", "slider", "switch"])
+
+    private static let controlOption = KeySet(
+        "a choice",
+        [
+            YAMLKey("value", .pattern("^[A-Za-z0-9_./:-]+$"), "What `${name}` becomes.", required: "Add `value: ...`"),
+            YAMLKey("label", .prose, "What the learner reads; by default the value."),
+            counterparts,
+        ])
+
+    private static let slider = KeySet(
+        "a slider",
+        [
+            YAMLKey("min", .count(0...1_000_000_000), "The lowest value.", required: "Add `min: ...`"),
+            YAMLKey("max", .count(0...1_000_000_000), "The highest value.", required: "Add `max: ...`"),
+            YAMLKey("step", .count(1...1_000_000_000), "The distance between two values; by default 1."),
+        ])
+
+    private static let counterparts = YAMLKey(
+        "real", .dictionary(.text), "The same setting in real software, by the name of that software.")
+}

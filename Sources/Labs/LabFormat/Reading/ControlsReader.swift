@@ -1,0 +1,121 @@
+extension BlockReader {
+    func controls(_ fence: Fence) -> ControlsBlock? {
+        guard let fields = fields(fence, of: .controls) else { return nil }
+        let run: Excerpt? = fields.text("run")
+        let button: String = fields.text("button")?.text.trimmed ?? "Try these settings"
+        guard let records = fields.records("settings") else { return nil }
+        guard records.count <= Control.maxCount else {
+            return invalid(at: fence.offset, "This block has more than \(Control.maxCount) controls", "Split the step")
+        }
+        let controls: [Control] = records.compactMap(control)
+        guard let run, controls.count == records.count else { return nil }
+        let used = Set<String>(VariableSyntax.occurrences(in: Array(run.text.utf8)).map(\.name))
+        var seen: Set<String> = []
+        for (name, record) in zip(controls.map(\.name), records) {
+            if !seen.insert(name).inserted {
+                return invalid(at: record.place, "Two controls are named `\(name)`", "Rename one of them")
+            }
+            if !used.contains(name) {
+                findings.report(
+                    .value, at: record.place, "`run` does not use the control `\(name)`",
+                    "Write ${\(name)} where its value belongs")
+            }
+        }
+        return ControlsBlock(controls: controls, run: run, button: button, line: fence.firstLine)
+    }
+
+    private func control(_ fields: Fields) -> Control? {
+        guard let name = fields.text("name"), let label = fields.text("label") else { return nil }
+        guard name.text.first?.isLetter == true, Self.isWord(name.text, allowing: "_") else {
+            return invalid(
+                at: name.offset, "`\(name.text)` is not a valid name", "Use a letter, then letters, digits and _")
+        }
+        guard fields.alternatives.count == 1, let entry = fields.alternatives.first else {
+            return invalid(
+                at: fields.place, "A control must be of exactly one kind", "Give it `choice`, `slider` or `switch`")
+        }
+        fields.reportKeys(notFor: entry)
+        let values: ControlValues? =
+            switch entry.key {
+            case "choice": choice(fields)
+            case "slider": fields.record(entry.value, of: "slider").flatMap(slider)
+            default: toggle(fields)
+            }
+        guard let (kind, options) = values else { return nil }
+        func option(_ key: String) -> Control.Option? {
+            guard let text = fields.text(key) else { return nil }
+            if let found = options.first(where: { $0.value == text.text }) { return found }
+            return invalid(
+                at: text.offset, "`\(text.text)` is not a value of this control",
+                "Use one of its values, such as \(options[1].value)")
+        }
+        let initial: Control.Option = option("default") ?? options[0]
+        return Control(
+            name: name.text, label: label.text.trimmed, kind: kind, unit: fields.text("unit")?.text ?? "",
+            options: options, counterparts: kind == .toggle ? [] : counterparts(fields), initial: initial,
+            solution: option("solution") ?? initial)
+    }
+
+    private typealias ControlValues = (kind: Control.Kind, options: [Control.Option])
+
+    private func choice(_ fields: Fields) -> ControlValues? {
+        guard let records = fields.records("choice") else { return nil }
+        var options: [Control.Option] = []
+        for record in records {
+            guard let value = record.text("value") else { return nil }
+            guard Self.isWord(value.text, allowing: "_./:-") else {
+                return invalid(
+                    at: value.offset, "`\(value.text)` cannot be inserted into a command",
+                    "Use only letters, digits and the characters _ . / : -")
+            }
+            let label: String = record.text("label")?.text ?? value.text
+            options.append(Control.Option(value: value.text, label: label, counterparts: counterparts(record)))
+        }
+        guard options.count > 1, Set(options.map(\.value)).count == options.count else {
+            return invalid(at: fields.place, "A choice needs two or more values that all differ", "Correct the list")
+        }
+        return (.choice, options)
+    }
+
+    private func slider(_ fields: Fields) -> ControlValues? {
+        guard let low = fields.count("min"), let high = fields.count("max") else { return nil }
+        let step: Int = fields.count("step") ?? 1
+        let (steps, rest) = (high - low).quotientAndRemainder(dividingBy: step)
+        guard rest == 0, (1...Control.maxSliderSteps).contains(steps) else {
+            return invalid(
+                at: fields.place, "`max` must be 1 to \(Control.maxSliderSteps) whole steps above `min`",
+                "Change `max` or `step`")
+        }
+        let options: [Control.Option] = stride(from: low, through: high, by: step).map {
+            Control.Option(value: String($0), label: String($0), counterparts: [])
+        }
+        return (.slider(low...high, step: step), options)
+    }
+
+    private func toggle(_ fields: Fields) -> ControlValues? {
+        guard let labels = fields.texts("switch") else { return nil }
+        guard labels.count == 2 else {
+            return invalid(at: fields.place, "`switch` needs two labels", "Write it as [no cache, cache]")
+        }
+        let off = Control.Option(value: "false", label: labels[0].text, counterparts: [])
+        let on = Control.Option(value: "true", label: labels[1].text, counterparts: counterparts(fields))
+        return (.toggle, [off, on])
+    }
+
+    private func counterparts(_ fields: Fields) -> [Control.Counterpart] {
+        (fields.dictionary("real") ?? []).compactMap { entry in
+            fields.text(entry.value, named: "`\(entry.key)`").map {
+                Control.Counterpart(software: entry.key, text: $0.text)
+            }
+        }
+    }
+
+    private static func isWord(_ text: String, allowing others: String) -> Bool {
+        text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || others.contains($0)) }
+    }
+
+    private func invalid<Value>(at offset: Int, _ message: String, _ remedy: String) -> Value? {
+        findings.report(.value, at: offset, message, remedy)
+        return nil
+    }
+}
