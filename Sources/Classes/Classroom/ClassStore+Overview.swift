@@ -4,7 +4,7 @@ package import Storage
 /// Who is in a class, for the list of classes.
 package struct ClassSize: Sendable, Hashable {
     package fileprivate(set) var learners = 0
-    /// Their names, sorted.
+    /// The instructors' names, sorted.
     package fileprivate(set) var instructors: [String] = []
 }
 

@@ -98,7 +98,7 @@ extension ClassStore {
         }
     }
 
-    /// Nil for all labs.
+    /// The labs to include in a member's export; nil for all labs.
     private func exportedLabs(of person: PersonID, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
         let (classes, played) = try progress.read { db -> (Int?, Set<String>) in
             let labs = "SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?"

@@ -7,7 +7,7 @@ extension ClassStore {
     /// Sorted by name.
     package func administrators() throws(ProgressError) -> [Person] { try people(where: "administrator") }
 
-    /// Those who were removed from their last class, or only worked at a terminal. Sorted by name.
+    /// People who were removed from their last class, or only worked at a terminal. Sorted by name.
     package func peopleWithoutClass() throws(ProgressError) -> [Person] {
         try people(where: "NOT has_class AND NOT administrator AND id <> ?", [SessionIdentity.unnamed])
     }
@@ -50,7 +50,7 @@ extension ClassStore {
         }
     }
 
-    /// The classes that a person was added to, also for an administrator.
+    /// The person's role in each class that they were added to. Being an administrator does not affect it.
     package func roles(of person: PersonID) throws(ProgressError) -> [ClassID: Role] {
         try progress.read { db in
             var roles: [ClassID: Role] = [:]
@@ -65,7 +65,7 @@ extension ClassStore {
 
     /// Whether `manager` may rename and merge `person`, and create or revoke their links.
     ///
-    /// These hold in all of the person's classes, so an instructor has to outrank the person in each of them.
+    /// These actions affect all of the person's classes, so an instructor has to outrank the person in each of them.
     package func mayManage(_ person: Person, as manager: Person) throws(ProgressError) -> Bool {
         if manager.isAdministrator { return true }
         let (theirs, own) = (try roles(of: person.id), try roles(of: manager.id))

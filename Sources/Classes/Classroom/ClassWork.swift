@@ -12,8 +12,11 @@ package struct MemberAttempt: Sendable, Hashable {
     package let isAccepted: Bool
     /// When its time ended, if the learner has been given a retake since.
     package let cutoff: Int64?
-    /// Whether a step was given up while the solutions were withheld, which limits the points of other attempts.
-    package let capsOthers: Bool
+    /// The number of the last step that was given up while the solutions were withheld, or 0.
+    package let cappedSteps: Int
+
+    /// The solved state is only shown in the next step, so giving up the last one caps nothing.
+    package var capsOthers: Bool { status.steps.dropLast().prefix(cappedSteps).contains { $0.gaveUp != nil } }
 
     /// Whether it is shown on the dashboard and verified with the class.
     package var isInClass: Bool { origin != .other || isAccepted }
@@ -26,7 +29,7 @@ package struct LabActivity: Sendable, Hashable {
 
     /// The learners who have opened it.
     package let started: Int
-    /// Those of them who have entered something and are not away.
+    /// The number of those learners who have entered something within `awaySeconds`.
     package let active: Int
     /// When somebody last opened it or entered something, in seconds since 1970.
     package let last: Int64
@@ -122,6 +125,6 @@ extension MemberAttempt {
             person: try row.decode(forColumn: "person"), attempt: attempt, status: status,
             origin: origin.flatMap(AttemptOrigin.init) ?? .other,
             isAccepted: try row.decode(Bool?.self, forColumn: "is_accepted") ?? false,
-            cutoff: try row.decode(forColumn: "cutoff"), capsOthers: try row.decode(forColumn: "caps_others"))
+            cutoff: try row.decode(forColumn: "cutoff"), cappedSteps: try row.decode(forColumn: "capped_steps"))
     }
 }

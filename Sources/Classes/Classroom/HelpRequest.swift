@@ -3,9 +3,9 @@ package import Storage
 
 /// A learner's question about a lab, and the reply to it. Times are seconds since 1970.
 package struct HelpRequest: Sendable, Hashable, Codable {
-    /// Of a question or a reply, in Unicode scalars.
+    /// The maximum length of a question or a reply, in Unicode scalars.
     package static let maxLength = 1_000
-    /// For one learner in one class. A learner has at most one open request per lab.
+    /// The limit per learner and class. A learner has at most one open request per lab.
     package static let maxOpen = 3
 
     package let id: Int64

@@ -1,6 +1,6 @@
 /// The code with which learners join a class, such as K7M-4QD. Case, spaces and hyphens do not matter.
 package struct JoinCode: Sendable, Hashable, CustomStringConvertible {
-    /// As it is stored.
+    /// The stored form: upper case, without separators.
     package let characters: String
 
     /// Without 0, 1, I, L and O, which are easy to confuse.

@@ -18,7 +18,7 @@ package struct LabClass: Sendable, Hashable {
     package var name: String
     package var code: JoinCode
     package var admission: Admission
-    /// Otherwise it has only its assignments.
+    /// Whether the class has every lab, or only the assigned ones.
     package var hasAllLabs: Bool
     /// Whether uploaded work counts if its seed does not come from this class.
     package var countsHomeWork: Bool
@@ -46,7 +46,7 @@ package struct LabClass: Sendable, Hashable {
         secret = try row.decode(forColumn: "secret")
     }
 
-    /// Goes into the seeds of a learner's new attempts, so that playing under the same name elsewhere reveals nothing.
+    /// Salts the seeds of a learner's new attempts, so that playing under the same name elsewhere reveals nothing.
     package func salt(learner: String, lab: String) -> String {
         let code = Array("\(lab)\n\(learner)".utf8).withUnsafeBytes {
             MessageAuthentication(.sha256, key: Array(secret.utf8)).code(of: $0)

@@ -38,7 +38,7 @@ extension ClassStore {
         }
     }
 
-    /// Also forgets the members' rows, whose keys are logins or e-mail addresses.
+    /// Also clears the members' roster keys, which are logins or e-mail addresses.
     package func eraseRoster(of classID: ClassID) throws(ProgressError) {
         try progress.erase { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
@@ -48,7 +48,7 @@ extension ClassStore {
         }
     }
 
-    /// Says which row of the roster a member is; nil leaves it to their name.
+    /// Links a member to a row of the roster. With nil, they are matched by name.
     package func setRosterKey(_ key: String?, of person: PersonID, in classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(

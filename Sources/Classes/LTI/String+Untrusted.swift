@@ -1,5 +1,5 @@
 extension String {
-    /// For a message that repeats what a platform or a browser has sent: shortened, in quotes, and escaped.
+    /// The text shortened, quoted and escaped, for a message that repeats what a platform or a browser has sent.
     package var quoted: String {
         let limit = 200
         let start = String(String.UnicodeScalarView(unicodeScalars.prefix(limit).map { $0.isControl ? " " : $0 }))

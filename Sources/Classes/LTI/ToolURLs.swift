@@ -15,7 +15,7 @@ package struct ToolURLs: Sendable, Hashable {
     package var login: String { base + Self.loginPath }
     package var launch: String { base + Self.launchPath }
     package var jwks: String { base + Self.jwksPath }
-    /// A login does not say which message will follow, except by this target.
+    /// The query marks a deep linking request, since only the target URL tells a login which message will follow.
     package var deepLinking: String { launch + "?select=labs" }
 
     /// With the port, if there is one.

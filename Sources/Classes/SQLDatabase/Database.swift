@@ -12,7 +12,7 @@ package final class Database {
         let dialect: Dialect
     }
 
-    /// Some queries contain lists of ids, so their number is unbounded.
+    /// Bounds the cache: some queries contain lists of ids, so there is no limit to the number of distinct queries.
     package static let maxCachedStatements = 500
     private static let parsed = Mutex<[Key: [ParsedStatement]]>([:])
 
@@ -79,7 +79,7 @@ extension Row {
     }
 }
 
-/// These read the first column.
+/// These methods read the first column of the result.
 extension SQLConvertible {
     package static func fetchAll(_ db: Database, sql: String, arguments: StatementArguments = []) throws -> [Self] {
         try db.rows(sql, arguments).map { try $0.decode(atIndex: 0) }

@@ -28,7 +28,7 @@ package enum Dialect: Sendable, Hashable {
         }
     }
 
-    /// Only numbers may be written into a query.
+    /// Restricts ids to numbers, because they are interpolated into the query.
     package typealias ID = ExpressibleByIntegerLiteral & CustomStringConvertible
 
     /// A condition on a column of ids. PostgreSQL does not accept an empty list.

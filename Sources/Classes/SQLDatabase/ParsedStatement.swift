@@ -1,7 +1,7 @@
 /// One statement, with its placeholders numbered from 1 in a database's own notation.
 struct ParsedStatement: Sendable, Equatable {
     enum Placeholder: Sendable, Hashable {
-        /// From 0.
+        /// A zero-based index into the arguments.
         case position(Int)
         case name(String)
     }

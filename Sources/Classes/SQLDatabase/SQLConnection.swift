@@ -39,7 +39,7 @@ package struct Table: Sendable, Hashable {
     package let name: String
     package var columns: [String] = []
     package var primaryKey: [String] = []
-    /// Without the primary key.
+    /// Excludes the primary key.
     package var uniqueKeys: [[String]] = []
     package var foreignKeys: [ForeignKey] = []
 

@@ -18,7 +18,7 @@ package final class Attempt: Sendable {
     package let saved: SavedAttempt
     /// Nil if the lab has not changed since the attempt was last open.
     package let change: LabChange?
-    /// What was replayed on opening because it was recorded under an earlier behaviour; nil otherwise.
+    /// The replay done on opening, if the attempt was recorded under an earlier engine behaviour.
     package let replayed: ReplayOffer?
     /// Nil unless the attempt stays in an earlier edition, and the learner may move it.
     package let editionOffer: EditionOffer?
@@ -43,6 +43,9 @@ package final class Attempt: Sendable {
             edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
         self.store = store
         let known = try Self.stored { () throws(ProgressError) in try store.attempt(like: header) }
+        if known == nil, !addsLearner, case .server = opener {
+            try Self.stored { () throws(ProgressError) in try store.read { try Quota.checkNewAttempt(header, $0) } }
+        }
         // The session comes first, so that a lab that cannot begin leaves no attempt behind.
         let begun = known == nil ? try Self.begun(edition, identity, mode) : nil
         let (held, lock) = try Self.stored { () throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) in
@@ -142,7 +145,7 @@ package final class Attempt: Sendable {
 }
 
 extension Attempt.Opener {
-    /// Never one that an earlier behaviour recorded.
+    /// The last lines, which the server replays itself. Never includes a line recorded under an earlier behaviour.
     fileprivate func ownLines(of lines: [JournalLine]) -> [JournalLine] {
         guard case .server(let count) = self else { return [] }
         return lines.suffix(count).reversed().prefix { !$0.switchesBehaviour }.reversed()
@@ -150,6 +153,6 @@ extension Attempt.Opener {
 }
 
 extension JournalLine {
-    /// Only a replay from the first line can follow such a line.
+    /// Whether the line marks a change of engine behaviour. Such a line can only be replayed from the journal's start.
     package var switchesBehaviour: Bool { if case .replay = input { true } else { false } }
 }

@@ -45,7 +45,7 @@ package struct CommandHistory: Sendable {
 }
 
 extension ProgressStore {
-    /// Nil for a store that has no folder for it.
+    /// Nil if the store has no folder for history files.
     package func history(of learner: String) -> CommandHistory? {
         let name = "history-\(SHA256Text.of(learner).prefix(32))"
         return (folder ?? historyFolder).map { CommandHistory(path: $0.appending(path: name).path) }

@@ -1,25 +1,33 @@
 import Foundation
 import LabEngine
+import LabShell
 
 /// Names of learners in one normal form, so that the same name typed in two ways is one learner.
 package enum LearnerName {
     package static let maxLength = 100
+    /// PostgreSQL indexes a name together with a course and a lab, in at most 2,704 bytes.
+    package static let maxBytes = 1_000
+    /// The length limits, as text for error messages.
+    package static let limits: String = "1 to \(maxLength) characters (at most \(maxBytes) bytes)"
 
     /// Composed characters and single spaces; nil if nothing visible is left or the name is too long.
     ///
     /// Of the invisible characters only joiners and variation selectors stay: Persian, Indic and Japanese names use them.
     package static func normalized(_ text: String) -> String? {
+        guard text.utf8.count <= maxBytes else { return nil }
         let name = cleaned(text) { $0.properties.isJoinControl || $0.properties.isVariationSelector }
-        return cleaned(name).isEmpty || name.count > maxLength ? nil : name
+        return cleaned(name).isEmpty || name.count > maxLength || name.utf8.count > maxBytes ? nil : name
     }
 
-    /// What names are compared by: neither case nor any invisible character matters.
+    /// The key by which names are compared. It ignores case and invisible characters.
     package static func key(_ text: String) -> String {
+        // Rosters, submissions and the stores of earlier releases can have longer texts than a name with a number.
+        let text: String = text.utf8.count > 2 * maxBytes ? text.abridged(maxBytes: 2 * maxBytes) : text
         let visible = cleaned(text)
         return (visible.isEmpty ? text : visible).lowercased()
     }
 
-    /// Whether a name would be mistaken for that of work without a name.
+    /// Whether a name would be mistaken for the placeholder that unnamed work uses.
     package static func isReserved(_ name: String) -> Bool { key(name) == SessionIdentity.unnamed }
 
     /// Hangul fillers and the empty Braille pattern, which look like spaces.

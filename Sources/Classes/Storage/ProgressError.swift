@@ -18,13 +18,13 @@ package enum ProgressError: UserError, Hashable {
     case unlockable(folder: String, detail: String)
     /// Another run has this attempt open.
     case attemptTaken(lab: String, holder: String)
-    /// The learner cannot be forgotten while another run has an attempt open.
+    /// The learner cannot be deleted while another run has one of their attempts open.
     case learnerBusy(String, lab: String, holder: String)
     /// The stored attempt was deleted, or its last line is not the one that the open run wrote or read.
     case changedElsewhere(lab: String)
     /// The file was moved or deleted while it was open.
     case missing(path: String)
-    /// Another file took its place during a transaction.
+    /// The file was replaced during a transaction.
     case replaced(path: String)
     /// The database server does not answer.
     case unreachable(store: String, detail: String, outcome: WriteOutcome = .notWritten)
@@ -35,6 +35,8 @@ package enum ProgressError: UserError, Hashable {
     case unknownLearner(String)
     /// A request that cannot be carried out, such as a name that is taken. The message can be shown to any user.
     case rejected(String)
+    /// The database server can be read, but not written.
+    case unwritable(store: String, fault: StoreFault, outcome: WriteOutcome)
 
     package var message: String { description }
 
@@ -78,6 +80,9 @@ package enum ProgressError: UserError, Hashable {
             "Cannot reach the database \(store) (\(detail)). \(outcome.advice)"
         case .databaseFailed(let store, let detail, let outcome):
             "Cannot use the database \(store) (\(detail))."
+                + (outcome == .inputNotSaved ? " Your last input was not saved or counted." : "")
+        case .unwritable(let store, let fault, let outcome):
+            "Cannot write to \(store): \(fault.text)."
                 + (outcome == .inputNotSaved ? " Your last input was not saved or counted." : "")
         case .uninitialized(let store): "\(store) has no ShardLab tables. Check the name of the database."
         case .unknownLearner(let id):

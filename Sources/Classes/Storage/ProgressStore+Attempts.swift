@@ -113,7 +113,7 @@ extension ProgressStore {
     }
 
     package static func attempt(_ row: Row) throws -> SavedAttempt {
-        // Not `row["id"]`, which ends the program if a damaged file has another type there.
+        // Not `row["id"]`, which crashes if a damaged file has another type there.
         let digits: String = try row.decode(forColumn: "seed")
         guard let seed = UInt64(digits, radix: 16) else {
             throw DecodingError.dataCorrupted(.init(codingPath: [], debugDescription: "\(digits) is not a valid seed"))

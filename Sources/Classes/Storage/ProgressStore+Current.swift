@@ -57,7 +57,7 @@ extension ProgressStore {
 
     /// The numbers of attempts that were recorded under this name and merged into somebody else.
     ///
-    /// The name of work without a name is used again after a merge, and its new attempts must not be taken for those.
+    /// The placeholder name for unnamed work is reused after a merge, so its new attempts need different numbers.
     private func mergedNumbers(like identity: SessionIdentity) throws(ProgressError) -> [Int] {
         try read { db in
             try Int.fetchAll(
@@ -85,7 +85,7 @@ extension ProgressStore {
     }
 }
 
-/// What the attempts have in common of which one is current.
+/// Identifies a group of attempts, of which one is current.
 struct AttemptSeries: Hashable {
     let owner: String
     let lab: String

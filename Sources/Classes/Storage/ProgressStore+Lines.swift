@@ -1,7 +1,7 @@
 package import LabEngine
 import SQLDatabase
 
-/// A line that is to be stored behind `previous`, the last one that is known of its attempt.
+/// A line to append after `previous`, the last known line of its attempt.
 package struct PendingLine: Sendable {
     let line: JournalLine
     let previous: JournalLine?
@@ -11,6 +11,7 @@ package struct PendingLine: Sendable {
     /// False for a server, whose line is refused while a terminal has the attempt locked.
     package var holdsLock = true
     package var areSolutionsWithheld = false
+    package var hasQuota = false
     /// The two lines as JSON, if they have already been encoded.
     fileprivate var json: (line: String?, previous: String?)
 
@@ -38,15 +39,15 @@ extension ProgressStore {
         if let error = try append([PendingLine(line, after: previous, to: attempt)])[0] { throw error }
     }
 
-    /// Adds lines of several attempts in one transaction, which waits for the disk once; returns for each line what kept it
-    /// out.
+    /// Appends lines of several attempts in one transaction, which syncs to disk once. Returns each line's error, if
+    /// any.
     ///
     /// The file may have changed since an attempt was opened, for example because a backup was restored. So a line is only
     /// added if the same attempt still ends with the line before it.
     package func append(_ lines: [PendingLine]) throws(ProgressError) -> [ProgressError?] {
-        // It cannot lock the row too: after waiting for the lock, its subquery would return an outdated line.
+        // This query cannot also lock the row: after waiting for the lock, its subquery would return a stale line.
         let query = """
-            SELECT *, \(unlockedColumn),
+            SELECT *, \(unlockedColumn), \(Quota.journalBytesColumn),
                 (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last_line
             FROM attempt WHERE id = ?
             """
@@ -62,8 +63,12 @@ extension ProgressStore {
                 }
                 if !pending.holdsLock, let conflict = try lockConflict(on: pending.attempt, row, db) { return conflict }
                 guard try Self.fits(pending, row) else { return changed }
-                try Self.updateStatus(with: pending, stored: row.decode(forColumn: "status"), db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
+                if pending.hasQuota, let refusal = try Quota.refusal(ofLine: json, row) { return refusal }
+                try Self.updateStatus(with: pending, stored: row.decode(forColumn: "status"), db)
+                try db.execute(
+                    sql: "UPDATE attempt SET line_bytes = line_bytes + ? WHERE id = ?",
+                    arguments: [json.utf8.count, pending.attempt.id])
                 try db.execute(
                     sql: "INSERT INTO line (attempt, n, json, unchecked) VALUES (?, ?, ?, ?)",
                     arguments: [pending.attempt.id, pending.line.n, json, pending.outcome?.uncheckedPoints ?? 0])
@@ -84,7 +89,13 @@ extension ProgressStore {
 
     /// The attempt's journal, in order.
     package func lines(of attempt: SavedAttempt) throws(ProgressError) -> [JournalLine] {
-        try read { db in try Self.lines(of: attempt.id, db) }
+        let texts: [String] = try read { db in try Self.lineTexts(of: attempt.id, from: .min, db) }
+        // Decoding a full journal takes seconds, and must not keep other learners' inputs from being saved.
+        do {
+            return try texts.map { try JSONLine.decode(JournalLine.self, from: $0) }
+        } catch {
+            throw ProgressError(any: error, path: name)
+        }
     }
 
     /// The lines that follow `known`; nil if the journal does not have that line, as after restoring a backup.
@@ -93,10 +104,12 @@ extension ProgressStore {
     }
 
     static func lines(of attempt: Int64, from first: Int = .min, _ db: Database) throws -> [JournalLine] {
+        try lineTexts(of: attempt, from: first, db).map { try JSONLine.decode(JournalLine.self, from: $0) }
+    }
+
+    private static func lineTexts(of attempt: Int64, from first: Int, _ db: Database) throws -> [String] {
         let query = "SELECT json FROM line WHERE attempt = ? AND n >= ? ORDER BY n"
-        return try String.fetchAll(db, sql: query, arguments: [attempt, first]).map {
-            try JSONLine.decode(JournalLine.self, from: $0)
-        }
+        return try String.fetchAll(db, sql: query, arguments: [attempt, first])
     }
 }
 

@@ -6,8 +6,8 @@ import SQLDatabase
 extension ProgressStore {
     /// Finds or begins the attempt of `header` and locks it for this run; the lock is nil for a store in memory.
     ///
-    /// Another process may forget the learner between the two. It does not delete a locked attempt, so one that still
-    /// exists after it was locked is safe.
+    /// Another process may delete the learner between the two steps. It does not delete a locked attempt, so one that
+    /// still exists after it was locked is safe.
     func lockedAttempt(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true, scope: AttemptScope? = nil
     ) throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) {
@@ -28,7 +28,7 @@ extension ProgressStore {
         try backend.holder(of: attempt, db).map { .attemptTaken(lab: attempt.header.lab, holder: $0) }
     }
 
-    /// For a query of `attempt`. It saves `lockConflict` a round trip.
+    /// An extra column for a query of `attempt`, which saves `lockConflict` a round trip.
     var unlockedColumn: String { "\(backend.isUnlocked) AS is_unlocked" }
 
     /// The same for an attempt whose `row` has `unlockedColumn`.

@@ -83,17 +83,19 @@ extension ProgressStore {
     private static func append(
         _ line: JournalLine, at index: Int, to scratch: Scratch, token: String, clock: Int64, _ db: Database
     ) throws -> ProgressError? {
+        let json: String = try JSONLine.encode(line)
+        if let refusal = try Quota.refusal(ofScratchLine: json, by: scratch.learner, db) { return refusal }
         let id = try Int64.fetchOne(
             db,
             sql: """
-                UPDATE scratch SET length = length + 1, used = ?
+                UPDATE scratch SET length = length + 1, line_bytes = line_bytes + ?, used = ?
                 WHERE learner = ? AND name = ? AND token = ? AND length = ? RETURNING id
                 """,
-            arguments: [clock, scratch.learner, scratch.name, token, index - 1])
+            arguments: [json.utf8.count, clock, scratch.learner, scratch.name, token, index - 1])
         guard let id else { return .changedElsewhere(lab: scratch.lab) }
         try db.execute(
             sql: "INSERT INTO scratch_line (scratch, n, json) VALUES (?, ?, ?)",
-            arguments: [id, index, try JSONLine.encode(line)])
+            arguments: [id, index, json])
         return nil
     }
 

@@ -17,6 +17,8 @@ package struct ProgressStore: Sendable {
     /// For messages: a path, or a URL without its password.
     package var name: String { backend.name }
 
+    package var opening: StoreOpening { backend.opening }
+
     /// Changes with every exclusive write by any process, but not with inputs. Reading it never waits.
     ///
     /// What is read after it can be cached until it changes. Nil if the store cannot tell.
@@ -49,6 +51,15 @@ package struct ProgressStore: Sendable {
         (folder, backend) = (nil, try PostgresBackend(url, creates: creates, timeouts: timeouts))
     }
 
+    init(_ backend: any StoreBackend) {
+        self.backend = backend
+        if case .folder(let path)? = backend.location {
+            folder = StoreLocation.url(ofFolder: path)
+        } else {
+            folder = nil
+        }
+    }
+
     /// For this process only. Nil for SQLite.
     package var statistics: PoolStatistics? { (backend as? PostgresBackend)?.pool.statistics }
 
@@ -63,7 +74,12 @@ package struct ProgressStore: Sendable {
         _ kind: TransactionKind, savesInput: Bool = false, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T {
         if let outer = OuterTransaction.current { return try outer.join(store: name, body) }
-        return try backend.transaction(kind, savesInput: savesInput, body)
+        do throws(ProgressError) {
+            return try backend.transaction(kind, savesInput: savesInput, body)
+        } catch {
+            backend.fullDisk.note(error)
+            throw error
+        }
     }
 
     package func write<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
@@ -75,8 +91,10 @@ package struct ProgressStore: Sendable {
         return try backend.transaction(.reading, savesInput: false, body)
     }
 
-    /// Finds out, before any work is lost, whether writing is possible.
-    package func checkWritable() throws(ProgressError) {
-        try backend.checkWritable()
+    /// Finds out whether writing is possible, without changing anything.
+    ///
+    /// - Parameter waits: Whether to wait as usual for another program's lock on an SQLite file. Readers wait meanwhile.
+    package func checkWritable(waits: Bool = true) throws(ProgressError) {
+        try backend.checkWritable(waits: waits)
     }
 }

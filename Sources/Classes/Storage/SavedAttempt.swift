@@ -6,7 +6,7 @@ package struct SavedAttempt: Sendable, Hashable {
     package var header: JournalHeader
     /// When it began, in seconds since 1970.
     package var began: Int64
-    /// The `Person.learner` of the person who has it. After a merge it differs from the name in the header.
+    /// The owner's `Person.learner`. After a merge it differs from the name in the header.
     package var owner: String
 
     package init(id: Int64, header: JournalHeader, began: Int64, owner: String? = nil) {
@@ -17,7 +17,7 @@ package struct SavedAttempt: Sendable, Hashable {
     }
 }
 
-/// An attempt and where it stands.
+/// An attempt and its progress.
 package struct AttemptSummary: Sendable, Hashable {
     package var attempt: SavedAttempt
     package var status: AttemptStatus

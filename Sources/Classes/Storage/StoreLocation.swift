@@ -19,7 +19,8 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// Names it to a child process that has `childEnvironment`. Any user of a machine can read a process's arguments.
+    /// Identifies the store to a child process. The URL goes in `childEnvironment`, because any user of a machine can
+    /// read a process's arguments.
     package var childArgument: String {
         switch self {
         case .folder(let path): Self.url(ofFolder: path).path
@@ -46,7 +47,7 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// For a command that needs a store where `hasStore` has found none.
+    /// The error message for a command that needs a store when `hasStore` is false.
     package var missingStoreMessage: String {
         switch self {
         case .folder: "\(self) has no progress file."
@@ -60,7 +61,7 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
         url(ofFolder: path).appending(path: ProgressStore.fileName).path
     }
 
-    /// For an error of a connection that is not part of a `ProgressStore`.
+    /// Translates an error from a connection that is not part of a `ProgressStore`.
     func translated(_ error: any Error) -> ProgressError {
         if case .folder(let path) = self { return ProgressError(sqlite: error, path: Self.file(inFolder: path)) }
         guard let error = error as? PostgresError else { return ProgressError(any: error, path: description) }
@@ -77,8 +78,15 @@ extension ProgressStore {
         }
     }
 
-    /// Nil for a store in memory.
-    package var location: StoreLocation? {
-        (backend as? PostgresBackend).map { .postgres($0.url) } ?? folder.map { .folder($0.path) }
+    /// Like `init(existing:)`, but a store of an earlier version is not migrated: a temporary copy is read instead.
+    package init(reading location: StoreLocation) throws(ProgressError) {
+        if let copy = try StoreSnapshot.migratedCopy(ifOutdated: location) {
+            self.init(copy)
+        } else {
+            try self.init(existing: location)
+        }
     }
+
+    /// Nil for a store in memory.
+    package var location: StoreLocation? { backend.location }
 }

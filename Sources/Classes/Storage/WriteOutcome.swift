@@ -6,7 +6,7 @@ package enum WriteOutcome: Sendable, Hashable {
     case unconfirmed
     case inputUnconfirmed
 
-    /// For the person who made the request. It reveals no details of the database.
+    /// What to tell the user who made the request. It reveals no details of the database.
     package var advice: String {
         switch self {
         case .notWritten: "Try again in a moment."

@@ -85,7 +85,22 @@ final class DataFolderTests {
         #expect(try ProgressStore(folder: folder).summaries().map(\.inputs) == [200])
         try backup.write(to: file)
         try hot.write(to: journal)
-        let error = #expect(throws: ProgressError.self) { try ProgressStore(folder: self.folder) }
-        #expect(error?.description.contains("Delete progress.sqlite-journal and restore a backup") == true)
+        // The first attempt uses up the journal.
+        for _ in 1...2 {
+            let error = #expect(throws: ProgressError.self) { try ProgressStore(folder: self.folder) }
+            #expect(error?.description.contains("Delete progress.sqlite-journal and restore a backup") == true)
+        }
+        #expect(throws: ProgressError.self) { try StoreSnapshot(.folder(self.folder.path)) }
+        try backup.write(to: file)
+        #expect(try ProgressStore(folder: folder).summaries().isEmpty)
+        #expect(!FileManager.default.fileExists(atPath: file.path + "-unchecked"))
+    }
+
+    @Test("The waits for another program's lock do not add up")
+    func busyTimeout() {
+        let start: ContinuousClock.Instant = .now
+        let (soon, later) = (start + .seconds(10), start + .seconds(40))
+        #expect([start, soon, later].map { BusyTimeout().remainingSeconds(since: start, now: $0) } == [30, 20, 1])
+        #expect([soon, later].map { BusyTimeout(lastExpiry: start).remainingSeconds(since: $0, now: $0) } == [1, 30])
     }
 }

@@ -1,6 +1,10 @@
+import contextlib
+import sqlite3
+
 import pytest
 from support.learners import write_lab
 from support.server import Server
+from support.waiting import TIMEOUT
 
 
 @pytest.fixture
@@ -12,6 +16,16 @@ def program(program):
 @pytest.fixture
 def data(tmp_path):
     return tmp_path / "data"
+
+
+@pytest.fixture
+def sql(data):
+    """Runs a statement on the store in `data`, and returns its rows."""
+    def run(statement, *arguments):
+        with contextlib.closing(sqlite3.connect(data / "progress.sqlite", timeout=TIMEOUT)) as db, db:
+            return db.execute(statement, arguments).fetchall()
+
+    return run
 
 
 @pytest.fixture

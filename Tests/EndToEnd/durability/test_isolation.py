@@ -2,14 +2,14 @@
 
 import concurrent.futures
 import os
-import re
 import signal
-from pathlib import Path
 
 import pytest
 from support.learners import LAB_PATH, RUNAWAY, Learner, one_in_each_place, working
 from support.processes import is_running
 from support.waiting import eventually
+
+from .expensive import fill, peak_mib
 
 TRAP = 'db.kept.insertOne({ item: "trap" })'
 # Workers poll their memory use. The quarter above their budget must cover what inputs allocate between two polls.
@@ -60,11 +60,6 @@ def test_crashing_replay_is_isolated(serve):
         assert 'data-attempt="2"' in culprit.page()
 
 
-def fill(count):
-    """Returns an input that allocates and retains `count` strings of 4 MB each."""
-    return f'const a = []; for (let i = 0; i < {count}; i++) a.push("x".repeat(4000000) + i)'
-
-
 def test_full_sandboxes_stay_within_the_memory_limit(serve):
     """Together the shells' values would take twice the server's memory."""
     with serve("--memory", MEMORY_MIB) as server:
@@ -77,15 +72,6 @@ def test_full_sandboxes_stay_within_the_memory_limit(serve):
             assert "enough memory" in greedy.press("line", status=503, line=fill(300)).message
             greedy.assert_items_are_stored_once()
         assert max(peak_mib(worker) for worker in server.workers()) < MEMORY_MIB
-
-
-def peak_mib(pid):
-    """Peak resident memory, excluding mapped files as the server does. Returns 0 if the worker has exited."""
-    try:
-        sizes = dict(re.findall(r"(VmHWM|RssFile):\s+(\d+)", Path(f"/proc/{pid}/status").read_text()))
-    except OSError:
-        return 0
-    return (int(sizes["VmHWM"]) - int(sizes["RssFile"])) >> 10 if sizes else 0
 
 
 def test_inputs_that_exceed_the_memory_cap_together_are_retried(serve):

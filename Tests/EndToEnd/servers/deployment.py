@@ -59,9 +59,12 @@ class Deployment:
     The proxy alternates between the servers, unless `proxy_settings` say otherwise. An empty value unsets a variable.
     """
 
-    def __init__(self, program: Program, postgres: Postgres, *options: str, prefix: str = "", **proxy_settings: str):
+    def __init__(
+        self, program: Program, postgres: Postgres, *options: str, prefix: str = "", store: str = "",
+        **proxy_settings: str,
+    ):
         self.program, self.postgres, self.prefix, self.haproxy = program, postgres, prefix, require("haproxy")
-        self.store, self.port = postgres.new_database(), free_port()
+        self.store, self.port = store or postgres.new_database(), free_port()
         self.public_url = f"http://127.0.0.1:{self.port}{prefix}/"
         self.secrets = {PASSWORD, METRICS_TOKEN, "insertOne"}
         self.nodes = [Node(self, f"server{number}", ["--store", self.store, *options]) for number in (1, 2)]

@@ -59,6 +59,7 @@ def test_server_checks_and_grades_an_uploaded_pack(program, url):
 
         assert [verdict["result"]["points"] for verdict in program.json("verify", url)] == [4]
         program.output("submit", "uploaded/shop", "--learner", "Ada", "-o", "a.submission", "--store", url)
+        assert "another edition" not in program.output("submit", "--all", "-o", "all", "--store", url)
         assert program.run("verify", "a.submission").returncode == 1
         program.output("verify", "a.submission", "--store", url)
     assert not program.default_data_folder.exists()
@@ -94,6 +95,17 @@ def test_reading_creates_no_tables(program, postgres, url):
     for arguments in (["verify"], ["class"], ["learners", "link", "--instructor"]):
         assert "has no ShardLab tables" in program.refusal(*arguments, "--store", url)
     assert tables(postgres, url) == []
+
+
+def test_administration_commands_name_their_store(program, url):
+    file = program.default_data_folder / "progress.sqlite"
+    for store, name in (([], file), (["--store", url], without_password(url))):
+        assert "Created" not in program.refusal("lti", "invite", *store)
+        invite = ["lti", "invite", "--public-url", "https://labs.example.org"]
+        assert f"Created the store {name}." in program.run(*invite, *store).stderr
+        program.solve("Ada", *store)
+        for command in (invite, ["learners", "rename", "Ada", "Bo"], ["learners", "delete", "Bo"]):
+            assert program.run(*command, *store).stderr == f"shardlab: Changed the store {name}.\n"
 
 
 def test_suggested_commands_repeat_the_store(program, url):

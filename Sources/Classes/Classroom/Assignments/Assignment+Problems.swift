@@ -1,7 +1,7 @@
 package import LabFormat
 
 extension Assignment {
-    /// The rules that can be wrong. The raw values are the names of their form fields.
+    /// The rules that can fail validation. The raw values are the names of their form fields.
     package enum Field: String, Sendable, CaseIterable {
         case opens, due, closes, minutes, attempts
         case latePercent = "late-percent"

@@ -9,7 +9,7 @@ package struct Assignment: Sendable, Hashable, Codable {
     /// When solutions, the demonstration and practice seeds are available.
     package enum Solutions: String, Sendable, Codable, CaseIterable {
         case open
-        /// Once it has closed for everybody; at once if it has no due date.
+        /// After the assignment has closed for everybody; immediately if it has no due date.
         case afterClose = "after-close"
         case withheld
     }
@@ -34,7 +34,7 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var modes = Set(Mode.allCases)
     package var hasHints = true
     package var solutions = Solutions.afterClose
-    /// What grades are scaled to; nil until the assignment first appears in the grades.
+    /// The maximum that grades are scaled to; nil until the assignment first appears in the grades.
     package var maxPoints: Double?
     /// The due date that the class's learning platform has reported.
     package var platformDue: Int64?

@@ -1,8 +1,8 @@
 /// When one person's work on an assignment stops counting. Times are seconds since 1970, and inclusive.
 package struct Cutoffs: Sendable, Hashable, Codable {
-    /// For full credit.
+    /// The cutoff for full credit.
     package let due: Int64?
-    /// For late credit. It is never before `due`, and nil only if that is.
+    /// The cutoff for late credit. It is never before `due`, and is nil only if `due` is.
     package let closes: Int64?
     /// In seconds.
     package let timeLimit: Int64?
@@ -11,13 +11,13 @@ package struct Cutoffs: Sendable, Hashable, Codable {
 
     package static let unlimited = Cutoffs(due: nil, closes: nil, timeLimit: nil)
 
-    /// With the time limit counted from `start`, which is nil if the person has not started.
+    /// Applies the time limit, counted from `start`, which is nil if the person has not started.
     package func started(at start: Int64?) -> Cutoffs {
         guard let start, let timeLimit else { return self }
         return ending(at: max(start + timeLimit, earliestEnd ?? .min))
     }
 
-    /// No later than `end`.
+    /// Caps both cutoffs at `end`.
     package func ending(at end: Int64?) -> Cutoffs {
         guard let end else { return self }
         return Cutoffs(due: min(due ?? end, end), closes: min(closes ?? end, end), timeLimit: timeLimit)
@@ -26,9 +26,9 @@ package struct Cutoffs: Sendable, Hashable, Codable {
 
 /// More time for one person in one exam.
 package struct ExamTime: Sendable, Hashable {
-    /// Given before the start, and added to the time limit and the dates.
+    /// Granted before the exam starts, and added to the time limit and the dates.
     package var extraMinutes: Int
-    /// Given after the start: they can work at least until then.
+    /// Granted after the exam has started: the learner can work at least until this time.
     package var ends: Int64?
 
     package init(extraMinutes: Int = 0, ends: Int64? = nil) { (self.extraMinutes, self.ends) = (extraMinutes, ends) }

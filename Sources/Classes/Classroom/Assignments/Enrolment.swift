@@ -12,7 +12,7 @@ package struct Enrolment: Sendable, Hashable, Codable {
     package let assignment: Assignment
     package let hasEnded: Bool
     package let override: GradeOverride?
-    /// With the person's exceptions, and with their time limit once `startedModes` has been loaded.
+    /// Includes the person's exceptions, and their time limit once `loadAttempts` has run.
     package private(set) var cutoffs: Cutoffs
     /// The mode of each of their attempts. It is only loaded if `isLimited`.
     package private(set) var startedModes: [Mode] = []
@@ -42,7 +42,7 @@ package struct Enrolment: Sendable, Hashable, Codable {
             limit: assignment.maxAttempts.map { .init(attempts: $0, modes: assignment.modes) })
     }
 
-    /// Call it if `isLimited`.
+    /// Loads `startedModes` and applies the time limit. Only needed if `isLimited`.
     package mutating func loadAttempts(of person: Person, lab: String, in store: ProgressStore) throws(ProgressError) {
         let attempts: [SavedAttempt] = try store.gradedAttempts(of: person.learner, lab: lab, in: scope).filter {
             assignment.allows(modeOf: $0)

@@ -22,7 +22,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     private var attendsClass = false
 
-    /// Without any rules.
+    /// Unrestricted access.
     package init() {}
 
     /// - Parameters:
@@ -120,7 +120,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
 }
 
 extension ClassStore {
-    /// For a command on a server's store. Somebody who is not stored has no rules.
+    /// Looks up a learner's access for a command that uses a server's store. An unknown learner is unrestricted.
     ///
     /// - Parameter className: The name or join code of the class; nil for the default one.
     package func access(of learner: String, to lab: String, className: String? = nil) throws(ProgressError) -> LabAccess

@@ -5,7 +5,7 @@ extension Schedule {
     /// In `platformDues`, it marks a learner who has no due date although the class has one.
     static let noDueDate = Int64.max
 
-    /// A column of the platform's gradebook has the due date of the class.
+    /// Sets the class's due date, as reported by a column of the platform's gradebook.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String) {
         guard var rules = assignments[lab], rules.platformDue != due else { return }
         rules.platformDue = due

@@ -7,7 +7,7 @@ package import Storage
 /// nothing; a preview grades with such a copy.
 package struct Schedule: Sendable, Hashable {
     package var labClass: LabClass
-    /// By lab. A class with all labs also has the others, with the default rules.
+    /// Keyed by lab. In a class with all labs, a lab without an entry has the default rules.
     package var assignments: [String: Assignment] = [:]
     /// By person and lab.
     package var extensions: [PersonID: [String: Int64]] = [:]
@@ -28,7 +28,7 @@ package struct Schedule: Sendable, Hashable {
     package let hiddenUnlessAssigned: Set<String>
 
     package var hasAllLabs: Bool { labClass.hasAllLabs }
-    /// The labs that were chosen.
+    /// The labs that have an entry in `assignments`.
     package var labs: Set<String> { Set(assignments.keys) }
     /// By lab.
     package var deadlines: [String: Int64] { assignments.compactMapValues(\.due) }
@@ -54,7 +54,7 @@ package struct Schedule: Sendable, Hashable {
         return added
     }
 
-    /// An extension never shortens the time, and does not add to extra days.
+    /// A person's cutoffs for a lab. An extension never shortens the time, and does not stack with extra days.
     ///
     /// - Parameter person: Nil for somebody without exceptions.
     package func cutoffs(of lab: String, for person: PersonID?) -> Cutoffs {

@@ -6,10 +6,10 @@ extension ClassDate {
         case skipped
     }
 
-    /// Other years are typing mistakes.
+    /// Years outside this range are rejected as typos.
     package static let years = 2000...2099
 
-    /// Reads the value of a `datetime-local` field. Of a time that occurs twice, it takes the later one.
+    /// Parses the value of a `datetime-local` field. If that local time occurs twice, returns the later one.
     package func seconds(fieldValue text: String) throws -> Int64 {
         guard let match = text.wholeMatch(of: #/([0-9]{4})-([0-9]{2})-([0-9]{2})[T ]([0-9]{2}):([0-9]{2})(?::00)?/#),
             let year = Int(match.1), Self.years.contains(year),
@@ -22,7 +22,7 @@ extension ClassDate {
         return seconds
     }
 
-    /// The same time of day, some days later. If the clocks skip it, the time is as much later as they jump.
+    /// The same time of day, `days` later. If a clock change skips that time, it moves forward by the size of the gap.
     package func adding(days: Int, to seconds: Int64) -> Int64 {
         let wall = seconds + zone.offset(at: seconds) + Int64(days) * WallClock.day
         return zone.instants(atWallClock: wall).last ?? wall - zone.offset(at: wall - WallClock.day)

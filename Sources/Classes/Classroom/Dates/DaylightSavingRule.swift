@@ -59,7 +59,7 @@ struct DaylightSavingRule: Sendable {
         return isDaylight ? daylightOffset : standardOffset
     }
 
-    /// From `[-]hours[:minutes[:seconds]]`.
+    /// Parses `[-]hours[:minutes[:seconds]]`.
     private static func seconds(_ text: Substring) -> Int64 {
         let numbers: [Int64] = text.split { !$0.isNumber }.compactMap { UInt16($0).map(Int64.init) }
         let sum: Int64 = zip(numbers, [3_600, 60, 1]).map(*).reduce(0, +)

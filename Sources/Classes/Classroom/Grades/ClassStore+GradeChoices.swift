@@ -37,7 +37,8 @@ extension ClassStore {
         }
     }
 
-    /// Leaves the choices for other labs as they are. Permissions to replace grades were given for the old columns.
+    /// Keeps the choices for other labs. Revokes these labs' permissions to replace grades, which were given for the
+    /// old columns.
     package func setColumnChoices(_ choices: [String: ColumnChoice], of classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             for (lab, choice) in choices {

@@ -32,7 +32,7 @@ extension ClassStore {
 
     /// Takes attempts out of an exam, so that their learner can start it again with a new clock.
     ///
-    /// - Parameter counting: Those that still count, with the points that they had at `cutoff`.
+    /// - Parameter counting: The attempts that still count, with the points that they had at `cutoff`.
     package func endSitting(_ attempts: [Int64], counting: Set<Int64>, at cutoff: Int64, in classID: ClassID)
         throws(ProgressError)
     {
@@ -50,12 +50,12 @@ extension ClassStore {
     /// Lets other attempts earn all points again, although steps were given up in these.
     package func liftCaps(of attempts: [Int64], in classID: ClassID) throws(ProgressError) {
         try progress.write { db in
-            try db.execute(sql: "UPDATE attempt SET caps_others = FALSE WHERE \(db.dialect.isOneOf("id", attempts))")
+            try db.execute(sql: "UPDATE attempt SET capped_steps = 0 WHERE \(db.dialect.isOneOf("id", attempts))")
             try ProgressStore.recordGradeChange(in: classID, db)
         }
     }
 
-    /// Lets an attempt count although it belongs to another class or breaks a rule, or takes that back.
+    /// Sets whether an attempt counts even though it belongs to another class or breaks a rule.
     package func setAccepted(_ isAccepted: Bool, _ work: MemberAttempt, in classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(

@@ -9,7 +9,7 @@ extension ClassStore {
     package static let maxPreviewsPerClass = 8
     package static let previewSeconds: Int64 = 3_600
 
-    /// Identifies a file.
+    /// The key under which a preview is stored.
     package static func previewDigest(of text: String) -> String { String(SHA256Text.of(text).prefix(32)) }
 
     package func addPreview(_ text: String, grades: [ExportedGrade] = [], of classID: ClassID, clock: Int64) throws {
@@ -30,7 +30,7 @@ extension ClassStore {
         }
     }
 
-    /// Nil if it has expired, or somebody has been deleted since.
+    /// Nil if the preview has expired, or personal data has been deleted since it was stored.
     package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(ProgressError) -> (
         text: String, grades: [ExportedGrade]
     )? {

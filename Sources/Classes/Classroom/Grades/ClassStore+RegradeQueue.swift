@@ -16,7 +16,7 @@ package struct RegradeEntry: Sendable {
     package let state: State
     /// Why it cannot move.
     package let problem: String?
-    /// Only set while it is `replayed`.
+    /// Only set while it is `replayed`. It has no lines, since those of a whole class may not fit in memory.
     package let journal: RegradedJournal?
 
     fileprivate init(_ row: Row) throws {
@@ -33,12 +33,20 @@ package struct RegradeEntry: Sendable {
 extension ClassStore {
     package func regradeEntries(of lab: String, in classID: ClassID) throws(ProgressError) -> [RegradeEntry] {
         let rows: [Row] = try progress.read { db in
-            try Row.fetchAll(db, sql: "SELECT * FROM regrade WHERE class = ? AND lab = ?", arguments: [classID, lab])
+            try Row.fetchAll(
+                db, sql: "SELECT attempt, logic, state, problem, result FROM regrade WHERE class = ? AND lab = ?",
+                arguments: [classID, lab])
         }
         do { return try rows.map(RegradeEntry.init) } catch { throw ProgressError(any: error, path: progress.name) }
     }
 
-    /// The attempts that a confirmed regrade to this edition has left behind.
+    /// A replayed attempt's `RegradedJournal` with its lines, as JSON.
+    package func fullJournal(ofAttempt attempt: Int64, in classID: ClassID) throws(ProgressError) -> String? {
+        let query = "SELECT journal FROM regrade WHERE attempt = ? AND class = ? AND journal IS NOT NULL"
+        return try progress.read { try String.fetchOne($0, sql: query, arguments: [attempt, classID]) }
+    }
+
+    /// The attempts that a confirmed regrade to this edition did not move.
     package func stayedAttempts(of lab: String, logic: String, in classID: ClassID) throws(ProgressError) -> Set<Int64>
     {
         let query = "SELECT attempt FROM regrade WHERE class = ? AND lab = ? AND logic = ? AND state = 'stayed'"
@@ -70,7 +78,8 @@ extension ClassStore {
                 sql: """
                     INSERT INTO regrade (class, attempt, lab, logic, state)
                     SELECT ?, id, lab, ?, 'pending' FROM attempt WHERE \(db.dialect.isOneOf("id", attempts))
-                    ON CONFLICT (attempt, class) DO UPDATE SET state = 'pending', problem = NULL, result = NULL
+                    ON CONFLICT (attempt, class) DO UPDATE SET state = 'pending', problem = NULL, result = NULL,
+                        journal = NULL
                     """, arguments: [classID, logic])
         }
     }
@@ -94,14 +103,15 @@ extension ClassStore {
     package func setRegrade(
         ofAttempt attempt: Int64, logic: String, in classID: ClassID, to state: RegradeEntry.State,
         problem: String? = nil,
-        journal: RegradedJournal? = nil
+        journal: RegradedJournal? = nil, fullJournal: String? = nil
     ) throws(ProgressError) {
         try progress.write(.concurrent) { db in
             try db.execute(
                 sql:
-                    "UPDATE regrade SET state = ?, problem = ?, result = ? WHERE attempt = ? AND class = ? AND logic = ?",
+                    "UPDATE regrade SET state = ?, problem = ?, result = ?, journal = ? WHERE attempt = ? AND class = ? AND logic = ?",
                 arguments: [
-                    state.rawValue, problem, try journal.map { try JSONLine.encode($0) }, attempt, classID, logic,
+                    state.rawValue, problem, try journal.map { try JSONLine.encode($0) }, fullJournal, attempt, classID,
+                    logic,
                 ])
         }
     }

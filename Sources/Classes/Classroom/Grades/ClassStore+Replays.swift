@@ -2,7 +2,7 @@ import SQLDatabase
 package import Storage
 
 /// What the last replay of a stored attempt found.
-package struct AttemptCheck: Sendable, Hashable {
+package struct AttemptCheck: Sendable, Hashable, Codable {
     /// The attempt's inputs and recorded points at that time.
     package let inputs: Int
     package let points: Int

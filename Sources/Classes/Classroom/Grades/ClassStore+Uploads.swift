@@ -9,9 +9,12 @@ package struct NewUpload: Sendable {
     package let name: String
     package let content: Data
     fileprivate let digest: String
+    fileprivate let result: UploadResult?
 
-    package init(name: String, bytes: [UInt8]) {
+    /// - Parameter refusal: Why the file's content is left out.
+    package init(name: String, bytes: [UInt8], refusal: String? = nil) {
         (self.name, content) = (name, Data(bytes))
+        result = refusal.map { UploadResult(problem: $0, learner: nil, lab: nil) }
         // The name is included because it may say who handed the file in.
         let hashes = [Array(name.utf8), bytes].flatMap { HashFunction.sha256.hash($0).bytes }
         digest = Data(hashes).base64EncodedString()
@@ -54,12 +57,13 @@ extension ClassStore {
         try progress.write { db in
             try Self.queueReplays(in: classID, db) {
                 for file in files {
+                    let result: String? = try file.result.map { try JSONLine.encode($0) }
                     try db.execute(
                         sql: """
-                            INSERT INTO upload (class, file_name, digest, uploaded, is_pending, content)
-                            VALUES (?, ?, ?, ?, TRUE, ?) ON CONFLICT (class, digest) DO NOTHING
+                            INSERT INTO upload (class, file_name, digest, uploaded, is_pending, content, result)
+                            VALUES (?, ?, ?, ?, TRUE, ?, ?) ON CONFLICT (class, digest) DO NOTHING
                             """,
-                        arguments: [classID, file.name, file.digest, clock, file.content])
+                        arguments: [classID, file.name, file.digest, clock, file.content, result])
                 }
             }
         }
@@ -89,7 +93,7 @@ extension ClassStore {
         }
     }
 
-    /// Nil leaves it to the class's setting.
+    /// Sets whether an upload counts. With nil, the class's setting decides.
     package func setDecision(_ counts: Bool?, of upload: Upload) throws(ProgressError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE upload SET counts = ? WHERE id = ?", arguments: [counts, upload.id])

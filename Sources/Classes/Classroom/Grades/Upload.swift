@@ -8,7 +8,7 @@ package struct Upload: Sendable, Hashable {
     package let id: Int64
     /// Nil until it is matched to a member.
     package let person: PersonID?
-    /// With the names of the archives that it was in.
+    /// Includes the names of the archives that contained the file.
     package let fileName: String
     /// In seconds since 1970.
     package let uploaded: Int64
@@ -51,7 +51,7 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package let maxPoints: Int
         package let passedSteps: Int
         package let history: [Activity.Reached]
-        /// Its seed does not come from the class.
+        /// Whether its seed does not come from the class.
         package let isFromHome: Bool
         /// Nil if an earlier release replayed it.
         package let mode: Mode?
@@ -72,7 +72,7 @@ package struct UploadResult: Sendable, Hashable, Codable {
     package var lab: String?
     /// The accepted attempts in the file, the best one first.
     package var attempts: [Attempt] = []
-    /// In all of the learner's attempts on the lab, as the file states it.
+    /// The help taken in all of the learner's attempts on the lab, as stated in the file.
     package var help: [HelpTaken] = []
     /// The learner's clock was set back, or is ahead of the server's.
     package var hasUnreliableClock = false

@@ -12,10 +12,10 @@ extension ClassStore {
         return try? Pack(bytes: bytes, fileName: found.fileName)
     }
 
-    /// With the packs of one class, or of all.
+    /// The search path extended with the packs of one class, or of all classes.
     ///
-    /// A learner can hand in a data folder with any packs. Unless it is one of the search path's, its packs therefore add
-    /// no editions to the labs that the search path has.
+    /// A learner can submit a data folder with any packs. So unless the search path trusts the folder, its packs add no
+    /// editions to labs that the search path already has.
     package func library(
         _ server: LabSearchPath, withPacksOf classID: ClassID? = nil
     ) throws(ProgressError) -> LabSearchPath {
@@ -38,7 +38,7 @@ extension ClassStore {
         return library
     }
 
-    /// Unlike a folder, a database cannot be submitted.
+    /// A PostgreSQL store is always trusted, because a learner can only submit a folder.
     private func isTrusted(by server: LabSearchPath) -> Bool {
         if case .postgres = progress.location { return true }
         let own: String? = progress.folder.map { InstalledPacks(dataFolder: $0).path }

@@ -48,10 +48,10 @@ extension ClassStore {
         return try Int.fetchOne(db, sql: query, arguments: [Role.learner.rawValue, pack.id]) == nil
     }
 
-    /// The form for choosing labs no longer shows those that are dropped. They stay chosen if they have work, so that
+    /// Retires a version. Labs that it drops can no longer be chosen, but stay assigned if they have work, so that
     /// their grades are kept.
     ///
-    /// - Parameter labs: Those of the version that replaces it.
+    /// - Parameter labs: The labs of the version that replaces it.
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
         try ProgressStore.recordGradeChange(in: pack.classID, db)

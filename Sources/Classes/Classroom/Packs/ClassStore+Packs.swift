@@ -3,13 +3,16 @@ import Hashing
 import LabLibrary
 import SQLDatabase
 package import Storage
+import Synchronization
 
 /// Reading, adding and removing the packs of a class.
 extension ClassStore {
     package static let maxPacks = 20
-    /// For all versions of a class's packs together.
+    /// The limit for all versions of a class's packs together.
     package static let maxPackStorageBytes = 200 << 20
     private static let partBytes = 1 << 20
+    /// A small upload can unpack to the limit of a pack, so only one is unpacked at a time.
+    private static let unpacking = Mutex<Void>(())
 
     /// The condition for versions that have passed their check.
     static let isAccepted = "state IN ('current', 'retired')"
@@ -55,9 +58,11 @@ extension ClassStore {
         _ bytes: [UInt8], fileName: String, to classID: ClassID, taught: [ClassID], hidesLabs: Bool = false,
         clock: Int64
     ) throws -> Int64 {
-        let pack = try Pack(bytes: bytes, fileName: fileName)
-        // A server holds the files in memory.
-        let (name, size): (String, Int) = (pack.name, max(bytes.count, pack.files.values.reduce(0) { $0 + $1.count }))
+        let (name, size): (String, Int) = try Self.unpacking.withLock { _ in
+            let pack = try Pack(bytes: bytes, fileName: fileName)
+            // The unpacked size counts, because a server holds the files in memory.
+            return (pack.name, max(bytes.count, pack.files.values.reduce(0) { $0 + $1.count }))
+        }
         let digest = Data(HashFunction.sha256.hash(bytes).bytes).base64EncodedString()
         let (id, isNew) = try progress.write { db -> (Int64, Bool) in
             try db.execute(

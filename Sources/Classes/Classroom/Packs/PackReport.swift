@@ -1,6 +1,6 @@
 /// The progress of a pack's check.
 package struct PackProgress: Sendable, Hashable, Codable {
-    /// Of the labs.
+    /// The number of labs that have been checked.
     package var done: Int
     package var total: Int
     /// The file of the lab that is being tested; nil during lint.

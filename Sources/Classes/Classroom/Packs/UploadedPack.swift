@@ -22,7 +22,7 @@ package struct UploadedPack: Sendable, Hashable {
     /// The same for all of its versions.
     package let name: String
     package let fileName: String
-    /// Unpacked.
+    /// The unpacked size.
     package let sizeBytes: Int
     package let state: State
     /// In seconds since 1970.
@@ -58,7 +58,7 @@ package struct UploadedPack: Sendable, Hashable {
 package struct ClassPacks: Sendable, Hashable, Codable {
     package struct Version: Sendable, Hashable, Codable {
         package let id: Int64
-        /// Of its bytes. An id may be used again after a backup is restored.
+        /// The hash of its bytes, needed because an id may be reused after a backup is restored.
         package let digest: String
     }
 

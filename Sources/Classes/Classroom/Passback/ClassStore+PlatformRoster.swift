@@ -6,7 +6,7 @@ extension ClassStore {
     /// Keeps the write lock short.
     private static let membersPerTransaction = 25
 
-    /// Adds members that the platform lists as active, with its names and roles. Returns those who have a role here.
+    /// Adds the platform's active members with their names and roles. Returns those whose role maps to one of ours.
     package func addToRoster(_ members: [PlatformMember], of classID: ClassID, now: Int64) throws(ProgressError)
         -> [PersonID]
     {

@@ -4,7 +4,7 @@ package import Storage
 /// The learners of a class whose grades must be compared with their queued scores.
 package struct Regrade: Sendable {
     package let classID: ClassID
-    /// Nil for all.
+    /// Nil for all learners.
     package let people: [PersonID]?
     /// The rows of `grade_change` that it covers.
     fileprivate let notes: [Int64]

@@ -3,7 +3,7 @@ import SQLDatabase
 package import Storage
 
 extension ClassStore {
-    /// For each class.
+    /// The limit per class.
     package static let maxScoreLogEntries = 10_000
     /// The maximum number of tries for a refused score. The delay starts at about an hour and doubles, up to a day.
     private static let maxRefusals = 12
@@ -71,7 +71,7 @@ extension ClassStore {
         }
     }
 
-    /// The score stays waiting, behind the new ones.
+    /// Records that the platform accepted a score. It stays `waiting` until it is read back, after any new scores.
     private func recordAcceptance(of score: QueuedScore, previous: Score?, now: Int64) throws(ProgressError) {
         let row = "line_item = :item AND subject = :subject"
         try progress.write(.concurrent) { db in
@@ -120,7 +120,7 @@ extension ClassStore {
         }
     }
 
-    /// Lets scores replace the grades that the platform has kept.
+    /// Lets our scores overwrite the grades that were kept because they were entered on the platform.
     ///
     /// - Parameter only: One learner's score in one column; nil for all.
     package func replaceKeptGrades(

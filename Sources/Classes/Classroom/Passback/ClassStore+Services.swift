@@ -45,7 +45,7 @@ extension ClassStore {
         try request(.columns, of: classID, db)
     }
 
-    /// The link decides the lab, even if the column was created for another one.
+    /// Maps a column to a lab. The launched link decides the lab, even if the column was created for another one.
     private static func setLineItem(_ url: String, lab: String, in classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: """

@@ -96,7 +96,7 @@ extension ClassStore {
         try progress.read { db in try PassbackReport(of: classID, db) }
     }
 
-    /// One for each of the platform's columns for the lab.
+    /// A learner's scores for a lab: one for each of the platform's columns for it.
     package func scores(of lab: String, for person: PersonID, in classID: ClassID) throws(ProgressError)
         -> [QueuedScore]
     {

@@ -5,7 +5,7 @@ package import Storage
 package enum ScoreState: String, Sendable, CaseIterable {
     case waiting
     case sent
-    /// It is retried with backoff, after a launch, and on request.
+    /// The platform refused the score. It is retried with backoff, after a launch, and on request.
     case refused
     /// The platform has a grade that we did not send, and keeps it.
     case kept
@@ -86,7 +86,7 @@ package struct QueuedScore: Sendable {
 /// The outcome of an attempt to send a score.
 package enum ScoreOutcome: Sendable, Hashable {
     case sent
-    /// It has yet to be read back. `previous` is the grade that the platform had.
+    /// The platform accepted the score, which has yet to be read back. `previous` is the grade that it had before.
     case accepted(previous: Score?)
     /// The score was accepted, but the platform shows a different grade, for example because of a multiplier.
     case adjusted(Score, note: String)

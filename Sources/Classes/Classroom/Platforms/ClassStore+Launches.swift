@@ -7,7 +7,7 @@ import SystemIO
 package struct AcceptedLaunch: Sendable {
     package let person: Person
     package let labClass: LabClass
-    /// Never the administrator role.
+    /// The role in the class, which is never `administrator`.
     package let role: Role
 }
 
@@ -76,7 +76,7 @@ extension ClassStore {
         return labClass
     }
 
-    /// A person's launches stay in order, also within one second and across servers.
+    /// Keeps a person's launch times strictly increasing, even within one second and across servers.
     private static func recordLaunch(by person: PersonID, in classID: ClassID, clock: Int64, _ db: Database) throws {
         let others = "SELECT COALESCE(MAX(launched), 0) FROM platform_member WHERE person = ? AND class <> ?"
         let latest: Int64 = try Int64.fetchOne(db, sql: others, arguments: [person, classID]) ?? 0

@@ -7,7 +7,7 @@ extension ClassStore {
     /// For somebody whose name is withheld or cannot be used.
     private static let placeholderName = "Participant"
 
-    /// Makes each one a member with the platform's role. Nil for those without a role or a valid subject.
+    /// Adds each person to the class with the platform's role. Returns nil for those without a role or a valid subject.
     package func enrol(_ members: [PlatformMember], in classID: ClassID, clock: Int64) throws(ProgressError)
         -> [Person?]
     {
@@ -86,7 +86,7 @@ extension ClassStore {
         return person
     }
 
-    /// Shortened so that a number can follow.
+    /// Normalizes a name, and truncates it so that a number can be appended. Nil if it is empty or reserved.
     static func usableName(_ text: String) -> String? {
         let start = String(String.UnicodeScalarView(text.unicodeScalars.prefix(LearnerName.maxLength - 10)))
         return LearnerName.normalized(start).flatMap { LearnerName.isReserved($0) ? nil : $0 }

@@ -6,7 +6,7 @@ package import Storage
 package struct RegisteredPlatform: Sendable, Hashable {
     package let id: Int64
     package var platform: LearningPlatform
-    /// Its secret is the same on all servers.
+    /// Signs with a secret that all servers share.
     package let tickets: TicketSigner
 
     init(_ row: Row) throws {
@@ -32,7 +32,7 @@ extension ClassStore {
         }
     }
 
-    /// The platform whose course the class is; nil if it was created here.
+    /// The platform that the class came from; nil if the class was created locally.
     package func platform(of classID: ClassID) throws(ProgressError) -> RegisteredPlatform? {
         try progress.read { db in
             let query = "SELECT platform.* FROM platform JOIN platform_context ON platform = id WHERE class = ?"

@@ -1,14 +1,14 @@
 import LabEngine
 import Storage
 
-/// How a class got on with its labs, from its submissions.
+/// A summary of a class's results in its labs, computed from its submissions.
 package struct ClassReport: Encodable {
     struct Lab: Encodable {
         let lab: String
         let learners: Int
         /// Learners who passed all steps.
         let done: Int
-        /// The median, as is the time.
+        /// The median over all learners, as is `workedSeconds`.
         let points: Int
         let of: Int
         let workedSeconds: Int64
@@ -20,7 +20,7 @@ package struct ClassReport: Encodable {
         let lab: String
         let step: Int
         let check: String
-        /// Learners whose work it failed for at least once, and those of them for whom it still fails.
+        /// The learners for whom the check failed at least once, and those for whom it still fails.
         var learners = 0
         var unsolved = 0
         /// Failures of all learners together.
@@ -57,12 +57,12 @@ package struct ClassReport: Encodable {
     let learners: Int
     let refused: Int
     let labs: [Lab]
-    /// Those that fail for most learners first.
+    /// Sorted by the number of learners affected, highest first.
     let checks: [Check]
     /// The best attempt of each learner in each lab.
     package let work: [Work]
     let equalInputs: [DuplicateWork]
-    /// Nil if neither a roster nor a data folder says who is in the class.
+    /// The learners without work; nil if there is no roster or data folder that lists the class.
     package var notStarted: [String]?
     /// Nil unless the work is that of a class.
     package var grades: [ReportedGrade]?
@@ -77,7 +77,7 @@ package struct ClassReport: Encodable {
         equalInputs = DuplicateWork.find(in: results)
     }
 
-    /// Work without a name is described apart by its file.
+    /// The key that identifies a learner. Unnamed work is distinguished by its file name.
     private static func learner(_ result: VerifiedFile) -> String {
         let name = result.verification.learner ?? ""
         return name == SessionIdentity.unnamed ? "\(name) \(result.file)" : LearnerName.key(name)
@@ -130,7 +130,7 @@ extension ClassReport.Lab {
         }
     }
 
-    /// Of an even number of values, the mean of the middle two, rounded down.
+    /// For an even number of values, the mean of the middle two, rounded down.
     private static func median(_ values: [Int64]) -> Int64 {
         let sorted = values.sorted()
         return (sorted[(values.count - 1) / 2] + sorted[values.count / 2]) / 2

@@ -2,7 +2,7 @@ import LabFormat
 package import LabViews
 import Wording
 
-/// The report on a class for people: an overview first, then who needs help, then everybody.
+/// The class report as text: an overview first, then the learners who need help, then all learners.
 package struct ClassReportText {
     let report: ClassReport
     let surface: Surface

@@ -2,10 +2,10 @@ import LabEngine
 
 /// Submissions of one lab that hold the same inputs in the same order.
 package struct DuplicateWork: Encodable {
-    /// Commands of their own that two learners do not type by chance in the same order.
+    /// The number of self-written commands from which an identical sequence is unlikely to be a coincidence.
     private static let minOwnCommands = 3
     private static let minInputs = 6
-    /// Inputs that a class may give in the same seconds, because somebody says so.
+    /// Fewer inputs than this can have identical times by chance, as when a class follows its instructor.
     private static let minTimedInputs = 3
 
     package let lab: String
@@ -19,7 +19,7 @@ package struct DuplicateWork: Encodable {
         package let learner: String
     }
 
-    /// In the order of the files. Inputs that only repeat what the lab shows say nothing, unless their times are equal, too.
+    /// Finds duplicates, in file order. Inputs that only repeat what the lab shows count only if their times match too.
     package static func find(in results: [VerifiedFile]) -> [DuplicateWork] {
         var groups: [String: [VerifiedFile]] = [:]
         var order: [String] = []
@@ -31,7 +31,7 @@ package struct DuplicateWork: Encodable {
         return order.flatMap { equal(groups[$0] ?? []) }
     }
 
-    /// `results` have equal inputs.
+    /// Finds the duplicates among `results`, which all have the same inputs.
     private static func equal(_ results: [VerifiedFile]) -> [DuplicateWork] {
         guard results.count > 1, let first = results.first?.verification, let activity = first.activity else {
             return []

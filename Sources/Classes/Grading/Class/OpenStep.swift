@@ -3,21 +3,21 @@ import Storage
 
 /// The step in which an unfinished attempt ends, as of its last input.
 package struct OpenStep: Codable, Sendable, Hashable {
-    /// From 1.
+    /// The step number, starting at 1.
     package let step: Int
     /// The titles of the required tasks that do not hold.
     package let openTasks: [String]
-    /// Only a check is missing.
+    /// All tasks are done, but the learner has not run a check.
     package let doneNotChecked: Bool
     package let inputs: Int
     /// Active time in the step.
     package let seconds: Int64
-    /// Since a task last became true. Beyond ten minutes it is a lower bound.
+    /// Active time since a task last became true. Beyond ten minutes it is a lower bound.
     package let secondsWithoutProgress: Int64
     package let errorsInARow: Int
-    /// By the dashboard's rule, which needs no failed check.
+    /// Uses the dashboard's rule, which does not require a failed check.
     package var stuck: Bool
-    /// Only a data folder knows of requests.
+    /// Only set for work in a store, since submissions do not contain help requests.
     package var asksForHelp = false
 }
 

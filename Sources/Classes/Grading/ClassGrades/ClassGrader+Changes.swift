@@ -59,7 +59,7 @@ extension ClassGrader {
         for (id, before) in old.assignments where before.due != new.assignments[id]?.due {
             guard var rules = new.assignments[id], let lab = lab(id) else { continue }
             rules.limitModesIfFirstDue(since: before, lab: lab, courses: courses)
-            // Nobody sees a preview, so no work may stop counting.
+            // This change has no preview, so the modes are only limited if all existing work still counts.
             let work: [MemberAttempt] = try classes.attempts(in: old.labClass.id, lab: id).filter(\.isGradedWork)
             if work.allSatisfy({ rules.allows(modeOf: $0.attempt) }) { new.assignments[id] = rules }
         }
@@ -69,7 +69,8 @@ extension ClassGrader {
         }
     }
 
-    /// It is recorded even if the grade stays the same, because later work then no longer changes it.
+    /// Sets an override, and records it in the history even if the grade stays the same, because later work then no
+    /// longer changes the grade.
     package func setOverride(
         _ override: GradeOverride?, of lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID,
         now: Int64
@@ -112,7 +113,7 @@ extension ClassGrades {
 }
 
 extension LabGrade {
-    /// Of the maximum, before rounding.
+    /// The fraction of the maximum, before rounding.
     fileprivate var share: Double? {
         override.map(\.share) ?? work?.share
     }

@@ -18,7 +18,7 @@ package struct ClassGrader: Sendable {
     /// False for a command that only reads the store.
     var storesMaximums = true
 
-    /// - Parameter rules: With the class's packs.
+    /// - Parameter rules: Rules whose library includes the class's packs.
     package init(_ classes: ClassStore, rules: CourseRules, listed: [String: Lab] = [:], order: [String] = []) {
         (self.classes, self.rules, self.listed, self.order) = (classes, rules, listed, order)
     }
@@ -42,7 +42,7 @@ package struct ClassGrader: Sendable {
         return grades
     }
 
-    /// Their maximums are not set yet.
+    /// Like `grades(for:in:now:)`, but without setting each grade's `maximum`.
     func unscaledGrades(
         for work: StoredWork, in schedule: Schedule, now: Int64
     ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
@@ -82,6 +82,12 @@ package struct ClassGrader: Sendable {
     ) throws(ProgressError) {
         var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
         let untimed: Cutoffs = grade.cutoffs
+        // Giving up in an earlier term does not limit a learner who repeats the course.
+        let start: Int64 = assignment.opens ?? schedule.labClass.created
+        let isRecent = { (work: MemberAttempt) in work.isInClass || work.status.lastInput ?? .min >= start }
+        let caps: StepCaps? =
+            part.attempts.contains { $0.capsOthers && isRecent($0) }
+            ? try StepCaps(part.attempts.filter(isRecent), rules: rules) : nil
         // A file that an instructor has excluded may be somebody else's, so its help is ignored too.
         for upload in part.uploads where upload.decision != false {
             guard let result = upload.result, let best = result.attempts.first else { continue }
@@ -89,7 +95,7 @@ package struct ClassGrader: Sendable {
             if !upload.counts(best, in: schedule) { grade.omissions.append(.upload(upload.id)) }
             for attempt in result.attempts where upload.counts(attempt, in: schedule) {
                 // A file that was downloaded from this class must not bypass the caps on its stored attempt.
-                if !attempt.isFromHome, upload.decision == nil, part.attempts.contains(where: \.capsOthers) { continue }
+                if !attempt.isFromHome, upload.decision == nil, caps != nil { continue }
                 let candidate = GradeCandidate(
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
                     maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result))
@@ -97,12 +103,6 @@ package struct ClassGrader: Sendable {
             }
         }
         var used = 0
-        // Giving up in an earlier term does not limit a learner who repeats the course.
-        let start: Int64 = assignment.opens ?? schedule.labClass.created
-        let caps: StepCaps? =
-            part.attempts.contains(where: \.capsOthers)
-            ? try StepCaps(part.attempts.filter { $0.isInClass || $0.status.lastInput ?? .min >= start }, rules: rules)
-            : nil
         for work in part.attempts {
             help.add(work)
             guard work.attempt.header.isGraded else { continue }

@@ -5,7 +5,7 @@ import Storage
 extension ClassGrades {
     /// A row for each grade, with its breakdown and the help that was used.
     ///
-    /// - Parameter roster: Its identifiers tell namesakes apart.
+    /// - Parameter roster: Supplies the identifiers that distinguish learners with the same name.
     package func details(roster: Roster?) -> GradebookTable {
         let header: [String] = [
             "learner", "roster IDs", "lab", "title", "grade", "maximum", "points on time", "of which not checked",

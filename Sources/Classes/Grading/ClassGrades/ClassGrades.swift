@@ -9,7 +9,7 @@ package struct ClassGrades: Sendable {
         package let id: String
         package let title: String
         package let maxPoints: Double
-        /// Without exceptions, in seconds since 1970.
+        /// The class's due date, without personal exceptions, in seconds since 1970.
         package let deadline: Int64?
         /// Whether anybody has a grade or is excused.
         package let hasWork: Bool
@@ -28,7 +28,7 @@ package struct ClassGrades: Sendable {
     /// The learners, sorted by name.
     package let rows: [Row]
     package let schedule: Schedule
-    /// Also those that do not count.
+    /// Includes the uploads that do not count.
     package let uploads: [Upload]
     package let attempts: [MemberAttempt]
     /// How many attempts and accepted uploads did not replay when the class was verified, whether or not they are the best ones.
@@ -41,7 +41,7 @@ package struct ClassGrades: Sendable {
         labs.reduce(0) { $0 + (row.grades[$1.id]?.isExcused == true ? 0 : $1.maxPoints) }
     }
 
-    /// The ids of its rows are those of the people.
+    /// The grades as a `Gradebook`, with person ids as row ids.
     package var gradebook: Gradebook {
         Gradebook(
             labs: labs.map { Gradebook.Lab(id: $0.id, title: $0.title, maxPoints: $0.maxPoints) },

@@ -1,7 +1,7 @@
 package import Classroom
 package import Storage
 
-/// The grades of a class in the form of its roster, with the choices that its instructors have saved.
+/// A class's grades, prepared for import into its roster's platform with the choices that its instructors saved.
 package struct ClassImport: Sendable {
     package struct Learner: Sendable {
         package let person: Person

@@ -13,9 +13,9 @@ package struct ClassReplayer: Sendable {
 
     package func dueJobs() throws -> [Job] { try classes.classesWithPendingReplays().map(job) }
 
-    /// It reads the queue once, so restart it after queueing more.
+    /// The job reads the queue only once, so restart it after queueing more replays.
     package func job(for classID: ClassID) -> Job {
-        Job("replays \(classID)") { lease in
+        Job("replays \(classID)", pausesAfterCrashes: true) { lease in
             try QueuedReplays(of: classID, in: classes)?.run(with: grader) { lease.isCancelled }
         }
     }

@@ -11,11 +11,11 @@ package struct LabGrade: Sendable, Hashable {
     /// The attempt that counts. Its points are the lab's, before scaling.
     package struct Work: Sendable, Hashable {
         package let source: Source
-        /// By the learner's due date.
+        /// The points earned by the learner's due date.
         package let points: Int
-        /// Those of `points` that come from tasks that held then, but were not checked.
+        /// The part of `points` that comes from tasks that were done by then, but not checked.
         package let uncheckedPoints: Int
-        /// After the due date and until the assignment closed. Zero if late work gets no credit.
+        /// The points earned between the due date and the closing date. Zero if late work gets no credit.
         package let latePoints: Int
         /// What `latePoints` are worth.
         package let lateCredit: Double
@@ -65,7 +65,7 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var latePoints = 0
     /// The points that an attempt has earned in steps that had been given up before; see `StepCaps`.
     package internal(set) var cappedPoints = 0
-    /// In all attempts, modes and classes, including practice.
+    /// The help taken in all attempts, modes and classes, including practice.
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []
 
@@ -94,7 +94,7 @@ package struct HelpCount: Sendable, Hashable {
     package internal(set) var revealedBlanks = 0
     package internal(set) var solutions = 0
     package internal(set) var givenUpSteps = 0
-    /// Before the assignment closed.
+    /// Whether the demo was opened before the assignment closed.
     package internal(set) var hasOpenedDemo = false
 
     /// Such as "2 hints, 1 solution, opened the demo"; empty if there was none.

@@ -2,13 +2,13 @@ import Classroom
 import LabEngine
 import Storage
 import Synchronization
+import SystemIO
 
 /// The replays that a class is waiting for, uploads first.
 struct QueuedReplays: Sendable {
     private let labClass: LabClass
     private let classes: ClassStore
     private let items: [ReplayItem]
-    private let matching: UploadMatching
 
     /// Nil if the class has been deleted.
     init?(of classID: ClassID, in classes: ClassStore) throws {
@@ -21,21 +21,20 @@ struct QueuedReplays: Sendable {
             case .attempt(let stored, _): if pending.remove(stored.attempt.id) != nil { attempts.append(item) }
             }
         }
-        // Their learner or their lab has left the class.
+        // The remaining attempts belong to a learner or a lab that is no longer in the class.
         for id in pending { try classes.finishReplay(ofAttempt: id, in: classID, check: nil) }
         (self.labClass, self.classes, items) = (labClass, classes, uploads + attempts)
-        matching = try UploadMatching(of: labClass, in: classes)
     }
 
-    /// Stores each result at once. What is left after an error, or when `shouldStop`, stays queued.
+    /// Stores each result immediately. After an error, or once `shouldStop` is true, the rest stays queued.
     func run(with grader: Grader, shouldStop: @Sendable () -> Bool = { false }) throws {
         let failure = Mutex<(any Error)?>(nil)
         let grader = grader.includingPacks(of: labClass.id, in: classes)
-        _ = grader.map(items) { (item: ReplayItem, grade: (SubmittedFile) -> VerifiedFile) -> Void in
+        let workers: @Sendable () -> Worker = { worker(of: grader) }
+        _ = grader.map(items, workers: workers) { item, replay -> Void in
             guard !shouldStop(), failure.withLock({ $0 == nil }) else { return }
             do {
-                let file = item.file(in: classes)
-                try save(grade(file), of: item, file: file)
+                try save(replay(item), of: item)
             } catch {
                 failure.withLock { $0 = error }
             }
@@ -43,31 +42,61 @@ struct QueuedReplays: Sendable {
         if let error = failure.withLock({ $0 }) { throw error }
     }
 
-    private func save(_ verified: VerifiedFile, of item: ReplayItem, file: SubmittedFile) throws {
+    private typealias Worker = (ReplayItem) throws -> QueueWorker.Reply
+
+    private func worker(of grader: Grader) -> Worker {
+        switch grader {
+        case .inProcess(let editions):
+            let worker = QueueWorker(classes: classes, editions: editions)
+            return { worker.reply(to: request(for: $0)) }
+        case .workers(let command):
+            let client = WorkerClient(command.with(role: .queue))
+            return { item in
+                let outcome = client.send(request(for: item), answer: { _ in client.receive(QueueWorker.Reply.self) })
+                switch outcome {
+                case .answered(let reply): return reply
+                // The item is not the cause, so it stays queued.
+                case .notStarted, .ended(.exited): throw PlainError("A replay worker could not start.")
+                case .ended: return try refusal(of: item, reason: outcome.replayFailure)
+                }
+            }
+        }
+    }
+
+    private func request(for item: ReplayItem) -> QueueWorker.Request {
+        switch item {
+        case .upload(let upload): .upload(upload.id, labClass.id)
+        case .attempt(let stored, _):
+            .attempt(stored.attempt.id, owner: stored.attempt.owner, lab: stored.attempt.header.lab)
+        }
+    }
+
+    /// The result for an item whose worker crashed.
+    private func refusal(of item: ReplayItem, reason: String) throws -> QueueWorker.Reply {
         switch item {
         case .upload(let upload):
-            let person = matching.person(of: verified.verification, fileName: upload.fileName)
-            var result = UploadResult(verified, in: labClass)
+            let matching = try UploadMatching(of: labClass, in: classes)
+            return .upload(
+                UploadResult(problem: reason, learner: nil, lab: nil),
+                matching.person(of: .refused(reason), fileName: upload.fileName))
+        case .attempt(let stored, _):
+            return .attempt(AttemptCheck(inputs: stored.status.inputs, points: stored.status.points, problem: reason))
+        }
+    }
+
+    private func save(_ reply: QueueWorker.Reply, of item: ReplayItem) throws {
+        switch (reply, item) {
+        case (.upload(var result, let person), .upload(let upload)):
             // Like a stored attempt, an accepted file keeps its points if it stops replaying, as after an edit of its lab.
             if result.isRefused, var accepted = upload.result, !accepted.isRefused {
                 accepted.problem = result.problem
                 result = accepted
             }
             try classes.finishReplay(of: upload, result: result, person: person)
-        case .attempt(let stored, _):
-            let check = Self.check(stored.status, file: file, verified.verification)
+        case (.attempt(let check), .attempt(let stored, _)):
             try classes.finishReplay(ofAttempt: stored.attempt.id, in: labClass.id, check: check)
+        case (.storeFailed(let reason), _): throw PlainError(reason)
+        default: break
         }
-    }
-
-    /// Grades come from the status, so it is compared with the journal. That may have grown since the status was read.
-    private static func check(_ status: AttemptStatus, file: SubmittedFile, _ replay: Verification) -> AttemptCheck {
-        guard case .journal(_, let lines, _) = file.content, replay.accepted else {
-            return AttemptCheck(inputs: status.inputs, points: status.points, problem: replay.cause)
-        }
-        let (then, now) = (AttemptStatus(Array(lines.prefix(max(status.lines, 0)))), AttemptStatus(lines))
-        let isSame = then.lines == status.lines && then.points == status.points && then.history == status.history
-        let problem = "Its stored points or their times do not match its journal. A replay gives \(now.points)."
-        return AttemptCheck(inputs: now.inputs, points: now.points, problem: isSame ? nil : problem)
     }
 }

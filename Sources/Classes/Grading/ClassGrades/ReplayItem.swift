@@ -31,9 +31,13 @@ package enum ReplayItem: Sendable {
     func file(in classes: ClassStore) -> SubmittedFile {
         switch self {
         case .attempt(let stored, let name):
-            SubmittedFile(stored.attempt, named: "\(name), \(stored.attempt.header.lab)", in: classes.progress)
+            return SubmittedFile(stored.attempt, named: "\(name), \(stored.attempt.header.lab)", in: classes.progress)
         case .upload(let upload):
-            SubmittedFile(name: upload.fileName, stored: try? classes.content(of: upload).map { .bytes($0) })
+            let content: Data? = try? classes.content(of: upload)
+            var file = SubmittedFile(name: upload.fileName, stored: content.map { .bytes($0) })
+            // It may have been refused without being stored.
+            if content?.isEmpty == true { file.failure = upload.result?.problem }
+            return file
         }
     }
 }

@@ -8,15 +8,15 @@ import Storage
 /// more in the learner's other attempts than they had earned by then.
 struct StepCaps {
     private let rules: CourseRules
-    /// By the step's position in the lab's file, as a fraction of its points, which can differ between editions.
+    /// Each step's cap, by its position in the lab's file. It is a fraction, because points can differ between
+    /// editions.
     private var shares: [Int: Double] = [:]
 
     /// - Parameter attempts: Those of one learner on one lab, oldest first.
     init(_ attempts: [MemberAttempt], rules: CourseRules) throws(ProgressError) {
         self.rules = rules
         for source in attempts where source.capsOthers {
-            // The solved state is only shown in the next step.
-            for (index, step) in source.status.steps.dropLast().enumerated() {
+            for (index, step) in source.status.steps.dropLast().prefix(source.cappedSteps).enumerated() {
                 guard let time = step.gaveUp else { continue }
                 let earlier: [MemberAttempt] = attempts.filter {
                     $0.isGradedWork && ($0.attempt.id <= source.attempt.id || $0.attempt.began < time)
@@ -29,7 +29,7 @@ struct StepCaps {
         }
     }
 
-    /// The attempt with the points that count in its histories.
+    /// The attempt with the caps applied to its point histories.
     func applied(to work: MemberAttempt) throws(ProgressError) -> MemberAttempt {
         guard !shares.isEmpty else { return work }
         let limits: [Int] = try steps(of: work).map { Int((Double($0.points) * (shares[$0.position] ?? 1)).rounded()) }
@@ -64,7 +64,7 @@ struct StepCaps {
 }
 
 extension AttemptStatus {
-    /// A total that the attempt had at some time, by step. The points of a step are final once the next one starts.
+    /// Splits a total that the attempt had at some time into steps. A step's points are final once the next one starts.
     fileprivate func split(_ total: Int) -> [Int] {
         var rest: Int = total
         return steps.indices.map { index in

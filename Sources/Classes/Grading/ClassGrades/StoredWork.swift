@@ -4,7 +4,7 @@ package import Storage
 
 /// The stored facts that the grades of a class are computed from.
 package struct StoredWork: Sendable {
-    /// Of one learner on one lab.
+    /// The work of one learner on one lab.
     struct Part: Sendable {
         /// Oldest first.
         var attempts: [MemberAttempt] = []

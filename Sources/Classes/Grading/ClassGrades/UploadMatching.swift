@@ -2,19 +2,19 @@ import Classroom
 import LabEngine
 import Storage
 
-/// Finds the learner whose work an upload is, in constant time for each file.
+/// Matches each upload to a learner, in constant time per file.
 struct UploadMatching: Sendable {
     private let labClass: LabClass
     private let members: RosterMatcher
-    /// Nil if the class has none, or it cannot be read.
+    /// Nil if the class has no roster, or it cannot be read.
     private let roster: RosterMatcher?
-    /// By the name in their journals.
+    /// Learners by the name in their journals.
     private let recorded: [String: PersonID]
-    /// By former names, and by the names in their earlier uploads.
+    /// Learners by their former names, and by the names in their earlier uploads.
     private let aliases: [String: Set<PersonID>]
     /// The keys of the names that learners have with a number added, as in "Wei Wang 2".
     private let numberedNames: Set<String>
-    /// By the key of their entry on the roster.
+    /// Learners by the key of their roster entry.
     private let enrolled: [String: Set<PersonID>]
 
     init(of labClass: LabClass, in classes: ClassStore) throws {
@@ -54,7 +54,7 @@ struct UploadMatching: Sendable {
         let onRoster: RosterMatch? = roster?.match(submitter)
         if case .ambiguous = onRoster { return nil }
         if numberedNames.contains(LearnerName.key(name)) {
-            // The name says nothing, but the uploader may.
+            // The name is ambiguous, so only the uploader can identify the learner.
             guard case .uploader(let entry) = onRoster else { return nil }
             return unique(enrolled[entry.key])
         }

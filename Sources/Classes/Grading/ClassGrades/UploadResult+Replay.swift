@@ -19,7 +19,7 @@ extension UploadResult {
         hasUnreliableClock = file.clockAhead == true || accepted.contains { $0.activity?.clockWentBack == true }
     }
 
-    /// A file can hold megabytes in any of its fields.
+    /// Truncates a field, since an uploaded file can have megabytes in any of them.
     fileprivate static func shortened(_ text: String) -> String {
         String(String.UnicodeScalarView(text.unicodeScalars.prefix(500)))
     }

@@ -4,12 +4,12 @@ package import SystemIO
 
 /// A file to grade: on disk, in an archive, or from a data folder.
 package struct SubmittedFile: Codable, Sendable, Hashable {
-    /// What messages call it.
+    /// The name used in messages.
     package var name: String
     package var path: String
-    /// The number of its entry in the archive, then in the archive that this entry is.
+    /// The entry's index at each level of nested archives; empty for a file that is not in an archive.
     var entries: [Int] = []
-    /// It was found in a folder or an archive, where other files may lie, too.
+    /// Whether it was found in a folder or an archive, which may also contain unrelated files.
     var isDiscovered = false
     /// Why it cannot be read, if that is known already.
     var failure: String?
@@ -70,13 +70,13 @@ extension SubmittedFile {
         }
     }
 
-    /// Not a pipe or a device, which could be read for ever.
+    /// Excludes pipes and devices, where reading might never end.
     private static func isFile(_ path: String) -> Bool { FileFacts(path)?.kind == .file }
 }
 
 /// Archives.
 extension SubmittedFile {
-    /// Archives within an archive: learners hand in zip files, and a course's download is one.
+    /// The maximum nesting of archives: learners submit zip files, and a platform's download zips those again.
     static let maxDepth = 2
 
     /// Whether an archive with this entry is an office document.
@@ -101,7 +101,7 @@ extension SubmittedFile {
                 defer { number += 1 }
                 if marksDocument(entry.name) { return [file] }
                 guard entry.isFile, !EntryName.isHidden(entry.name) else { continue }
-                // A single compressed file has no entry of its own name.
+                // A single compressed file has one entry named "data", so it keeps the file's name.
                 let entryName = entry.name.hasPrefix("./") ? String(entry.name.dropFirst(2)) : entry.name
                 let name = entryName == "data" && number == 0 ? file.name : "\(file.name)/\(entryName)"
                 let inner = SubmittedFile(
@@ -120,7 +120,7 @@ extension SubmittedFile {
         return found
     }
 
-    /// The present entry of an archive; the entries in it if it is an archive, too.
+    /// The archive's current entry, or the files in that entry if it is itself an archive.
     private static func entries(
         of file: SubmittedFile, _ archive: Archive
     ) throws(Archive.ReadError) -> [SubmittedFile] {

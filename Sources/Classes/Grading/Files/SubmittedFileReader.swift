@@ -2,7 +2,7 @@ import Foundation
 import LabEngine
 import SystemIO
 
-/// Reads the files to grade, those of an archive in one pass.
+/// Reads the files to grade. The files of an archive are read in one pass.
 package final class SubmittedFileReader {
     private var archive: (path: String, entries: ArchiveEntries)?
 
@@ -24,11 +24,11 @@ package final class SubmittedFileReader {
     }
 }
 
-/// Gives an archive's entries by their numbers; asked for in order, each is unpacked once.
+/// Reads an archive's entries by index. If they are requested in order, each is unpacked only once.
 private final class ArchiveEntries {
     private let open: () throws(Archive.ReadError) -> Archive
     private var archive: Archive?
-    /// The number of the entry that follows.
+    /// The index of the next entry.
     private var next = 0
     private var inner: (number: Int, entries: ArchiveEntries)?
 
@@ -36,7 +36,7 @@ private final class ArchiveEntries {
         self.open = open
     }
 
-    /// `numbers` lead to an entry, or to one in the archive that an entry is.
+    /// Reads an entry. `numbers` has its index at each level of nested archives.
     func bytes(_ numbers: ArraySlice<Int>) throws(Archive.ReadError) -> [UInt8] {
         let number = numbers[numbers.startIndex]
         guard numbers.count > 1 else { return try bytes(number) }

@@ -1,19 +1,25 @@
 package import Classroom
 import Foundation
+import LabEngine
+import Storage
 import SystemIO
 
-/// Takes the files out of what an instructor has uploaded: single files and archives, also archives in an archive.
+/// Extracts the files from an instructor's upload: single files, archives and nested archives.
 package struct UploadUnpacker {
     package static let maxUploadBytes = 64 << 20
     package static let maxUnpackedBytes = 256 << 20
     package static let maxFiles = 10_000
+    /// For a larger file that is not a submission, only the name is stored.
+    static let maxStrayBytes = 1 << 20
+    /// Learners' inputs wait while a transaction is open, so large uploads are stored in several.
+    private static let bytesPerTransaction = 2 << 20
 
     package private(set) var files: [NewUpload] = []
     private var remainingBytes: Int
     private var remainingEntries: Int
     private let limits: (bytes: Int, files: Int)
 
-    /// Folders and hidden files take time too. An archive from the Finder has up to four entries for each file.
+    /// Folders and hidden files also count towards the entry limit. A Finder archive has up to four entries per file.
     private static let entriesPerFile = 5
     private static let maxNameLength = 255
 
@@ -31,6 +37,19 @@ package struct UploadUnpacker {
         }
     }
 
+    /// Returns how many of the files are new; nil if there are no files.
+    func store(in classID: ClassID, _ classes: ClassStore) throws -> Int? {
+        var (batch, bytes, added) = ([NewUpload](), 0, 0)
+        for (index, file) in files.enumerated() {
+            batch.append(file)
+            bytes += file.content.count
+            guard bytes >= Self.bytesPerTransaction || index == files.count - 1 else { continue }
+            added += try classes.add(batch, to: classID, clock: WallTime.now())
+            (batch, bytes) = ([], 0)
+        }
+        return files.isEmpty ? nil : added
+    }
+
     private mutating func add(_ bytes: [UInt8], named name: String, depth: Int) throws {
         if depth < SubmittedFile.maxDepth, Archive.isArchive(bytes) {
             let count = files.count
@@ -42,7 +61,24 @@ package struct UploadUnpacker {
             files.removeLast(files.count - count)
         }
         guard files.count < limits.files else { throw tooManyFiles }
-        files.append(NewUpload(name: name, bytes: bytes))
+        do throws(SubmissionError) {
+            if bytes.count > Self.maxStrayBytes { _ = try Submission(bytes: bytes) }
+            files.append(NewUpload(name: name, bytes: bytes))
+        } catch {
+            files.append(NewUpload(name: name, bytes: [], refusal: error.description))
+        }
+    }
+
+    /// Reads the current entry. One that is too large for a submission is truncated just above the limit.
+    private mutating func readEntry(of archive: Archive) throws -> [UInt8] {
+        var bytes: [UInt8] = []
+        while case let part = try archive.read(1 << 20), !part.isEmpty {
+            remainingBytes -= part.count
+            guard remainingBytes >= 0 else { throw tooLarge }
+            if bytes.count <= Submission.limitBytes || Archive.isArchive(bytes) { bytes += part }
+            if part.count < 1 << 20 { break }
+        }
+        return bytes
     }
 
     /// False for an office document.
@@ -53,9 +89,7 @@ package struct UploadUnpacker {
             guard remainingEntries >= 0 else { throw tooManyFiles }
             guard entry.sizeBytes <= remainingBytes else { throw tooLarge }
             // Skipping an entry of a compressed stream takes as long as reading it, so every entry counts.
-            let bytes = try archive.read(remainingBytes + 1)
-            remainingBytes -= bytes.count
-            guard remainingBytes >= 0 else { throw tooLarge }
+            let bytes = try readEntry(of: archive)
             guard entry.isFile, !EntryName.isHidden(entry.name) else { continue }
             try add(bytes, named: Self.name(of: entry.name, in: name), depth: depth + 1)
         }

@@ -8,7 +8,7 @@ import Wording
 
 /// What `verify` and `class` read: submitted files, or the work in a store.
 package protocol WorkSource: Sendable {
-    /// How many replays `verify` takes.
+    /// The number of replays that `verify` has to run.
     var count: Int { get }
     /// The files that a gradebook must not overwrite.
     var inputs: [SubmittedFile] { get }
@@ -25,7 +25,7 @@ package protocol WorkSource: Sendable {
     /// - Parameter roster: The roster passed with `--roster`.
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport
 
-    /// The names of those who have no work; nil if nothing says who is in the class.
+    /// The names of the learners without work; nil if the members of the class are unknown.
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]?
 }
 
@@ -44,7 +44,8 @@ extension WorkSource {
 
 /// Reads the arguments of `verify` and `class`.
 package enum WorkSources {
-    /// A data folder is read if it is the only path, and has no submissions in it. Its progress file always stands for it.
+    /// A data folder is read as a store if it is the only path and contains no submissions. Naming its progress file
+    /// always selects the store.
     ///
     /// - Parameters:
     ///   - className: Which of a data folder's classes to read.
@@ -69,7 +70,7 @@ package enum WorkSources {
         -> any WorkSource
     {
         guard try location.hasStore() else { throw PlainError(location.missingStoreMessage) }
-        let store = ClassStore(try ProgressStore(existing: location))
+        let store = ClassStore(try ProgressStore(reading: location))
         let all = try store.classes()
         if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, at: location) }
         var found = all.filter { labClass in

@@ -22,7 +22,7 @@ package struct Gradebook: Sendable {
         package let of: Double
 
         static let excused = Score(points: nil, of: 0)
-        /// As Canvas writes it.
+        /// Canvas's marker for an excused learner.
         static let excusedText = "EX"
 
         package init(points: Double?, of: Double) {
@@ -36,7 +36,7 @@ package struct Gradebook: Sendable {
     }
 
     package struct Row: Sendable {
-        /// What tells namesakes apart: a person's id, or a file.
+        /// Distinguishes learners with the same name: a person's id, or a file name.
         package let id: String
         package let name: String
         package var rosterKey: String?

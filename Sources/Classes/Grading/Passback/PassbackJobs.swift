@@ -34,7 +34,7 @@ package final class PassbackJobs: Sendable {
         }
     }
 
-    /// Gets a fixed sentence and its details, without names or secrets.
+    /// Receives a fixed message and its details, which contain no names or secrets.
     package typealias Log = @Sendable (String, [String: String]) -> Void
     package typealias StopCondition = @Sendable () -> Bool
 

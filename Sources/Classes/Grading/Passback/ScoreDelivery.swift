@@ -21,11 +21,11 @@ final class ScoreDelivery: Sendable {
 
     /// After this many retries, a server error counts as a refusal, which is retried less often.
     private static let maxQuickRetries = 2
-    /// For a platform that takes a while to show a score.
+    /// The number of read-back retries, for a platform that takes a while to show a score.
     private static let maxReadBackRetries = 6
 
     private let client: ServiceClient
-    /// By line item, from a platform that answers with the grades of all learners.
+    /// Caches grades by line item, for a platform that responds with the grades of all learners.
     private let wholeColumns = Mutex<[Int64: [String: Score]]>([:])
 
     init(_ client: ServiceClient) {
@@ -36,7 +36,8 @@ final class ScoreDelivery: Sendable {
     func send(_ queued: QueuedScore) throws -> ScoreOutcome {
         guard queued.scopes.contains(.scores) else { return .refused(ServiceError.withheld(.scores).description) }
         let existing: Existing = try existingGrade(for: queued, mayBeCached: true)
-        // An earlier score that is still in flight must find a later timestamp, even if the points are right for now.
+        // Send even if the platform has the right points: an earlier score may still be in flight, and only a later
+        // timestamp keeps it from being applied.
         let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
         if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
         if case .unreadable = existing, queued.isConfirmed { return .sent }
@@ -82,7 +83,8 @@ final class ScoreDelivery: Sendable {
         // A difference of one point is never rounding, even in a column with a small maximum.
         let scaled: Double = grade.given / grade.maximum * queued.maxPoints
         if grade.matches(queued.score), abs(scaled - queued.points) < 0.5 { return .sent }
-        // Elsewhere the change may be a manual grade, which the next score would replace. Moodle protects those.
+        // On other platforms the change may be a manual grade, which the next score would replace. Moodle protects
+        // those.
         let isAdjusted: Bool = queued.isForMoodle && queued.needsReadBack && grade != queued.previous
         if isAdjusted || queued.shown.map(grade.matches) == true {
             return queued.isConfirmed ? .adjusted(grade, note: "The platform shows it as \(text(grade)).") : nil

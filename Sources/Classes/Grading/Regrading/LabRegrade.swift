@@ -4,7 +4,7 @@ import LabFormat
 import LabLibrary
 package import Storage
 
-/// Where the regrade of one lab in one class stands, and what confirming it would do.
+/// The state of one lab's regrade in one class, and what confirming it would do.
 package struct LabRegrade {
     /// An attempt that keeps its edition.
     package struct Stay {
@@ -12,9 +12,9 @@ package struct LabRegrade {
         package let reason: String
     }
 
-    /// In an earlier edition, and not replayed as they are now.
+    /// Attempts in an earlier edition that have no up-to-date replay.
     package private(set) var unreplayed: [MemberAttempt] = []
-    /// These wait for the confirmation.
+    /// Attempts that will move once the regrade is confirmed.
     package private(set) var moving: [(attempt: SavedAttempt, journal: RegradedJournal)] = []
     package private(set) var staying: [Stay] = []
     package private(set) var differences: [GradeDifference] = []
@@ -24,6 +24,8 @@ package struct LabRegrade {
     package private(set) var gains: [GradeChange] = []
     /// Uploaded files keep the edition that they were made with.
     package let uploadCount: Int
+
+    private static let batchBytes = 4 << 20
 
     private let grader: ClassGrader
     private let edition: LabEdition
@@ -123,8 +125,18 @@ package struct LabRegrade {
     /// Moves the attempts and records the changed grades. Call it in the transaction in which this value was created.
     package func confirm(texts: LogicTexts, by author: PersonID) throws {
         let text: String = LabDigest.text(edition.lab, enhancements: edition.enhancements)
-        try classes.progress.move(moving, to: texts, logic: logic, text: text)
+        var batch: [(attempt: SavedAttempt, journal: RegradedJournal)] = []
+        var bytes = 0
         for (attempt, _) in moving {
+            guard let json = try classes.fullJournal(ofAttempt: attempt.id, in: classID) else {
+                throw ProgressError.changedElsewhere(lab: lab)
+            }
+            batch.append((attempt, try JSONLine.decode(RegradedJournal.self, from: json)))
+            bytes += json.utf8.count
+            if bytes > Self.batchBytes || attempt.id == moving.last?.attempt.id {
+                try classes.progress.move(batch, to: texts, logic: logic, text: text)
+                (batch, bytes) = ([], 0)
+            }
             try classes.setRegrade(ofAttempt: attempt.id, logic: logic, in: classID, to: .moved)
         }
         for stay in staying {

@@ -3,6 +3,7 @@ import LabEngine
 package import LabLibrary
 package import Storage
 import Synchronization
+import SystemIO
 
 /// The background jobs that replay attempts for the preview of a regrade. They change no attempt.
 package struct RegradeReplayer: Sendable {
@@ -18,10 +19,12 @@ package struct RegradeReplayer: Sendable {
     package func dueJobs() throws -> [Job] { try classes.pendingRegrades().map { job(for: $0.lab, in: $0.classID) } }
 
     package func job(for lab: String, in classID: ClassID) -> Job {
-        Job("regrade \(classID) \(lab)") { lease in try run(lab, in: classID) { lease.isCancelled } }
+        Job("regrade \(classID) \(lab)", pausesAfterCrashes: true) { lease in
+            try run(lab, in: classID) { lease.isCancelled }
+        }
     }
 
-    /// Stores each result at once. What is left after an error, or when `shouldStop`, stays queued.
+    /// Stores each result immediately. After an error, or once `shouldStop` is true, the rest stays queued.
     package func run(_ lab: String, in classID: ClassID, shouldStop: @Sendable () -> Bool = { false }) throws {
         let pending: [RegradeEntry] = try classes.regradeEntries(of: lab, in: classID).filter { $0.state == .pending }
         let attempts = Dictionary(
@@ -30,12 +33,13 @@ package struct RegradeReplayer: Sendable {
         _ = grader.map(pending, workers: try workers(for: classID)) { entry, replay -> Void in
             guard !shouldStop(), failure.withLock({ $0 == nil }) else { return }
             do {
-                let reply: RegradeWorker.Reply? = try attempts[entry.attempt].map {
-                    try self.reply(to: entry, $0, replay)
+                let reply: RegradeWorker.Reply? = attempts[entry.attempt].map {
+                    replay(.init(attempt: $0.id, owner: $0.owner, lab: lab, logic: entry.logic))
                 }
+                if let reason = reply?.storeFailure { throw PlainError(reason) }
                 try classes.setRegrade(
                     ofAttempt: entry.attempt, logic: entry.logic, in: classID, to: .replayed, problem: reply?.problem,
-                    journal: reply?.journal)
+                    journal: reply?.journal, fullJournal: reply?.fullJournal)
             } catch {
                 failure.withLock { $0 = error }
             }
@@ -45,21 +49,11 @@ package struct RegradeReplayer: Sendable {
 
     private typealias Worker = (RegradeWorker.Request) -> RegradeWorker.Reply
 
-    private func reply(to entry: RegradeEntry, _ attempt: SavedAttempt, _ replay: Worker) throws -> RegradeWorker.Reply
-    {
-        do {
-            return replay(
-                .init(header: attempt.header, lines: try classes.progress.lines(of: attempt), logic: entry.logic))
-        } catch ProgressError.damaged {
-            return .init(problem: "Its journal is damaged.")
-        }
-    }
-
     private func workers(for classID: ClassID) throws -> @Sendable () -> Worker {
         if case .workers(let command) = grader.includingPacks(of: classID, in: classes) {
             return { WorkerClient(command.with(role: .regrade)).regrade }
         }
         let editions = GradingEditions(library: try classes.library(library, withPacksOf: classID))
-        return { { $0.reply(in: editions) } }
+        return { { $0.reply(in: editions, classes.progress) } }
     }
 }

@@ -7,7 +7,7 @@ import Wording
 
 /// A learner's stored attempts, from which those to submit or report are chosen.
 package struct LearnerWork {
-    /// When work that was recorded without a name is the learner's.
+    /// When work that was recorded without a name belongs to the learner.
     package enum UnnamedWork {
         /// Only if the learner has claimed it.
         case ifClaimed

@@ -8,8 +8,8 @@ import Wording
 
 /// A learner's work on a lab, replayed and ready to be written to a file.
 package struct PreparedSubmission {
-    /// The name in the file. It is the recorded one even after a rename or merge, because the seed vouches for no other:
-    /// a file that could be given any name could be handed in by anybody.
+    /// The name in the file. It is the recorded one even after a rename or merge, because the seed authenticates only
+    /// that name. Otherwise anybody could rename the file's learner and submit it.
     package let learner: String
     private let displayName: String
     /// What `--learner` needs to continue the best attempt.
@@ -30,7 +30,7 @@ package struct PreparedSubmission {
         case visitor
     }
 
-    /// `watch` sees the replay of the best attempt.
+    /// `watch` observes the replay of the best attempt.
     package init(
         _ attempts: RankedAttempts, of work: LearnerWork, for recipient: Recipient,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
@@ -44,7 +44,7 @@ package struct PreparedSubmission {
         var others = eligible.compactMap { attempt in
             try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
         }
-        // A lab that was uploaded to a class stays in the store, since its files may be handed back to learners.
+        // The source of a lab that was uploaded to a class is left out, since submissions may be returned to learners.
         let hasSource: Bool =
             try recipient == .storeOwner && !ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
         var text: String
@@ -67,7 +67,7 @@ package struct PreparedSubmission {
 
     package var lab: String { session.plan.lab.id }
 
-    /// Such as `ada-scale-out-overview.submission`. From 2, `number` tells files with the same name apart.
+    /// Such as `ada-scale-out-overview.submission`. A `number` above 1 is appended, to avoid a name collision.
     package func fileName(number: Int = 1) -> String {
         OutputFile.name(of: [displayName, lab]) + (number > 1 ? "-\(number)" : "") + ".submission"
     }

@@ -4,7 +4,7 @@ package import SystemIO
 
 /// The time until which points count.
 package struct DueDate: Sendable {
-    /// Since 1970.
+    /// Seconds since 1970.
     package let seconds: Int64
     /// The time as it was understood, for the instructor to check.
     package let text: String

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Replays submissions.
 package enum Grader: Sendable {
-    /// In worker processes, one for each core: a replay that crashes or never ends only gets its own file refused.
+    /// In worker processes, one per core, so that a replay that crashes or hangs fails only its own file.
     case workers(WorkerCommand)
     /// In this process and without limits, for files that are trusted.
     case inProcess(GradingEditions)
@@ -16,7 +16,7 @@ package enum Grader: Sendable {
         map(files, progress: progress) { file, grade in grade(file) }
     }
 
-    /// Workers then know the class's uploaded labs. In this process, the editions are the caller's choice.
+    /// A grader whose workers also load the class's uploaded labs. An in-process grader is returned unchanged.
     func includingPacks(of classID: ClassID, in classes: ClassStore) -> Grader {
         guard case .workers(let command) = self, let store = classes.progress.location else { return self }
         return .workers(command.includingPacks(of: classID, in: store))
@@ -31,7 +31,7 @@ package enum Grader: Sendable {
         map(items, progress: progress, workers: { makeWorker() }, { item, grade in body(item, grade) })
     }
 
-    /// The same with workers of another kind.
+    /// Like the other `map`, with a custom kind of worker.
     func map<Item: Sendable, Worker, Value: Sendable>(
         _ items: [Item], progress: @Sendable (Int) -> Void = { _ in }, workers: @Sendable () -> Worker,
         _ body: @Sendable (Item, Worker) -> Value

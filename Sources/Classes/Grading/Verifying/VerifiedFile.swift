@@ -24,7 +24,7 @@ package struct VerifiedFile: Codable, Sendable {
     var clockAhead: Bool?
     /// It could not be read at all.
     package var isUnreadable = false
-    /// It was found beside submissions and is not one.
+    /// It was found in a folder or an archive, and is not a submission.
     var isStray = false
     private var deadline: Int64?
 
@@ -62,7 +62,7 @@ package struct VerifiedFile: Codable, Sendable {
         }
     }
 
-    /// A file that was not replayed to its end.
+    /// A refusal, for a file that was not replayed to its end.
     init(_ file: SubmittedFile, refusal: String) {
         self.file = file.name
         verification = .refused(refusal)
@@ -132,9 +132,9 @@ extension Verification {
 
 /// Points at a deadline.
 package struct DuePoints: Codable, Sendable, Hashable {
-    /// Reached before it: these count.
+    /// The points reached before the deadline, which count.
     package var points: Int
-    /// Added after it.
+    /// The points added after the deadline.
     package var later: Int
     /// Set if the points are those of another attempt in the file.
     package var attempt: Int?

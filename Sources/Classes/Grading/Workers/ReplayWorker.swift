@@ -2,7 +2,7 @@ import LabEngine
 package import LabLibrary
 import SystemIO
 
-/// The process that replays submissions. It gets a line for each file, and answers with a line.
+/// The process that replays submissions. Each request and each reply is one line of JSON.
 package enum ReplayWorker {
     /// A result, with the fields that its own JSON leaves out.
     fileprivate struct Reply: Codable {
@@ -31,19 +31,22 @@ package enum ReplayWorker {
 
 extension WorkerClient {
     func grade(_ file: SubmittedFile) -> VerifiedFile {
-        let refusal: String
-        switch send(file, answer: { _ in receive(ReplayWorker.Reply.self) }) {
-        case .answered(let reply): return reply.result
-        case .notStarted: refusal = "Cannot start a process to replay it. Try again with fewer files."
+        let outcome = send(file, answer: { _ in receive(ReplayWorker.Reply.self) })
+        if case .answered(let reply) = outcome { return reply.result }
+        return VerifiedFile(file, refusal: outcome.replayFailure)
+    }
+}
+
+extension WorkerClient.Outcome {
+    /// Why a replay that got no answer is refused.
+    var replayFailure: String {
+        switch self {
+        case .notStarted: "Cannot start a process to replay it. Try again with fewer files."
         case .ended(.outOfTime):
-            refusal =
-                "Its replay took too long and was stopped. The limit is \(ResourceLimits.maxMinutes) minutes of CPU "
-                + "time."
-        case .ended:
-            refusal =
-                "Its replay crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in "
+            "Its replay took too long and was stopped. The limit is \(ResourceLimits.maxMinutes) minutes of CPU time."
+        default:
+            "Its replay crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in "
                 + "shardlab. Please report it and attach the file."
         }
-        return VerifiedFile(file, refusal: refusal)
     }
 }

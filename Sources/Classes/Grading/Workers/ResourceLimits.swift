@@ -2,7 +2,7 @@ import Foundation
 
 /// Limits for a process that runs untrusted submissions or labs. The system ends the process when it exceeds them.
 package enum ResourceLimits {
-    /// For the replay of one file.
+    /// The CPU time limit for replaying one file.
     package static let maxMinutes = 5
     package static let maxGiB = 4
 

@@ -6,11 +6,11 @@ package import SystemIO
 /// An invocation of `shardlab worker`, the hidden command with which this program starts itself.
 package struct WorkerCommand: Sendable {
     package enum Role: String, Sendable {
-        /// Handles the requests for labs on a server for classes.
+        /// Handles lab requests on a class server.
         case classes
-        /// Handles them on a single-user server, and may add that user to the store.
+        /// Handles lab requests on a single-user server, and may add that user to the store.
         case singleUser = "single-user"
-        case replay, regrade
+        case replay, regrade, queue, unpack
         case packCheck = "pack-check"
 
         package var isService: Bool { self == .classes || self == .singleUser }

@@ -19,7 +19,7 @@ package struct DeepLinkRequest: Sendable {
         ])
     }
 
-    /// From the value of `json`.
+    /// Restores a request from its `json`.
     package init(_ json: JSON) throws(LTIError) {
         (deployment, settings) = (json["deployment"].string ?? "", json["settings"])
         returnURL = settings["deep_link_return_url"].string ?? ""
@@ -56,7 +56,7 @@ package struct DeepLinkRequest: Sendable {
 
     private static func claim(_ name: String) -> String { claimPrefix + name }
 
-    /// The specification has booleans here, and its predecessor had strings.
+    /// Also accepts strings, which the specification's predecessor used instead of booleans.
     private func flag(_ name: String) -> Bool? {
         switch settings[name] {
         case .bool(let flag): flag

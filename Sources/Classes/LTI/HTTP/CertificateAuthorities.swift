@@ -4,7 +4,7 @@ import Foundation
 ///
 /// A bundled libcurl only knows Debian's path for it.
 enum CertificateAuthorities {
-    /// On Debian and Arch, on Fedora, and on SUSE.
+    /// The locations on Debian and Arch, on Fedora, and on SUSE.
     private static let usualFiles: [String] = [
         "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
     ]

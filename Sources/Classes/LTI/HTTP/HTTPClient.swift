@@ -46,7 +46,7 @@ package struct HTTPClient: Sendable {
         self.origins = origins
     }
 
-    /// Sends a POST if there is a body, and otherwise a GET. Any status is returned.
+    /// Sends a POST if there is a body, and otherwise a GET. An HTTP error status is returned, not thrown.
     package func send(to url: String, headers: [String: String] = [:], body: Data? = nil) throws(LTIError) -> Response {
         guard let origin = Origin(url) else {
             throw LTIError("The platform gave an address that is not a valid HTTPS URL.")

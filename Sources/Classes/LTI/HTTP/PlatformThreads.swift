@@ -52,7 +52,7 @@ package final class PlatformThreads: Sendable {
         while let job = nextJob(for: key) { job() }
     }
 
-    /// Nil ends the calling thread.
+    /// The next queued job. After nil, the calling thread must exit.
     private func nextJob(for key: String) -> Job? {
         lanes.withLock { lanes in
             if lanes[key]?.waiting.isEmpty == false { return lanes[key]?.waiting.removeFirst() }

@@ -52,7 +52,7 @@ package struct Launch: Sendable {
     /// The id of the course of labs that the link opens.
     package var course: String? { custom("course") }
 
-    /// Only the launch of a graded link says anything about it.
+    /// The due date. Only the launch of a graded link can have one.
     package var due: Due {
         guard ServiceClaims(self).lineItemURL != nil else { return .unknown }
         let texts: [String] = [PlatformDate.userParameter, PlatformDate.parameter].compactMap(custom)

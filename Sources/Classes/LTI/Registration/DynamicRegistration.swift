@@ -51,7 +51,7 @@ package struct DynamicRegistration: Sendable {
         return try platform.validated()
     }
 
-    /// Its client ID is a placeholder.
+    /// Reads the platform from its OpenID configuration, with a placeholder as the client ID.
     private func platform(in configuration: JSON) throws(LTIError) -> LearningPlatform {
         let text: (String) -> String = { configuration[$0].string ?? "" }
         let issuer: String = text("issuer")

@@ -19,7 +19,7 @@ package struct RosterPage: Sendable {
 }
 
 extension ServiceClient {
-    /// Canvas has 10 line items or 50 members on a page.
+    /// The page limit is high because Canvas returns only 10 line items or 50 members per page.
     package static let maxPages = 1_000
     package static let maxMembers = 20_000
     package static let maxLineItems = 2_000
@@ -60,7 +60,7 @@ extension ServiceClient {
         }
     }
 
-    /// Some versions of Moodle send a number.
+    /// Reads a user id. Some versions of Moodle send a number instead of a string.
     static func subject(_ value: JSON) -> String? {
         let text: String? = value.string ?? value.number.flatMap { Int64(exactly: $0) }.map { String($0) }
         return text.flatMap { (1...255).contains($0.utf8.count) ? $0 : nil }

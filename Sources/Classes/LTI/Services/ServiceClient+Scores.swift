@@ -63,7 +63,7 @@ extension ServiceClient {
                 to: Self.url(of: "scores", in: lineItem), scope: .scores,
                 headers: ["Content-Type": "application/vnd.ims.lis.v1.score+json"], body: message.json.data)
         } catch let error as ServiceError {
-            // Canvas takes the score without the part that it objects to.
+            // Retry without the field that Canvas rejected.
             if message.isNewSubmission, error.detail.contains("attempts") {
                 message.isNewSubmission = false
             } else if message.submitted != nil, error.detail.contains("submitted_at") {

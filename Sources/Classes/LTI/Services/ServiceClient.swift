@@ -36,12 +36,12 @@ package final class ServiceClient: Sendable {
         (self.platform, self.key, self.now) = (platform, key, now)
     }
 
-    /// An administrator may have granted them in the meantime.
+    /// Drops cached refusals, because an administrator may have granted the scopes since.
     package func forgetWithheldScopes() {
         grants.withLock { $0 = $0.filter { $0.value.token != nil } }
     }
 
-    /// Returns only a response with a status of 2xx.
+    /// Sends a request with an access token. Throws unless the status is 2xx.
     func send(
         to url: String, scope: ServiceScope, headers: [String: String], body: Data? = nil
     ) throws -> HTTPClient.Response {

@@ -78,7 +78,7 @@ package struct ServiceError: Error, Sendable, Hashable, CustomStringConvertible 
         return seconds.map { min(max($0, 0), maxRetryAfterSeconds) }
     }
 
-    /// From a text such as `Mon, 28 Sep 2026 08:10:05 GMT`.
+    /// Parses an HTTP date such as `Mon, 28 Sep 2026 08:10:05 GMT`.
     private static func date(_ text: String) -> Date? {
         let words: [Substring] = text.split(separator: " ")
         let months: [Substring] = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")

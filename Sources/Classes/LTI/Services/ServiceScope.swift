@@ -28,7 +28,7 @@ package enum ServiceScope: String, Sendable, CaseIterable {
 package struct ServiceClaims: Sendable {
     package static let maxURLBytes = 2_000
 
-    /// For grades; nil if the launch says nothing about them.
+    /// The grade service's scopes; nil if the launch does not offer that service.
     package let scopes: Set<ServiceScope>?
     package let lineItemsURL: String?
     /// The column of the link that was launched.

@@ -4,7 +4,7 @@ package import SystemIO
 /// A JSON Web Token whose signature has not been checked yet.
 package struct JWT: Sendable {
     package static let maxBytes = 64 << 10
-    /// LTI requires it, and no other is accepted.
+    /// LTI requires this algorithm, and no other is accepted.
     static let algorithm = "RS256"
 
     package let header: JSON

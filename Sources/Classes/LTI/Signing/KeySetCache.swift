@@ -15,7 +15,7 @@ package actor KeySetCache {
 
     /// After this time a key set is fetched again, so that a withdrawn key stops working.
     static let freshSeconds: Int64 = 60 * 60
-    /// How long its keys are still used while that fails.
+    /// How long a cached key set is still used while it cannot be fetched.
     static let staleSeconds: Int64 = 24 * 60 * 60
     /// Anybody can send a token with an unknown key id, so each key set has a rate limit.
     static let maxRequests = 3

@@ -10,7 +10,7 @@ package struct SigningKey: Sendable {
 
     package static func generate() throws(LTIError) -> SigningKey { SigningKey(try RSAKey.generate()) }
 
-    /// From the bytes of `der`.
+    /// Restores a key from its `der` encoding.
     package init(der: Data) throws(LTIError) {
         self.init(try RSAKey(privateDER: der))
     }

@@ -15,7 +15,11 @@ extension Libpq {
     }
 
     /// Blocks for at most `timeouts.connect` for each address.
-    func connect(to url: PostgresURL, _ timeouts: PostgresTimeouts) throws(PostgresError) -> OpaquePointer {
+    ///
+    /// - Parameter needsWritable: Whether to skip the hosts that are read-only.
+    func connect(to url: PostgresURL, _ timeouts: PostgresTimeouts, needsWritable: Bool) throws(PostgresError)
+        -> OpaquePointer
+    {
         // libpq's own message would quote the part that it cannot read.
         guard url.isSafeToOpen, let options = PQconninfoParse(url.textWithPassword, nil) else {
             throw .refused(
@@ -23,32 +27,38 @@ extension Libpq {
             )
         }
         PQconninfoFree(options)
-        guard let handle = Self.withParameters(url, timeouts, { PQconnectdbParams($0, $1, 1) }) else {
+        let target: [(String, String)] = needsWritable ? [("target_session_attrs", "read-write")] : []
+        guard let handle = Self.withParameters(url, timeouts, overrides: target, { PQconnectdbParams($0, $1, 1) })
+        else {
             throw .unreachable("out of memory")
         }
         if PQstatus(handle) == CONNECTION_OK { return handle }
-        let message: String = lastMessage(handle)
-        PQfinish(handle)
-        // libpq has no error codes for this. A server that is starting or stopping also answers with FATAL.
-        let isRefusal: Bool = message.contains("FATAL:") && !message.contains("the database system is")
-        throw isRefusal || message.contains("no password supplied") ? .refused(message) : .unreachable(message)
+        defer { PQfinish(handle) }
+        guard PQconnectionNeedsPassword(handle) == 0 else { throw .refused(PostgresError.missingPassword) }
+        throw PostgresError(connecting: Self.text(PQerrorMessage(handle)))
     }
 
-    /// Whether the server responds to a new connection, if only to refuse it.
-    func isResponding(_ url: PostgresURL, _ timeouts: PostgresTimeouts) -> Bool {
-        Self.withParameters(url, timeouts) { PQpingParams($0, $1, 1) } != PQPING_NO_RESPONSE
+    /// Whether the host that `handle` is connected to responds to a new connection, if only to refuse it.
+    func isResponding(_ handle: OpaquePointer, _ url: PostgresURL, _ timeouts: PostgresTimeouts) -> Bool {
+        let host: [(String, String)] = [
+            ("host", Self.text(PQhost(handle))), ("hostaddr", Self.text(PQhostaddr(handle))),
+            ("port", Self.text(PQport(handle))),
+        ]
+        return Self.withParameters(url, timeouts, overrides: host) { PQpingParams($0, $1, 1) } != PQPING_NO_RESPONSE
     }
 
-    /// Its first line, without the address, which the caller's message has already.
+    /// The first line of an open connection's error.
     func lastMessage(_ handle: OpaquePointer) -> String {
-        let line: Substring = (PQerrorMessage(handle).map { String(cString: $0) } ?? "").prefix { $0 != "\n" }
-        let reason: Substring = line.firstRange(of: " failed: ").map { line[$0.upperBound...] } ?? line
-        return (line.hasPrefix("connection to server") ? reason : line).split(separator: " ").joined(separator: " ")
+        Self.text(PQerrorMessage(handle)).prefix { $0 != "\n" }.split(separator: " ").joined(separator: " ")
+    }
+
+    private static func text(_ pointer: UnsafeMutablePointer<CChar>?) -> String {
+        pointer.map { String(cString: $0) } ?? ""
     }
 
     /// The URL overrides the parameters before it. The kernel notices within 15 s that the network has dropped.
     private static func withParameters<T>(
-        _ url: PostgresURL, _ timeouts: PostgresTimeouts,
+        _ url: PostgresURL, _ timeouts: PostgresTimeouts, overrides: [(String, String)],
         _ body: ([UnsafePointer<CChar>?], [UnsafePointer<CChar>?]) -> T
     ) -> T {
         let parameters: [(String, String)] = [
@@ -57,7 +67,7 @@ extension Libpq {
             ("dbname", url.textWithPassword), ("client_encoding", "UTF8"),
         ]
         var (names, values) = (CStrings(), CStrings())
-        for (name, value) in parameters {
+        for (name, value) in parameters + overrides {
             names.append(name.utf8)
             values.append(value.utf8)
         }
@@ -70,7 +80,7 @@ extension Libpq {
 struct CStrings {
     private var bytes: [UInt8] = []
     private var offsets: [Int?] = []
-    /// Without the terminator.
+    /// The length of each string, without its terminator.
     private(set) var lengths: [Int32] = []
 
     mutating func append(_ string: some Collection<UInt8>) {

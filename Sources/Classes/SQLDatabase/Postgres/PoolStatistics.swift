@@ -6,12 +6,12 @@ package struct PoolStatistics: Sendable, Hashable, Codable {
     package var inUse = 0
     package var isReachable = true
     package var transactions = 0
-    /// Those that failed because of the database.
+    /// Transactions that failed because of a database error.
     package var failedTransactions = 0
     package var roundTrips = 0
-    /// With a connection.
+    /// Time spent holding a connection.
     package var transactionSeconds: Double = 0
-    /// Waiting for a connection.
+    /// Time spent waiting for a connection.
     package var waitSeconds: Double = 0
 
     package init() {}

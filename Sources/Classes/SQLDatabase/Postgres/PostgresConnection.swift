@@ -15,23 +15,42 @@ package final class PostgresConnection: SQLConnection, @unchecked Sendable {
 
     package let dialect: Dialect = .postgres
     package private(set) var changesCount = 0
+    /// `PostgresError.readOnly` if the session could not write when it was opened.
+    private(set) var restriction: PostgresError?
     private var socket: Result<PostgresSocket, PostgresError>
     /// The names of prepared statements, by their text.
     private var prepared: [String: String] = [:]
 
+    /// Connects to the first host that accepts writes, or else to the first that can be read.
     package init(_ url: PostgresURL, timeouts: PostgresTimeouts = PostgresTimeouts()) throws(PostgresError) {
-        let opened = try PostgresSocket(url, timeouts)
+        socket = .success(try PostgresSocket(url, timeouts))
+        try setUpSession(url, timeouts)
+        guard restriction != nil else { return }
+        do throws(PostgresError) {
+            socket = .success(try PostgresSocket(url, timeouts, needsWritable: true))
+        } catch {
+            if case .refused = error { throw error }
+            return
+        }
+        try setUpSession(url, timeouts)
+    }
+
+    private func setUpSession(_ url: PostgresURL, _ timeouts: PostgresTimeouts) throws(PostgresError) {
+        let opened: PostgresSocket = try socket.get()
         guard opened.serverEncoding == "UTF8" else {
             throw .refused("its encoding is \(opened.serverEncoding); create it with createdb -E UTF8 -T template0")
         }
-        socket = .success(opened)
-        _ = try run([Statement(text: Self.settings(timeouts))])
+        try PoolerCheck.run(on: opened, url, timeouts)
+        prepared = [:]
+        let role = Statement(text: "SELECT pg_is_in_recovery() WHERE current_setting('transaction_read_only') = 'on'")
+        let rows: [Row] = try run([Statement(text: Self.settings(timeouts)), role])
+        restriction = rows.first.map { .readOnly(isStandby: (try? $0.decode(Bool.self, atIndex: 0)) == true) }
     }
 
-    /// They override those of the server, the database and the role.
+    /// The session's settings, which override those of the server, the database and the role.
     private static func settings(_ timeouts: PostgresTimeouts) -> String {
         let settings: [(String, String)] = [
-            // Every other level waits for the disk.
+            // Every level except `off` waits for the disk.
             ("synchronous_commit", "COALESCE(NULLIF(current_setting('synchronous_commit'), 'off'), 'on')"),
             ("statement_timeout", "'\(timeouts.statement)s'"), ("lock_timeout", "'\(timeouts.lock)s'"),
             ("idle_in_transaction_session_timeout", "'\(timeouts.idleReading)s'"),
@@ -44,7 +63,12 @@ package final class PostgresConnection: SQLConnection, @unchecked Sendable {
             // and a prepared statement keeps a scan that was planned while its table was small.
             ("enable_seqscan", "'off'"), ("enable_hashjoin", "'off'"), ("enable_mergejoin", "'off'"),
         ]
-        return "SELECT " + settings.map { "set_config('\($0.0)', \($0.1), FALSE)" }.joined(separator: ", ")
+        // These would end a session that holds an attempt's lock or runs a migration. Older servers lack them.
+        let disabled: [String] = ["idle_session_timeout", "transaction_timeout"].map {
+            "CASE WHEN current_setting('\($0)', TRUE) IS NOT NULL THEN set_config('\($0)', '0', FALSE) END"
+        }
+        let calls: [String] = settings.map { "set_config('\($0.0)', \($0.1), FALSE)" }
+        return "SELECT " + (calls + disabled).joined(separator: ", ")
     }
 
     var isOpen: Bool { if case .success = socket { true } else { false } }
@@ -77,7 +101,7 @@ package final class PostgresConnection: SQLConnection, @unchecked Sendable {
         }
     }
 
-    /// Does not wait. The next `run` skips their answers.
+    /// Sends statements without waiting. The next `run` discards their results.
     func send(_ statements: [Statement]) throws(PostgresError) {
         do {
             let socket: PostgresSocket = try socket.get()

@@ -2,8 +2,10 @@ import Foundation
 import Synchronization
 
 /// Opens connections, and keeps callers from waiting for a database that is known to be down.
+///
+/// A database that is read-only is down only for writers.
 final class PostgresConnector: Sendable {
-    /// One attempt to connect during an outage, for all callers.
+    /// One connection attempt during an outage, shared by all callers.
     private struct Probe {
         let finished = DispatchGroup()
         /// Callers wait for it only this long, since an attempt can take until its timeout.
@@ -11,9 +13,11 @@ final class PostgresConnector: Sendable {
     }
 
     private struct State {
-        /// Nil while the database is reachable.
+        /// Nil while the database is reachable and writable.
         var outage: PostgresError?
         var probe: Probe?
+        /// Until then, readers of a read-only database start no probe.
+        var nextProbe: DispatchTime = .now()
         var observer: @Sendable (PostgresError?) -> Void = { _ in }
     }
 
@@ -25,7 +29,8 @@ final class PostgresConnector: Sendable {
         (self.url, self.timeouts) = (url, timeouts)
     }
 
-    var isReachable: Bool { state.withLock { $0.outage == nil } }
+    var isReachable: Bool { state.withLock { $0.outage?.allowsReads ?? true } }
+    var isWritable: Bool { state.withLock { $0.outage == nil } }
 
     func observe(_ observer: @escaping @Sendable (PostgresError?) -> Void) {
         state.withLock { $0.observer = observer }
@@ -33,7 +38,9 @@ final class PostgresConnector: Sendable {
 
     func connect() throws -> PostgresConnection {
         do {
-            return try PostgresConnection(url, timeouts: timeouts)
+            let connection = try PostgresConnection(url, timeouts: timeouts)
+            setOutage(connection.restriction)
+            return connection
         } catch {
             // A refusal, such as for too many connections, does not affect open connections.
             if case .refused = error {} else { setOutage(error) }
@@ -42,21 +49,25 @@ final class PostgresConnector: Sendable {
     }
 
     /// During an outage, tries to connect again, and throws unless that succeeds quickly.
-    func checkReachable() throws {
-        let probe: Probe? = state.withLock { state in
-            guard state.outage != nil else { return nil }
-            if state.probe == nil { state.probe = startProbe() }
-            return state.probe
+    func checkReachable(isReadOnly: Bool) throws {
+        let probe: Probe? = state.withLock { (state: inout State) -> Probe? in
+            guard let outage = state.outage else { return nil }
+            let mustWait: Bool = !(isReadOnly && outage.allowsReads)
+            if state.probe == nil, mustWait || state.nextProbe <= DispatchTime.now() {
+                let probe: Probe = startProbe()
+                (state.probe, state.nextProbe) = (probe, probe.deadline)
+            }
+            return mustWait ? state.probe : nil
         }
         guard let probe else { return }
         _ = probe.finished.wait(timeout: probe.deadline)
-        if let outage = state.withLock({ $0.outage }) { throw outage }
+        if let outage = state.withLock({ $0.outage }), !(isReadOnly && outage.allowsReads) { throw outage }
     }
 
     /// Nil ends the outage.
     func setOutage(_ outage: PostgresError?) {
         state.withLock { state in
-            if (state.outage == nil) != (outage == nil) { state.observer(outage) }
+            if state.outage?.allowsReads != outage?.allowsReads { state.observer(outage) }
             state.outage = outage
         }
     }
@@ -67,8 +78,7 @@ final class PostgresConnector: Sendable {
         // Not a dispatch queue, whose threads may all be waiting for it.
         Thread.detachNewThread { [self] in
             do throws(PostgresError) {
-                _ = try PostgresConnection(url, timeouts: timeouts)
-                setOutage(nil)
+                setOutage(try PostgresConnection(url, timeouts: timeouts).restriction)
             } catch {
                 setOutage(error)
             }

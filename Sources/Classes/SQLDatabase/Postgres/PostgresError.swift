@@ -1,4 +1,4 @@
-/// No message contains the password.
+/// A PostgreSQL failure. No message contains the password.
 package enum PostgresError: Error, Sendable, Hashable {
     /// No connection can be used until a setting changes, such as the URL, the password or the database's encoding.
     case refused(String)
@@ -8,20 +8,29 @@ package enum PostgresError: Error, Sendable, Hashable {
     case connectionLost(String)
     /// The connection has failed after COMMIT was sent, so the transaction may or may not have been committed.
     case commitUnconfirmed(String)
-    /// All connections of the pool stayed in use.
+    /// Timed out waiting for a free connection in the pool.
     case poolExhausted
     /// The server has refused a statement.
     case statement(SQLState, message: String)
+    /// No host accepts writes, but one can be read.
+    case readOnly(isStandby: Bool)
+
+    var allowsReads: Bool { if case .readOnly = self { true } else { false } }
 }
 
 /// The code of an error, from appendix A of PostgreSQL's manual.
 package struct SQLState: Sendable, Hashable {
     package let code: String
 
-    /// Among others, for a prepared `SELECT *` whose table has got another column.
+    /// Raised, for example, by a prepared `SELECT *` whose table has gained a column.
     package static let featureNotSupported = SQLState(code: "0A000")
+    package static let invalidTextRepresentation = SQLState(code: "22P02")
+    package static let readOnlyTransaction = SQLState(code: "25006")
+    package static let unknownPreparedStatement = SQLState(code: "26000")
     package static let deadlockDetected = SQLState(code: "40P01")
     package static let insufficientPrivilege = SQLState(code: "42501")
+    package static let duplicatePreparedStatement = SQLState(code: "42P05")
+    package static let diskFull = SQLState(code: "53100")
     package static let lockNotAvailable = SQLState(code: "55P03")
     package static let queryCanceled = SQLState(code: "57014")
 }

@@ -12,7 +12,7 @@ package final class PostgresPool: Sendable {
     private let connector: PostgresConnector
     private let state = Mutex(State())
     private let permits: DispatchSemaphore
-    /// One fewer, so that pages can be read while writers wait for a lock.
+    /// One fewer than `permits`, so that pages can be read while writers wait for a lock.
     private let writingPermits: DispatchSemaphore
 
     package init(_ url: PostgresURL, size: Int, timeouts: PostgresTimeouts) {
@@ -44,7 +44,10 @@ package final class PostgresPool: Sendable {
             defer { if !isReadOnly { writingPermits.signal() } }
             if permits.wait(timeout: deadline) == .timedOut { throw PostgresError.poolExhausted }
             defer { permits.signal() }
-            let transaction = PostgresTransaction(on: try take(since: requested), start: start, reconnect: reconnect)
+            let connection: PostgresConnection = try take(since: requested, isReadOnly: isReadOnly)
+            let transaction = PostgresTransaction(on: connection, start: start) { [self] in
+                try reconnect(isReadOnly: isReadOnly)
+            }
             let started: DispatchTime = .now()
             defer { release(transaction, since: started) }
             return try Self.run(transaction, isReadOnly: isReadOnly, body)
@@ -68,10 +71,16 @@ package final class PostgresPool: Sendable {
         return result
     }
 
-    private func take(since requested: DispatchTime) throws -> PostgresConnection {
+    private func take(since requested: DispatchTime, isReadOnly: Bool) throws -> PostgresConnection {
         defer { state.withLock { $0.statistics.waitSeconds += Self.seconds(since: requested) } }
-        try connector.checkReachable()
-        let connection: PostgresConnection = try state.withLock { $0.idle.popLast() } ?? connector.connect()
+        try connector.checkReachable(isReadOnly: isReadOnly)
+        let isWritable: Bool = connector.isWritable
+        let idle: PostgresConnection? = state.withLock { state in
+            // A standby may lag behind, so it is only read while there is no primary.
+            if isWritable { state.idle.removeAll { $0.restriction != nil } }
+            return state.idle.popLast()
+        }
+        let connection: PostgresConnection = try idle ?? connect(isReadOnly: isReadOnly)
         state.withLock { $0.statistics.inUse += 1 }
         return connection
     }
@@ -95,10 +104,16 @@ package final class PostgresPool: Sendable {
     }
 
     /// If one idle connection was dropped, the others probably were too.
-    private func reconnect() throws -> PostgresConnection {
+    private func reconnect(isReadOnly: Bool) throws -> PostgresConnection {
         closeIdleConnections()
-        try connector.checkReachable()
-        return try connector.connect()
+        try connector.checkReachable(isReadOnly: isReadOnly)
+        return try connect(isReadOnly: isReadOnly)
+    }
+
+    private func connect(isReadOnly: Bool) throws -> PostgresConnection {
+        let connection: PostgresConnection = try connector.connect()
+        if !isReadOnly, let restriction = connection.restriction { throw restriction }
+        return connection
     }
 
     private func closeIdleConnections() {

@@ -26,7 +26,7 @@ extension PostgresResult {
         }
     }
 
-    /// The numbers are the ids of the types in the catalogue `pg_type`.
+    /// The case labels are type OIDs from the `pg_type` catalogue.
     private static func value(_ text: UnsafePointer<CChar>, length: Int, type: Oid) -> SQLValue {
         let bytes = UnsafeRawBufferPointer(start: text, count: length)
         switch type {
@@ -42,7 +42,7 @@ extension PostgresResult {
         }
     }
 
-    /// From `\x` and two digits for each byte.
+    /// Decodes the `bytea` hex format: `\x`, then two digits per byte.
     private static func data(hex: UnsafeRawBufferPointer) -> Data {
         func digit(_ index: Int) -> UInt8 { hex[index] & 0xF + (hex[index] >> 6) * 9 }
         var data = Data(count: max(0, hex.count / 2 - 1))

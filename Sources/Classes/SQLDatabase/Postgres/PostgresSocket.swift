@@ -15,9 +15,9 @@ final class PostgresSocket {
     /// The number of `flush` calls whose answers have not been read.
     private var unanswered = 0
 
-    init(_ url: PostgresURL, _ timeouts: PostgresTimeouts) throws(PostgresError) {
+    init(_ url: PostgresURL, _ timeouts: PostgresTimeouts, needsWritable: Bool = false) throws(PostgresError) {
         libpq = try Libpq.load()
-        handle = try libpq.connect(to: url, timeouts)
+        handle = try libpq.connect(to: url, timeouts, needsWritable: needsWritable)
         (self.url, self.timeouts) = (url, timeouts)
         _ = libpq.PQsetNoticeProcessor(handle, { _, _ in }, nil)
         try check(libpq.PQsetnonblocking(handle, 1) == 0 && libpq.PQenterPipelineMode(handle) == 1)
@@ -26,6 +26,9 @@ final class PostgresSocket {
     deinit { libpq.PQfinish(handle) }
 
     var serverEncoding: String { libpq.PQparameterStatus(handle, "server_encoding").map { String(cString: $0) } ?? "" }
+
+    /// The process id from the handshake. A pooler makes one up.
+    var announcedProcess: Int { Int(libpq.PQbackendPID(handle)) }
 
     func prepare(_ statement: String, as name: String) throws(PostgresError) {
         try check(libpq.PQsendPrepare(handle, name, statement, 0, nil) == 1)
@@ -94,7 +97,7 @@ final class PostgresSocket {
         let deadline: ContinuousClock.Instant = .now + .seconds(timeouts.answer)
         while case let ready = poll(&socket, 1, Int32(timeouts.silence * 1_000)), ready <= 0 {
             let isInTime: Bool = !limitsAnswerTime || ContinuousClock.now < deadline
-            if isInTime, ready < 0 || libpq.isResponding(url, timeouts) { continue }
+            if isInTime, ready < 0 || libpq.isResponding(handle, url, timeouts) { continue }
             if poll(&socket, 1, 0) <= 0 { throw .unreachable("the server is not responding") }
         }
         try check(libpq.PQconsumeInput(handle) == 1)

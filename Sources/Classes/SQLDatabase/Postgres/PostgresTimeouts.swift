@@ -1,17 +1,17 @@
 /// The limits on every wait for the database, in seconds.
 package struct PostgresTimeouts: Sendable {
-    /// For each address of the server.
+    /// Applies to each address of the server separately.
     package var connect = 5
     /// After this long without an answer, a new connection is tried, to tell a slow statement from a frozen server.
     package var silence = 5
     package var statement = 60
     package var lock = 30
-    /// The server ends a writing transaction that its client has abandoned. Those that wait for its locks wait longer.
+    /// After this idle time, the server ends a writing transaction. Shorter than `lock`, so that waiters outlast it.
     package var idleWriting = 20
     package var idleReading = 600
-    /// For a free connection of the pool.
+    /// The wait for a free connection in the pool.
     package var pool = 30
-    /// For a server that accepts connections, but neither answers nor enforces `statement`.
+    /// The wait for a response, in case a server accepts connections but neither answers nor enforces `statement`.
     var answer: Int { statement + lock }
 
     package init() {}

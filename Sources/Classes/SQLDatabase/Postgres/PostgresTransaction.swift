@@ -51,7 +51,7 @@ final class PostgresTransaction: SQLConnection {
         queue.append(PostgresConnection.withoutTimeLimits)
     }
 
-    /// COMMIT is never part of the first round trip, so that this one can be repeated.
+    /// COMMIT is never part of the first round trip, so that the first round trip can be retried safely.
     func commit(isReadOnly: Bool) throws {
         if roundTrips == 0 || (isReadOnly && !queue.isEmpty) { try flush() }
         if let failure { throw failure }
@@ -97,10 +97,11 @@ final class PostgresTransaction: SQLConnection {
 }
 
 extension PostgresError {
-    /// Whether a new connection may succeed: the old one has died while it was idle, or predates a migration.
+    /// Whether a new connection may succeed: the old one has died while it was idle, predates a migration, or leads to
+    /// a host that has become read-only.
     var isDueToStaleConnection: Bool {
         switch self {
-        case .connectionLost, .statement(.featureNotSupported, _): true
+        case .connectionLost, .statement(.featureNotSupported, _), .statement(.readOnlyTransaction, _): true
         default: false
         }
     }

@@ -5,8 +5,8 @@ extension PostgresURL {
     /// a host, a port or a database, as for `postgres://me:se/cret@db`.
     package var isWellFormed: Bool { Parts(textWithPassword) != nil }
 
-    /// Unlike `description`, it keeps parameters such as `sslmode`, so it can be used to connect. Nil if it is
-    /// malformed.
+    /// The URL without secrets; nil if it is malformed. Unlike `description`, it keeps parameters such as `sslmode`, so
+    /// it can be used to connect.
     package var textWithoutPassword: String? {
         guard var parts = Parts(textWithPassword) else { return nil }
         parts.password = nil
@@ -52,7 +52,7 @@ private struct Parts {
         return "\(scheme)://\(login)\(address)" + (parameters.isEmpty ? "" : "?" + parameters.joined(separator: "&"))
     }
 
-    /// Such as `password`, `sslpassword`, `oauth_client_secret` and `scram_client_key`.
+    /// Matches parameters such as `password`, `sslpassword`, `oauth_client_secret` and `scram_client_key`.
     static func isSecret(_ parameter: String) -> Bool {
         let name: String = split(parameter, at: "=").0.removingPercentEncoding?.lowercased() ?? "password"
         return ["pass", "pwd", "secret", "_key"].contains { name.contains($0) } && name != "passfile"
@@ -72,7 +72,7 @@ private struct Parts {
         }
     }
 
-    /// At the first such byte, as libpq does; a combining mark after it makes no difference.
+    /// Splits at the first separator, as libpq does, even if a combining mark follows it.
     private static func split(_ text: String, at separator: Unicode.Scalar) -> (String, String?) {
         let scalars: String.UnicodeScalarView = text.unicodeScalars
         guard let index = scalars.firstIndex(of: separator) else { return (text, nil) }

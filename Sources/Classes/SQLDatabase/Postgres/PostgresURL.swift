@@ -9,7 +9,7 @@ package struct PostgresURL: Sendable, Hashable, CustomStringConvertible, CustomR
         textWithPassword = text
     }
 
-    /// Without the password and the parameters, which may contain one too. Of a malformed URL, only the scheme is safe.
+    /// Omits the password and the parameters, which may contain one too. A malformed URL shows only the scheme.
     package var description: String {
         let text: String? = textWithoutPassword.map {
             String(String.UnicodeScalarView($0.unicodeScalars.prefix { $0 != "?" }))
@@ -18,7 +18,7 @@ package struct PostgresURL: Sendable, Hashable, CustomStringConvertible, CustomR
         return text
     }
 
-    /// Whether libpq can get it without quoting a part of the password in an error.
+    /// Whether the URL can be passed to libpq without the risk that an error quotes part of the password.
     var isSafeToOpen: Bool { isWellFormed && !description.hasSuffix("//\u{2026}") }
 
     package var customMirror: Mirror { Mirror(self, children: [:]) }

@@ -20,7 +20,8 @@ package struct AttemptScope: Sendable, Hashable, Codable {
         package init(attempts: Int, modes: Set<Mode>) { (self.attempts, self.modes) = (attempts, modes) }
     }
 
-    /// For a learner none of whose classes has the lab. It leaves out exams, and classes that are over for them.
+    /// The scope for a lab that none of the learner's classes has. It excludes exams, and classes that have ended or
+    /// that the learner has left.
     package static let unassigned = AttemptScope(classID: nil, isExam: false)
 
     let classID: ClassID?
@@ -34,12 +35,12 @@ package struct AttemptScope: Sendable, Hashable, Codable {
 
     package func includes(_ origin: AttemptOrigin) -> Bool { origins.contains(origin) }
 
-    /// That of a new attempt.
+    /// The origin that a new attempt gets.
     var origin: AttemptOrigin { isExam ? .exam : .regular }
 
     private var origins: [AttemptOrigin] { isExam ? [.exam] : [.regular, .exam] }
 
-    /// SQL for the table `attempt`, with the argument `:class`.
+    /// An SQL condition on the table `attempt`, with the argument `:class`.
     var condition: String {
         guard classID != nil else {
             return """

@@ -2,7 +2,7 @@ package import LabEngine
 
 /// The inputs that a learner's assignments allow in a lab.
 package struct InputLimits: Sendable, Hashable, Codable {
-    /// Also the answers to blanks, and the picture of a step's goal.
+    /// Also controls revealing the answers to blanks, and the picture of a step's goal.
     package var allowsHints = true
     package var allowsSolutions = true
     /// The last second in which inputs are accepted.
@@ -12,11 +12,16 @@ package struct InputLimits: Sendable, Hashable, Codable {
 
     package init() {}
 
+    /// Warns that giving up caps the score. Ends with a space, or is empty if solutions are allowed.
+    package var capWarning: String {
+        allowsSolutions ? "" : "Another attempt cannot raise your score for this step or earlier ones. "
+    }
+
     /// What a learner confirms before giving up a step.
     package func givingUpWarning(in session: Session) -> String {
         let next: String =
             "The next step starts from this step's solved state, which replaces your data and variables. "
-            + (allowsSolutions ? "" : "Another attempt cannot raise your score for this step or earlier ones. ")
+            + capWarning
         return
             "You keep the points that you have earned so far. \(session.stepNumber < session.plan.steps.count ? next : "")You cannot undo this."
     }

@@ -29,7 +29,7 @@ extension ProgressStore {
     static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
         guard let scope, scope.classID != nil else {
             try adoptAttempts(where: "attempt.id = ?", attempt.id, db)
-            // An ended class may have released the solutions, so a later class must not adopt this work unasked.
+            // An ended class may have released the solutions, so a later class must not adopt this work automatically.
             return try link(as: .other, where: "attempt.id = ? AND ended IS NOT NULL", attempt.id, db)
         }
         if let limit = scope.limit {
@@ -46,7 +46,7 @@ extension ProgressStore {
             arguments: [attempt.id, scope.origin.rawValue, scope.classID])
     }
 
-    /// SQL for the table `attempt`.
+    /// An SQL condition on the table `attempt`.
     package static let hasNoClass =
         "NOT lost_class AND NOT EXISTS (SELECT 1 FROM class_attempt AS link WHERE link.attempt = attempt.id)"
 

@@ -5,6 +5,13 @@ protocol StoreBackend: Sendable {
     /// For messages: a path, or a URL without its password.
     var name: String { get }
 
+    /// Nil for a store in memory.
+    var location: StoreLocation? { get }
+
+    var opening: StoreOpening { get }
+
+    var fullDisk: FullDiskRecord { get }
+
     /// See `ProgressStore.revision`.
     var revision: Int32? { get }
 
@@ -25,14 +32,19 @@ protocol StoreBackend: Sendable {
     /// The process that has the attempt locked; nil if none has.
     func holder(of attempt: SavedAttempt, _ db: Database) throws -> String?
 
-    /// Removes what deleted rows have left behind.
+    /// Removes what deleted rows leave behind, such as lock files and data in free pages.
     func cleanUp(afterDeleting attempts: [SavedAttempt])
 
-    /// Finds out whether writing is possible, without changing anything.
-    func checkWritable() throws(ProgressError)
+    /// See `ProgressStore.checkWritable`.
+    func checkWritable(waits: Bool) throws(ProgressError)
 
     /// `report` gets a line for the log when the database is lost or opened again. It must not use the store.
     func onReopening(_ report: @escaping @Sendable (String) -> Void)
+}
+
+/// What opening a store has done to it.
+package enum StoreOpening: Sendable {
+    case unchanged, created, migrated
 }
 
 package enum TransactionKind: Sendable {

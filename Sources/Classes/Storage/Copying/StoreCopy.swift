@@ -3,14 +3,14 @@ import SQLDatabase
 
 /// Copies a snapshot of a whole store between SQLite and PostgreSQL, in either direction. The source is not changed.
 package struct StoreCopy: Sendable, Encodable {
-    /// Without passwords.
+    /// The source and the destination, without passwords.
     package let from: String
     package let to: String
     /// The number of rows in each table.
     package let tables: [String: Int]
     package let rows: Int
 
-    /// Their rows belong to the processes that use the source.
+    /// Tables that are not copied, because their rows belong to the processes that use the source.
     static let transientTables: Set<String> = ["lease", "rate_limit", "running_input", "stop_signal"]
 
     /// The copy is atomic.
@@ -23,7 +23,7 @@ package struct StoreCopy: Sendable, Encodable {
         guard try source.hasStore() else { throw .rejected(source.missingStoreMessage) }
         // The tables of this version. Others may have been added to a schema in PostgreSQL.
         let all: [Table] = try ProgressStore().read { try $0.tables() }
-        let tables: [Table] = parentsFirst(all.filter { !transientTables.contains($0.name) })
+        let tables: [Table] = copiedTables(of: all)
         let counts: [String: Int]
         switch destination {
         case .folder(let path):
@@ -32,19 +32,34 @@ package struct StoreCopy: Sendable, Encodable {
             counts = try file.create { try copy(tables, from: snapshot, to: $0, at: destination) }
         case .postgres(let url):
             let snapshot = try StoreSnapshot(source)
-            counts = try ProgressStore(postgres: url).write { db in
-                try db.removeTimeLimits()
-                let counts: [String: Int] = try copy(tables, from: snapshot, to: db, at: destination)
-                // Otherwise the first queries are planned for empty tables.
-                try db.execute(sql: "ANALYZE " + tables.map(\.name).joined(separator: ", "))
-                return counts
+            // A transaction reports its failed statement, not the explanation that was thrown for it.
+            var explained: ProgressError?
+            do throws(ProgressError) {
+                counts = try ProgressStore(postgres: url).write { db -> [String: Int] in
+                    try db.removeTimeLimits()
+                    do {
+                        let counts: [String: Int] = try copy(tables, from: snapshot, to: db, at: destination)
+                        // Otherwise the first queries are planned for empty tables.
+                        try db.execute(sql: "ANALYZE " + tables.map(\.name).joined(separator: ", "))
+                        return counts
+                    } catch let error as ProgressError {
+                        explained = error
+                        throw error
+                    }
+                }
+            } catch {
+                throw explained ?? error
             }
         }
         return StoreCopy(
             from: source.description, to: destination.description, tables: counts, rows: counts.values.reduce(0, +))
     }
 
-    private static func copy(
+    static func copiedTables(of all: [Table]) -> [Table] {
+        parentsFirst(all.filter { !transientTables.contains($0.name) })
+    }
+
+    static func copy(
         _ tables: [Table], from snapshot: StoreSnapshot, to db: Database, at destination: StoreLocation
     ) throws -> [String: Int] {
         for table in tables where try Int.fetchOne(db, sql: "SELECT 1 FROM \(table.name) LIMIT 1") != nil {
@@ -67,7 +82,7 @@ package struct StoreCopy: Sendable, Encodable {
         return counts
     }
 
-    /// So that every foreign key can be checked when its row is inserted.
+    /// Sorts parent tables first, so that every foreign key can be checked when its row is inserted.
     private static func parentsFirst(_ tables: [Table]) -> [Table] {
         var (sorted, seen): ([Table], Set<String>) = ([], [])
         func visit(_ name: String) {
@@ -79,7 +94,8 @@ package struct StoreCopy: Sendable, Encodable {
         return sorted
     }
 
-    /// A database can have other URLs too. Then it is refused because it is not empty.
+    /// Normalizes a location for comparison. Another URL of the same database is not detected here, but is refused
+    /// later because the destination is not empty.
     private static func resolved(_ location: StoreLocation) -> String? {
         switch location {
         case .folder(let path): StoreLocation.url(ofFolder: path).resolvingSymlinksInPath().path

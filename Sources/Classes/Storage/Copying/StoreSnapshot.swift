@@ -19,7 +19,37 @@ struct StoreSnapshot {
         do {
             switch location {
             case .folder(let path): source = .sqlite(try Self.temporaryCopy(of: path))
-            case .postgres(let url): source = .postgres(try Self.transaction(in: url))
+            case .postgres(let url):
+                let (connection, version): (PostgresConnection, Int) = try Self.transaction(in: url)
+                guard version == ProgressStore.schemaVersion else {
+                    let age: String = version > ProgressStore.schemaVersion ? "a newer" : "an older"
+                    throw ProgressError.rejected(
+                        "\(url) was written by \(age) version of shardlab. Copy it with that version.")
+                }
+                source = .postgres(connection)
+            }
+        } catch {
+            throw location.translated(error)
+        }
+    }
+
+    private init(_ location: StoreLocation, _ source: Source) {
+        (self.location, self.source) = (location, source)
+    }
+
+    /// Nil unless the store is of an earlier version.
+    static func migratedCopy(ifOutdated location: StoreLocation) throws(ProgressError) -> (any StoreBackend)? {
+        do {
+            switch location {
+            case .folder(let folder):
+                let path: String = StoreLocation.file(inFolder: folder)
+                guard try ProgressFile.isOutdated(path, in: StoreLocation.url(ofFolder: folder)) else { return nil }
+                return SQLiteBackend(temporary: try temporaryCopy(of: folder), name: path, copyOf: location)
+            case .postgres(let url):
+                let (connection, version): (PostgresConnection, Int) = try transaction(in: url)
+                guard (Schema.baselineVersion..<ProgressStore.schemaVersion).contains(version) else { return nil }
+                let copy: DatabaseQueue = try StoreSnapshot(location, .postgres(connection)).migrated(from: version)
+                return SQLiteBackend(temporary: copy, name: url.description, copyOf: location)
             }
         } catch {
             throw location.translated(error)
@@ -38,17 +68,38 @@ struct StoreSnapshot {
         }
     }
 
+    /// Copies the rows into SQLite tables of the same version, and migrates those.
+    private func migrated(from version: Int) throws -> DatabaseQueue {
+        try Self.temporaryDatabase(for: location.description) { copy in
+            let migrator: DatabaseMigrator = SQLiteSchema.migrator
+            try migrator.migrate(copy, upTo: migrator.migrations[version - 1])
+            try copy.write { (connection: GRDB.Database) in
+                let db = SQLDatabase.Database(SQLiteConnection(connection))
+                _ = try StoreCopy.copy(StoreCopy.copiedTables(of: db.tables()), from: self, to: db, at: location)
+            }
+        }
+    }
+
     /// A reader of the file blocks all writers, so it only copies the pages, without waiting for the disk.
     ///
     /// The copy is migrated instead of the original, which a server of an earlier version may be using.
     private static func temporaryCopy(of folder: String) throws -> DatabaseQueue {
         let path: String = StoreLocation.file(inFolder: folder)
+        return try temporaryDatabase(for: path) { copy in
+            try FolderLock.during(.reading, in: StoreLocation.url(ofFolder: folder)) {
+                try ProgressFile.connect(to: path).backup(to: copy)
+            }
+        }
+    }
+
+    /// Fills a new database, and then migrates it.
+    private static func temporaryDatabase(for path: String, fill: (DatabaseQueue) throws -> Void) throws
+        -> DatabaseQueue
+    {
         // SQLite creates a private file without a name, which disappears even if the process is killed.
         let copy = try DatabaseQueue(path: "")
         do {
-            try FolderLock.during(.reading, in: StoreLocation.url(ofFolder: folder)) {
-                try DatabaseQueue(path: path, configuration: ProgressFile.configuration).backup(to: copy)
-            }
+            try fill(copy)
             try ProgressFile.migrate(copy, path: path)
         } catch let error as DatabaseError
             where error.resultCode == .SQLITE_FULL || error.extendedResultCode == .SQLITE_IOERR_WRITE
@@ -59,16 +110,12 @@ struct StoreSnapshot {
         return copy
     }
 
-    private static func transaction(in url: PostgresURL) throws -> PostgresConnection {
+    private static func transaction(in url: PostgresURL) throws -> (PostgresConnection, version: Int) {
         let connection = try PostgresConnection(url)
         let db = SQLDatabase.Database(connection)
         try db.execute(sql: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
         try db.removeTimeLimits()
         let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(PostgresSchema.versionTable)") ?? 0
-        guard version == ProgressStore.schemaVersion else {
-            let age: String = version > ProgressStore.schemaVersion ? "a newer" : "an older"
-            throw ProgressError.rejected("\(url) was written by \(age) version of shardlab. Copy it with that version.")
-        }
-        return connection
+        return (connection, version)
     }
 }

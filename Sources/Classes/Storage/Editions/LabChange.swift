@@ -1,14 +1,14 @@
 package import LabEngine
 import LabFormat
 
-/// What becomes of an attempt whose lab has changed since it was last open.
+/// What happens to an attempt whose lab has changed since it was last open.
 package enum LabChange: Sendable {
     /// It continues with the lab as it is now.
     case adopted
     /// Its results or its maximum would differ in the present lab, so it continues with the lab as it was.
     case keptOld
 
-    /// It continues with the lab as it is now, which decides points as before: only the hash is computed in another way.
+    /// It continues with the current lab, which grades as before: only the way of computing the hash has changed.
     case rehashed
 
     /// Nil where the logic of the lab is still the same; `played` is the edition that the attempt was begun with.

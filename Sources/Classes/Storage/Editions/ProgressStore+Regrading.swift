@@ -30,7 +30,9 @@ extension ProgressStore {
     private static func replaceJournal(of saved: SavedAttempt, with journal: RegradedJournal, _ db: Database) throws {
         let rows: [Row] = try Row.fetchAll(
             db, sql: "SELECT n, json, unchecked FROM line WHERE attempt = ? ORDER BY n", arguments: [saved.id])
-        guard let stored = try attempt(id: saved.id, db), journal.isUpToDate(with: stored, lines: rows.count) else {
+        guard let stored = try attempt(id: saved.id, db), journal.isUpToDate(with: stored, lines: rows.count),
+            journal.lines.count == journal.status.lines
+        else {
             throw ProgressError.changedElsewhere(lab: saved.header.lab)
         }
         for (row, line) in zip(rows, journal.lines) {

@@ -58,6 +58,13 @@ package struct RegradedJournal: Sendable, Codable {
         }
     }
 
+    /// A summary for a preview. It cannot be used to move an attempt.
+    package var withoutLines: RegradedJournal {
+        var summary: RegradedJournal = self
+        summary.lines = []
+        return summary
+    }
+
     /// False if the attempt has changed since it was replayed.
     package func isUpToDate(with attempt: SavedAttempt, lines: Int) -> Bool {
         attempt.header.logic == oldLogic && lines == oldLength

@@ -1,7 +1,7 @@
 import Hashing
 import SQLDatabase
 
-/// What a browser's cookie stands for.
+/// The session that a browser's cookie identifies.
 package struct BrowserSession: Sendable, Hashable {
     package let person: Person
     /// In seconds since 1970. Nil if the cookie is the token of a link, which lasts until it is revoked.
@@ -58,7 +58,7 @@ extension ProgressStore {
         }
     }
 
-    /// It takes both the cookie and the stored key, so neither a backup nor the cookie of an ended session reveals it.
+    /// Derives the link from the cookie and the stored key, so that neither a backup nor an old cookie reveals it.
     private static func link(ofSession token: String, key: String) -> String {
         let code = Array(token.utf8).withUnsafeBytes {
             MessageAuthentication(.sha256, key: Array(key.utf8)).code(of: $0)

@@ -3,9 +3,9 @@ import SQLDatabase
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
 extension ProgressStore {
     package static let sessionSeconds: Int64 = 30 * 24 * 60 * 60
-    /// Per person, without the links of version 0.2.0, which stay until they are revoked.
+    /// The limit per person. It excludes links from version 0.2.0, which stay until they are revoked.
     package static let maxLinks = 100
-    /// Per person. A further session ends the oldest.
+    /// The limit per person. Starting another session ends the oldest.
     package static let maxSessions = 100
 
     /// Returns the token of an additional link. Beyond `maxLinks` it replaces the oldest, preferably one never opened.
@@ -39,7 +39,7 @@ extension ProgressStore {
             arguments: ["person": person, "kept": maxLinks - 1, "hash": Token.hash(token), "clock": clock])
     }
 
-    /// Also notes that the link has been opened.
+    /// Finds the link's owner, and marks the link as opened.
     package func person(withLink token: String) throws(ProgressError) -> Person? {
         let hash = Token.hash(token)
         let found = try read { db -> (person: Person, wasOpened: Bool)? in
@@ -49,7 +49,8 @@ extension ProgressStore {
             .map { (try Person($0), try $0.decode(forColumn: "was_opened")) }
         }
         if found?.wasOpened == false {
-            try write { try $0.execute(sql: "UPDATE link SET was_opened = TRUE WHERE hash = ?", arguments: [hash]) }
+            // Links must also work while the store cannot be written.
+            try? write { try $0.execute(sql: "UPDATE link SET was_opened = TRUE WHERE hash = ?", arguments: [hash]) }
         }
         return found?.person
     }

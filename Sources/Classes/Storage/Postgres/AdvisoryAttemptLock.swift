@@ -23,7 +23,7 @@ final class AdvisoryAttemptLock: StoreLock {
 
     deinit { release() }
 
-    /// Closing the connection would release it too, but only after this has returned.
+    /// Unlocks explicitly: closing the connection would also release the lock, but asynchronously.
     func release() {
         try? session.withLock { exchange(&$0, with: nil) }?.transaction(start: ["BEGIN"], isReadOnly: true) { db in
             try db.execute(sql: "SELECT pg_advisory_unlock_all()")
@@ -59,6 +59,6 @@ final class AdvisoryAttemptLock: StoreLock {
             arguments: [attempt.id])
     }
 
-    /// A copy of the store in another schema has the same ids.
+    /// The key includes the schema, because a copy of the store in another schema has the same ids.
     private static func key(id: String) -> String { "hashtextextended(current_schema(), \(id))" }
 }

@@ -2,7 +2,7 @@ import SQLDatabase
 
 /// A store in PostgreSQL, which several servers can share.
 final class PostgresBackend: StoreBackend {
-    /// For each process.
+    /// The maximum number of connections per process.
     static let poolSize = 4
     private static let maxRunsAfterDeadlock = 3
 
@@ -11,9 +11,13 @@ final class PostgresBackend: StoreBackend {
     /// Reading does not wait for writers here, so nothing needs to be cached.
     let revision: Int32? = nil
     let pool: PostgresPool
+    let opening: StoreOpening
+    let fullDisk = FullDiskRecord()
     private let timeouts: PostgresTimeouts
     private let writeLock: WriteLock
     private let starts: [TransactionKind: [String]]
+
+    var location: StoreLocation? { .postgres(url) }
 
     /// Connects, and migrates the tables. With `creates`, they are created if they are missing.
     init(_ url: PostgresURL, creates: Bool, timeouts: PostgresTimeouts) throws(ProgressError) {
@@ -21,9 +25,17 @@ final class PostgresBackend: StoreBackend {
         pool = PostgresPool(url, size: Self.poolSize, timeouts: timeouts)
         writeLock = WriteLock(timeouts: timeouts)
         starts = Self.starts(writeLock)
+        opening = try Self.prepareTables(in: pool, writeLock, name: url.description, creates: creates)
+    }
+
+    private static func prepareTables(
+        in pool: PostgresPool, _ lock: WriteLock, name: String, creates: Bool
+    ) throws(ProgressError) -> StoreOpening {
         do {
-            let isCurrent: Bool = try run(.reading) { try PostgresSchema.isCurrent($0, name: name, creates: creates) }
-            if !isCurrent { try migrate() }
+            let isCurrent: Bool = try pool.transaction(start: starts(lock)[.reading] ?? [], isReadOnly: true) {
+                try PostgresSchema.isCurrent($0, name: name, creates: creates)
+            }
+            return try isCurrent ? .unchanged : migrate(in: pool, lock, name: name)
         } catch PostgresError.refused(let detail) {
             throw .databaseFailed(store: name, detail: detail)
         } catch {
@@ -32,12 +44,12 @@ final class PostgresBackend: StoreBackend {
     }
 
     /// Another server may be migrating, which can take longer than the usual lock timeout.
-    private func migrate() throws {
+    private static func migrate(in pool: PostgresPool, _ lock: WriteLock, name: String) throws -> StoreOpening {
         let start: [String] = ["BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE", "SET LOCAL lock_timeout = 0"]
-        try pool.transaction(start: start, isReadOnly: false) { db in
+        return try pool.transaction(start: start, isReadOnly: false) { db in
             try db.removeTimeLimits()
-            try db.execute(sql: writeLock.statement(isShared: false))
-            try PostgresSchema.migrate(db, name: name)
+            try db.execute(sql: lock.statement(isShared: false))
+            return try PostgresSchema.migrate(db, name: name)
         }
     }
 
@@ -45,7 +57,7 @@ final class PostgresBackend: StoreBackend {
         _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T {
         do {
-            // Only these can deadlock: an exclusive transaction runs alone, and a reading one locks no rows.
+            // Only concurrent transactions can deadlock: an exclusive one runs alone, and a reading one locks no rows.
             for _ in 1..<Self.maxRunsAfterDeadlock where kind == .concurrent {
                 do {
                     return try run(kind, body)
@@ -71,8 +83,8 @@ final class PostgresBackend: StoreBackend {
         let writing = "BEGIN ISOLATION LEVEL READ COMMITTED"
         return [
             .reading: ["BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"],
-            .exclusive: [writing, lock.statement(isShared: false)],
-            .concurrent: [writing, lock.statement(isShared: true)],
+            .exclusive: [writing, lock.statement(isShared: false), PostgresSchema.versionGuard],
+            .concurrent: [writing, lock.statement(isShared: true), PostgresSchema.versionGuard],
         ]
     }
 
@@ -89,13 +101,20 @@ final class PostgresBackend: StoreBackend {
     /// Autovacuum reclaims deleted rows.
     func cleanUp(afterDeleting attempts: [SavedAttempt]) {}
 
-    func checkWritable() throws(ProgressError) {
-        try transaction(.concurrent, savesInput: false) { try $0.execute(sql: "DELETE FROM lease WHERE FALSE") }
+    /// Only a transaction that has written a row waits for the disk, and for a synchronous standby.
+    func checkWritable(waits: Bool) throws(ProgressError) {
+        try transaction(.concurrent, savesInput: false) { db in
+            try db.execute(
+                sql: "INSERT INTO lease (name, holder, expires) VALUES (?1, '', 0); DELETE FROM lease WHERE name = ?1",
+                arguments: [Token.random()])
+        }
     }
 
     func onReopening(_ report: @escaping @Sendable (String) -> Void) {
         pool.observeOutages { [name] outage in
-            report(outage.map { "Lost the database \(name) (\($0.detail))." } ?? "The database \(name) is back.")
+            guard let outage else { return report("The database \(name) is back.") }
+            if case .readOnly = outage { return report(ProgressError(outage, store: name).description) }
+            report("Lost the database \(name) (\(outage.detail)).")
         }
     }
 }

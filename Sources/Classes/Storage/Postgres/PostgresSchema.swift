@@ -5,6 +5,14 @@ import SQLDatabase
 enum PostgresSchema {
     static let versionTable: String = PostgresCatalog.versionTable
 
+    static let newerMarker: String = "newer shardlab schema"
+    /// Fails with `newerMarker` in its message once a later version has migrated the tables. Unlike a query whose result
+    /// is checked, it needs no round trip of its own.
+    static let versionGuard: String = """
+        SELECT CAST('\(newerMarker) ' || version AS BIGINT) FROM \(versionTable)
+        WHERE version > \(ProgressStore.schemaVersion)
+        """
+
     static func exists(in db: Database) throws -> Bool {
         let query = "SELECT COUNT(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename = ?"
         return try Int.fetchOne(db, sql: query, arguments: [versionTable]) == 1
@@ -41,10 +49,10 @@ enum PostgresSchema {
     }
 
     /// The caller holds the exclusive lock, so that two servers can start at the same time.
-    static func migrate(_ db: Database, name: String) throws {
+    static func migrate(_ db: Database, name: String) throws -> StoreOpening {
         let stored: Int? = try storedVersion(db, name: name)
         let version: Int = stored ?? Schema.baselineVersion
-        guard stored != ProgressStore.schemaVersion else { return }
+        guard stored != ProgressStore.schemaVersion else { return .unchanged }
         if stored == nil { try createVersionTable(db, name: name) }
         if stored == nil { try db.execute(sql: translated(baseline)) }
         for migration in Schema.migrations.dropFirst(version - Schema.baselineVersion) {
@@ -52,6 +60,7 @@ enum PostgresSchema {
             try migration.backfill(db)
         }
         try db.execute(sql: "INSERT INTO \(versionTable) VALUES (?)", arguments: [ProgressStore.schemaVersion])
+        return stored == nil ? .created : .migrated
     }
 
     /// Turns SQLite's notation for tables into PostgreSQL's. Text is compared by its bytes in both.

@@ -15,6 +15,12 @@ extension ProgressError {
         case .refused, .unreachable, .connectionLost, .poolExhausted, .statement(.lockNotAvailable, _),
             .statement(.queryCanceled, _), .statement(.featureNotSupported, _):
             self = .unreachable(store: store, detail: error.detail, outcome: outcome)
+        case .readOnly(let isStandby):
+            self = .unwritable(store: store, fault: isStandby ? .standby : .readOnly, outcome: outcome)
+        case .statement(.readOnlyTransaction, _): self = .unwritable(store: store, fault: .readOnly, outcome: outcome)
+        case .statement(.diskFull, _): self = .unwritable(store: store, fault: .diskFull, outcome: outcome)
+        case .statement(.invalidTextRepresentation, let message) where message.contains(PostgresSchema.newerMarker):
+            self = .newer(path: store)
         case .statement:
             self = .databaseFailed(store: store, detail: error.detail, outcome: outcome)
         }
@@ -39,6 +45,9 @@ extension PostgresError {
         case .poolExhausted: "all connections are in use"
         case .statement(.insufficientPrivilege, let message):
             "\(message); make this role the owner of the database, or grant it the missing privilege"
+        case .statement(.duplicatePreparedStatement, let message), .statement(.unknownPreparedStatement, let message):
+            "\(message), probably because of transaction pooling; \(PoolerCheck.remedy)"
+        case .readOnly(let isStandby): (isStandby ? StoreFault.standby : StoreFault.readOnly).text
         case .statement(_, let message): message
         }
     }

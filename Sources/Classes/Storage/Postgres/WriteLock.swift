@@ -15,7 +15,7 @@ struct WriteLock {
         """
     }
 
-    /// No timeout of the database applies to a process that stalls while a statement or its result is in transit.
+    /// Terminates lock holders that stall while a statement or its result is in transit, when no timeout applies.
     func terminateStalledHolders(_ db: Database) throws {
         try db.execute(
             sql: """

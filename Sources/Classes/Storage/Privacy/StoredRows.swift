@@ -27,10 +27,10 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     private(set) var tables: [String: [[String: Value]]] = [:]
 
-    /// They say nothing about a person, and protect the server.
+    /// Columns that are not exported: they are secrets of the server, and say nothing about a person.
     private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
-    /// Only servers use them.
-    private static let internals: Set<String> = ["class.schedule_revision", "scratch.token"]
+    /// Columns that are not exported because they are internal to the server.
+    private static let internals: Set<String> = ["class.schedule_revision", "scratch.token", "scratch.line_bytes"]
     /// Attempts are exported as journals, packs and grades are downloaded as files, and `name_key` is an index.
     private static let omittedTables: Set<String> = ["attempt", "line", "pack_part", "grade_preview", "name_key"]
 

@@ -16,7 +16,7 @@ package final class AttemptLock: StoreLock {
         while flock(descriptor, LOCK_EX | LOCK_NB) != 0 {
             let reason = errno
             if reason == EINTR { continue }
-            // Only a process that is asking for the holder shares the lock, and only for a moment.
+            // A shared lock comes from a process that is looking up the holder, and is brief, so retry.
             if reason == EWOULDBLOCK, retries > 0, flock(descriptor, LOCK_SH | LOCK_NB) == 0 {
                 flock(descriptor, LOCK_UN)
                 retries -= 1

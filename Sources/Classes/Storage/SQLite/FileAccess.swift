@@ -16,7 +16,7 @@ struct FileAccess {
 
     var isShared: Bool { group != nil }
 
-    /// Creates a missing folder for its owner alone.
+    /// Creates a missing folder that only its owner can access.
     static func createFolder(_ folder: URL) throws {
         let parent = folder.standardizedFileURL.deletingLastPathComponent()
         if mkdir(folder.path, 0o700) == 0 { return }

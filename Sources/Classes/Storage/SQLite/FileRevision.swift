@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// It is read without a lock, whereas a query has to wait for every input that is being committed.
 final class FileRevision: Sendable {
-    /// Of `user_version`, in SQLite's file format.
+    /// The offset of `user_version` in SQLite's file header.
     private static let offset: off_t = 60
 
     private let path: String

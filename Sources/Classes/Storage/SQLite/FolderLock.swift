@@ -14,7 +14,7 @@ enum FolderLock {
 
     private static let timeoutSeconds = 30
 
-    /// Runs `body` when it is this program's turn; without a folder, at once.
+    /// Runs `body` while holding the folder's lock; without a folder, runs it immediately.
     static func during<Result>(_ kind: Kind, in folder: URL?, _ body: () throws -> Result) rethrows -> Result {
         guard let folder else { return try body() }
         let descriptor = open(folder.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)

@@ -6,9 +6,10 @@ enum ProgressFile {
     /// Opens the file at `path`, which with `creates` is created with its tables if it is missing.
     ///
     /// - Throws: `ProgressError.damaged` for an empty file, or one without the tables, and SQLite's errors.
-    static func open(_ path: String, in folder: URL, creates: Bool) throws -> DatabaseQueue {
+    static func open(_ path: String, in folder: URL, creates: Bool) throws -> (DatabaseQueue, StoreOpening) {
         try FolderLock.during(.writing, in: folder) {
-            if !FileManager.default.fileExists(atPath: path) {
+            let isNew: Bool = !FileManager.default.fileExists(atPath: path)
+            if isNew {
                 guard creates else { throw ProgressError.missing(path: path) }
                 try create(path, in: folder)
             }
@@ -16,12 +17,16 @@ enum ProgressFile {
                 throw ProgressError.damaged(path: path, detail: "it is empty")
             }
             setPermissions(path, in: folder)
-            let wasInterrupted = size(of: journal(path)) ?? 0 > 0
-            let database = try DatabaseQueue(path: path, configuration: configuration)
-            if wasInterrupted { try checkIntegrity(database, path: path) }
-            try migrate(database, path: path)
-            return database
+            let database: DatabaseQueue = try connect(to: path)
+            let opening: StoreOpening = try migrate(database, path: path)
+            return (database, isNew ? StoreOpening.created : opening)
         }
+    }
+
+    /// Whether `open` would migrate the file.
+    static func isOutdated(_ path: String, in folder: URL) throws -> Bool {
+        guard size(of: path) ?? 0 > 0 else { return false }
+        return try FolderLock.during(.reading, in: folder) { try needsMigration(connect(to: path), path: path) }
     }
 
     /// SQLite's rollback journal, which belongs to the file beside it.
@@ -46,10 +51,18 @@ enum ProgressFile {
     }
 
     /// SQLite rolls a journal back into whichever file is beside it, even if that was restored from a backup meanwhile.
-    private static func checkIntegrity(_ database: DatabaseQueue, path: String) throws {
+    /// That uses up the journal, so a marker file stays until the check has passed. The caller holds the folder's lock.
+    static func connect(to path: String) throws -> DatabaseQueue {
+        let marker: String = path + "-unchecked"
+        let wasInterrupted: Bool = size(of: journal(path)) ?? 0 > 0
+        if wasInterrupted { try? Data().write(to: URL(filePath: marker), options: .withoutOverwriting) }
+        let database = try DatabaseQueue(path: path, configuration: configuration)
+        guard wasInterrupted || size(of: marker) != nil else { return database }
         guard try database.read({ try String.fetchOne($0, sql: "PRAGMA integrity_check(1)") }) == "ok" else {
             throw ProgressError.damaged(path: path, detail: "it does not match its journal")
         }
+        unlink(marker)
+        return database
     }
 
     /// The tables are created in a temporary file, which is renamed when it is complete. So an empty file was truncated
@@ -83,14 +96,14 @@ enum ProgressFile {
     /// which network file systems don't have.
     static var configuration: Configuration {
         var configuration = Configuration()
-        configuration.busyMode = .timeout(30)
+        configuration.busyMode = .timeout(TimeInterval(BusyTimeout.seconds))
         configuration.prepareDatabase { db in
             try db.execute(sql: "PRAGMA journal_mode = TRUNCATE; PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON")
         }
         return configuration
     }
 
-    static func migrate(_ database: DatabaseQueue, path: String) throws {
+    private static func needsMigration(_ database: DatabaseQueue, path: String) throws -> Bool {
         let migrator = SQLiteSchema.migrator
         let (applied, isSuperseded, isComplete) = try database.read { db in
             (
@@ -100,16 +113,22 @@ enum ProgressFile {
         }
         guard !applied.isEmpty else { throw ProgressError.damaged(path: path, detail: "its tables are missing") }
         if isSuperseded { throw ProgressError.newer(path: path) }
-        guard !isComplete else { return }
-        try migrator.migrate(database)
+        return !isComplete
+    }
+
+    @discardableResult
+    static func migrate(_ database: DatabaseQueue, path: String) throws -> StoreOpening {
+        guard try needsMigration(database, path: path) else { return .unchanged }
+        try SQLiteSchema.migrator.migrate(database)
         // Version 0.2.0 stored the tokens of links in plain text.
-        compact(database)
+        database.inDatabase { compact($0) }
+        return .migrated
     }
 
     /// `secure_delete` overwrites deleted rows, but not the copies that SQLite left behind when it moved them earlier.
     ///
-    /// Rewriting needs room for a second file. Without it the file stays as it is, and can still be used.
-    static func compact(_ database: DatabaseQueue) {
-        try? database.vacuum()
+    /// VACUUM needs disk space for a second file. If it fails, the file is unchanged and still usable.
+    static func compact(_ db: GRDB.Database) {
+        try? db.execute(sql: "VACUUM")
     }
 }

@@ -1,11 +1,15 @@
 import Foundation
 import GRDB
+import GRDBSQLite
 import SQLDatabase
 
 /// The open progress file. If another file takes its place, such as a backup, that one is opened instead.
 ///
 /// `mutex` guards all mutable state.
 final class SQLiteBackend: StoreBackend, @unchecked Sendable {
+    let location: StoreLocation?
+    let opening: StoreOpening
+    let fullDisk = FullDiskRecord()
     private let path: String
     private let folder: URL?
     /// Held while waiting for the folder's lock, so that this program's threads need not poll for it among themselves.
@@ -15,11 +19,12 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     private let fileRevision: FileRevision?
     /// A backup that is copied over the file keeps its inode, and may need a migration.
     private var seemedDamaged = false
+    private var busyTimeout = BusyTimeout()
     private var report: @Sendable (String) -> Void = { _ in }
 
     var name: String { path }
     var revision: Int32? { fileRevision?.current }
-    /// Only the lock file can tell.
+    /// Always false: locks are files, which SQL cannot check.
     var isUnlocked: String { "FALSE" }
 
     /// Opens the file in `folder`, and migrates its tables.
@@ -34,7 +39,9 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
 
     static func inMemory() throws(ProgressError) -> SQLiteBackend {
         do {
-            return try SQLiteBackend()
+            let database = try DatabaseQueue()
+            try SQLiteSchema.migrator.migrate(database)
+            return SQLiteBackend(temporary: database, name: "memory", copyOf: nil)
         } catch {
             throw ProgressError(sqlite: error, path: "memory")
         }
@@ -43,14 +50,15 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     private init(path: String, in folder: URL, creates: Bool) throws {
         (self.path, self.folder, fileRevision) = (path, folder, FileRevision(path: path))
         let before = FileID(path)
-        database = try ProgressFile.open(path, in: folder, creates: creates)
+        location = .folder(folder.path)
+        (database, opening) = try ProgressFile.open(path, in: folder, creates: creates)
         file = before ?? FileID(path)
     }
 
-    private init() throws {
-        (path, folder, fileRevision) = ("memory", nil, nil)
-        database = try DatabaseQueue()
-        try SQLiteSchema.migrator.migrate(database)
+    /// For a database that only this process can see.
+    init(temporary database: DatabaseQueue, name: String, copyOf location: StoreLocation?) {
+        (path, folder, fileRevision) = (name, nil, nil)
+        (self.database, self.location, opening) = (database, location, .unchanged)
     }
 
     func onReopening(_ report: @escaping @Sendable (String) -> Void) {
@@ -61,10 +69,8 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         _ kind: TransactionKind, savesInput: Bool, _ body: (SQLDatabase.Database) throws -> T
     ) throws(ProgressError) -> T {
         do {
-            return try use(for: kind == .reading ? .reading : .writing) { database in
-                kind == .reading
-                    ? try database.inDatabase { try Self.read($0, body) }
-                    : try database.write { try Self.write($0, isExclusive: kind == .exclusive, body) }
+            return try use(for: kind == .reading ? .reading : .writing) { db in
+                try kind == .reading ? Self.read(db, body) : write(db, isExclusive: kind == .exclusive, body)
             }
         } catch {
             throw ProgressError(sqlite: error, path: path, savesInput: savesInput)
@@ -78,12 +84,18 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         return try body(SQLDatabase.Database(SQLiteConnection(db)))
     }
 
-    private static func write<T>(
+    private func write<T>(
         _ db: GRDB.Database, isExclusive: Bool, _ body: (SQLDatabase.Database) throws -> T
     ) throws -> T {
+        try db.cachedStatement(sql: "BEGIN IMMEDIATE").execute()
+        defer { if db.isInsideTransaction { try? db.cachedStatement(sql: "ROLLBACK").execute() } }
+        // A later version may have migrated the file since it was opened.
+        let version: Int = try Int.fetchOne(db.cachedStatement(sql: "SELECT COUNT(*) FROM grdb_migrations")) ?? 0
+        guard version <= ProgressStore.schemaVersion else { throw ProgressError.newer(path: path) }
         let changes: Int = db.totalChangesCount
         let result: T = try body(SQLDatabase.Database(SQLiteConnection(db)))
         if isExclusive, db.totalChangesCount != changes { try FileRevision.change(db) }
+        try db.commit()
         return result
     }
 
@@ -100,22 +112,37 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     func cleanUp(afterDeleting attempts: [SavedAttempt]) {
         guard let folder else { return }
         for attempt in attempts { AttemptLock.removeFile(of: attempt, in: folder) }
-        try? use(for: .writing, ProgressFile.compact)
+        try? use(for: .writing) { ProgressFile.compact($0) }
     }
 
-    func checkWritable() throws(ProgressError) {
-        try transaction(.exclusive, savesInput: false) { db in
-            let version: Int = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
-            try db.execute(sql: "PRAGMA user_version = \(version)")
+    func checkWritable(waits: Bool) throws(ProgressError) {
+        do {
+            try use(for: .writing, waits: waits) { connection in
+                try write(connection, isExclusive: false) { (db: SQLDatabase.Database) in
+                    let version: Int = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
+                    try db.execute(sql: "PRAGMA user_version = \(version)")
+                }
+            }
+        } catch {
+            throw ProgressError(sqlite: error, path: path)
         }
     }
 
-    private func use<T>(for kind: FolderLock.Kind, _ body: (DatabaseQueue) throws -> T) throws -> T {
-        try mutex.withLock {
+    private func use<T>(for kind: FolderLock.Kind, waits: Bool = true, _ body: (GRDB.Database) throws -> T) throws -> T
+    {
+        let requested: ContinuousClock.Instant = .now
+        return try mutex.withLock {
             try reopenIfNeeded()
             do {
-                return try FolderLock.during(kind, in: folder) { try body(database) }
+                return try FolderLock.during(kind, in: folder) {
+                    let seconds: Int = waits ? busyTimeout.remainingSeconds(since: requested) : BusyTimeout.minSeconds
+                    return try database.inDatabase { (db: GRDB.Database) throws -> T in
+                        sqlite3_busy_timeout(db.sqliteConnection, Int32(seconds * 1_000))
+                        return try body(db)
+                    }
+                }
             } catch let error as DatabaseError {
+                if waits, error.resultCode == .SQLITE_BUSY { busyTimeout.lastExpiry = ContinuousClock.now }
                 let signsOfDamage: [ResultCode] = [.SQLITE_ERROR, .SQLITE_CORRUPT, .SQLITE_NOTADB]
                 seemedDamaged = signsOfDamage.contains(error.resultCode)
                 throw error
@@ -127,7 +154,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         guard let folder else { return }
         let present = FileID(path)
         guard present != file || seemedDamaged else { return }
-        database = try ProgressFile.open(path, in: folder, creates: false)
+        (database, _) = try ProgressFile.open(path, in: folder, creates: false)
         if present != file { report("\(path) was replaced and has been reopened.") }
         (file, seemedDamaged) = (present, false)
     }

@@ -57,10 +57,10 @@ extension Schema {
     /// `origin` is an `AttemptOrigin`. Existing attempts stay in every class that has their learner and their lab.
     /// `lost_class` marks the attempts of a deleted class, so that no other class adopts them. `cutoff` is when the
     /// time of an attempt ended before a retake. `unchecked` has the points that a check would have added.
-    /// `caps_others` marks an attempt in which a step was given up while the solutions were withheld.
+    /// `capped_steps` is the number of the last step that was given up while the solutions were withheld.
     private static let classWork = """
         ALTER TABLE attempt ADD COLUMN lost_class BOOLEAN NOT NULL DEFAULT FALSE;
-        ALTER TABLE attempt ADD COLUMN caps_others BOOLEAN NOT NULL DEFAULT FALSE;
+        ALTER TABLE attempt ADD COLUMN capped_steps INTEGER NOT NULL DEFAULT 0;
         ALTER TABLE line ADD COLUMN unchecked INTEGER NOT NULL DEFAULT 0;
         CREATE TABLE class_attempt (
             class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
@@ -132,6 +132,7 @@ extension Schema {
             state TEXT NOT NULL,
             problem TEXT,
             result TEXT,
+            journal TEXT,
             PRIMARY KEY (attempt, class)
         );
         CREATE INDEX regrade_by_lab ON regrade (class, lab);

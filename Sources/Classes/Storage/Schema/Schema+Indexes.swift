@@ -1,7 +1,7 @@
 import SQLDatabase
 
 extension Schema {
-    /// Keep pages fast in a store with many people. `NameIndex` fills `name_key`.
+    /// Indexes that keep pages fast in a store with many people. `NameIndex` fills `name_key`.
     static let indexes = """
         CREATE TABLE name_key (
             digest TEXT NOT NULL,
@@ -27,7 +27,7 @@ extension Schema {
         CREATE INDEX logic_file_by_file ON logic_file (file);
         """
 
-    /// Keep `learner.has_class` current. Members are also deleted by foreign keys, which only a trigger can see.
+    /// Triggers that keep `learner.has_class` current. Cascades also delete members, which only a trigger can see.
     static func membershipTriggers(_ dialect: Dialect) -> String {
         let update: (String) -> String = { people in
             """

@@ -2,7 +2,8 @@ extension Schema {
     /// Grades for platforms and rosters from them. Background work has a time at which it is `due`, or NULL.
     static let passback = [services, scores].joined(separator: "\n")
 
-    /// `changes` counts what may have changed any grade of the class, and `version` the updates of its queued scores.
+    /// `changes` counts events that may have changed any grade of the class, and `version` updates of its queued
+    /// scores.
     /// A line item is a column of the platform's gradebook; `listed_in` is the address of the list that had it.
     private static let services = """
         CREATE TABLE platform_service (

@@ -1,5 +1,5 @@
 extension Schema {
-    /// What several servers need to tell each other.
+    /// Tables through which several servers coordinate.
     static let servers = """
         CREATE TABLE lease (
             name TEXT PRIMARY KEY NOT NULL,

@@ -8,7 +8,7 @@ enum Schema {
         let name: String
         /// In SQLite's notation, with BOOLEAN for flags; `PostgresSchema.translated` lists what may be used.
         let sql: String
-        /// Each database has its own notation for them.
+        /// SQL that creates triggers, whose syntax differs between the databases.
         var triggers: @Sendable (Dialect) -> String = { _ in "" }
         /// Runs last, for values that SQL cannot compute.
         var backfill: @Sendable (Database) throws -> Void = { _ in }
@@ -22,7 +22,7 @@ enum Schema {
             sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
             triggers: membershipTriggers, backfill: NameIndex.addEverybody),
         Migration(name: "platform roles and reported grades", sql: platformReplies),
-        Migration(name: "assignments", sql: assignments),
+        Migration(name: "assignments", sql: [assignments, quotas].joined(separator: "\n")),
     ]
 }
 

@@ -1,13 +1,13 @@
 import SQLDatabase
 
-/// A form that a server has been working on for a while.
+/// A submitted form whose inputs a server has been running for a while.
 package struct RunningInput: Sendable, Hashable {
     package let token: String
     /// The version of the page that sent the form.
     package let version: Int
     /// How many inputs the form has.
     package let inputs: Int
-    /// Of the last one.
+    /// The text of the form's last input.
     package let text: String
 
     package init(token: String, version: Int, inputs: Int, text: String) {

@@ -4,13 +4,16 @@ import Synchronization
 /// Background work that only one of the servers on a store does at a time.
 package struct Job: Sendable {
     let name: String
+    let pausesAfterCrashes: Bool
     let body: @Sendable (Lease) throws -> Void
 
     /// - Parameters:
     ///   - name: The name of its lease. It must not change: during an upgrade, two versions share the store.
+    ///   - pausesAfterCrashes: For work on what users have sent; see `CrashLimit`.
     ///   - body: Leaves unfinished work in the store, so that the job is still due.
-    package init(_ name: String, body: @escaping @Sendable (Lease) throws -> Void) {
+    package init(_ name: String, pausesAfterCrashes: Bool = false, body: @escaping @Sendable (Lease) throws -> Void) {
         self.name = name
+        self.pausesAfterCrashes = pausesAfterCrashes
         self.body = body
     }
 }
@@ -133,6 +136,7 @@ package final class JobRunner: Sendable {
         }
         guard isNew else { return }
         do {
+            if job.pausesAfterCrashes { try CrashLimit.check(job: job.name, holder: holder, in: store) }
             guard try acquireLease(job.name) else { return remove(job.name) }
         } catch {
             record(error, of: job.name)

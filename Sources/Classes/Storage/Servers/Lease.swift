@@ -12,7 +12,7 @@ package final class Lease: Sendable {
     /// Whether the job should return: another server has taken the lease, this one is stopping, or the job restarts.
     package var isCancelled: Bool { cancelled.load(ordering: .acquiring) }
 
-    /// For a body that blocks. `check` is called on another thread after each renewal, and after cancellation.
+    /// For a job that blocks. `check` is called on another thread after each renewal, and after cancellation.
     package func observe(_ check: (@Sendable () -> Void)?) {
         observer.withLock { $0 = check }
         if isCancelled { notify() }

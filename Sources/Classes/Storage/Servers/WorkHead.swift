@@ -1,6 +1,6 @@
 package import LabEngine
 
-/// Where a learner's work on a lab stands in the store. A server compares it with what it has in memory.
+/// The latest stored state of a learner's work on a lab. A server compares it with what it has in memory.
 package struct WorkHead: Sendable {
     /// The end of a stored journal.
     package struct End: Sendable {
@@ -33,7 +33,7 @@ package struct WorkHead: Sendable {
     package internal(set) var end: End?
     /// Oldest first.
     package internal(set) var siblings: [Sibling] = []
-    /// Of a demonstration or a free sandbox.
+    /// The scratch work of a demonstration or a free sandbox.
     package internal(set) var own: ScratchWork?
     package internal(set) var copy: ScratchWork?
     package internal(set) var running: RunningInput?

@@ -8,7 +8,7 @@ extension AttemptStatus {
 
     private var current: Int { steps.count - 1 }
 
-    /// Takes the next line of the journal into account. The cost does not depend on the number of earlier lines.
+    /// Updates the status with the journal's next line. The cost does not depend on the number of earlier lines.
     package mutating func add(_ line: JournalLine, _ outcome: InputOutcome?) {
         lines = line.n
         countInput(line)

@@ -1,6 +1,6 @@
 package import LabEngine
 
-/// Where an attempt stands. It is stored with each input, so that a class can be shown and graded without its journals.
+/// An attempt's progress. It is stored with each input, so that a class can be shown and graded without its journals.
 ///
 /// Clocks are seconds since 1970. Durations are active time: pauses over `Activity.maxPauseSeconds` do not count.
 package struct AttemptStatus: Sendable, Hashable, Codable {
@@ -9,7 +9,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         package var isPassed = false
         /// When the learner chose to continue from its solved state. The step may have passed.
         package var gaveUp: Int64?
-        /// Until the step passed.
+        /// The active time until the step passed.
         package var seconds: Int64 = 0
         package var inputs = 0
         package var hints = 0
@@ -23,7 +23,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         package var hasEnded: Bool { isPassed || gaveUp != nil }
     }
 
-    /// The time between a task becoming true and the progress before it. Of several at once, the first gets it.
+    /// The time from the previous progress until a task became true. If several do at once, the first gets the time.
     package struct TaskTime: Sendable, Hashable, Codable {
         /// The id of its verdict, such as `check-2`.
         package var id: String
@@ -35,7 +35,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
 
     /// The number of the journal's last line.
     package var lines = 0
-    /// Without the lines that mark a replay.
+    /// The number of inputs, excluding the lines that mark a replay.
     package var inputs = 0
     package var points = 0
     package var lastInput: Int64?
@@ -50,9 +50,9 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var uncheckedHistory: [Activity.Reached] = []
     /// The ids of the current step's required tasks that do not hold; nil if they are unknown, or it has no tasks.
     package var openTasks: [String]?
-    /// Since a task last became true, or the step began.
+    /// The active time since a task last became true, or since the step began.
     package var secondsWithoutProgress: Int64 = 0
-    /// Failed commands and wrong answers.
+    /// Consecutive failed commands and wrong answers.
     package var errorsInARow = 0
 
     package init() {}
@@ -77,7 +77,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     /// Whether only a check is missing in the current step.
     package var isDoneUnchecked: Bool { !currentStep.hasEnded && openTasks?.isEmpty == true }
 
-    /// As of the last input, however long ago that was.
+    /// Whether the learner was stuck at their last input, however long ago that was.
     package var isStuck: Bool {
         !currentStep.hasEnded && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
     }

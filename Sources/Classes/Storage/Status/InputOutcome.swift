@@ -1,6 +1,6 @@
 package import LabEngine
 
-/// What an input has led to, beyond what its journal line records.
+/// The results of an input that its journal line does not record.
 package struct InputOutcome: Sendable, Hashable, Codable {
     /// Whether a command failed or an answer was wrong; nil for other inputs, such as a hint.
     let isError: Bool?
@@ -24,7 +24,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
 
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {
         switch input {
-        case .command, .runShown, .answer: break
+        case .command, .runShown, .runTry, .answer: break
         default: return nil
         }
         return effects.contains { effect in
@@ -39,7 +39,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
 /// The required tasks of a step, by the ids of their verdicts.
 struct TaskStates: Sendable, Hashable, Codable {
     let open: [String]
-    /// Without invariants, which hold from the start.
+    /// Excludes invariants, which hold from the start.
     let done: [String]
 
     init?(_ tasks: [(id: String, part: Verdict.Part, isDone: Bool)]) {

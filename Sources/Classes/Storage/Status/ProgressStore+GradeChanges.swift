@@ -1,12 +1,12 @@
 package import SQLDatabase
 
-/// Notes that grades may have to be sent to a platform. Each note is written in the transaction that changes the grade,
-/// so that a crash cannot separate the two. Classes without a platform get none.
+/// Records that grades may have to be sent to a platform. Each record is written in the transaction that changes the
+/// grade, so that a crash cannot separate the two. Classes without a platform get none.
 extension ProgressStore {
     /// The minimum interval between regrades of a class during a burst of changes, such as a verification.
     package static let regradePauseSeconds = 3
 
-    /// Any grade of the class may have changed.
+    /// Records that any grade of the class may have changed.
     package static func recordGradeChange(in classID: ClassID, _ db: Database) throws {
         try recordGradeChange(inClasses: "?", of: classID, db)
     }

@@ -24,7 +24,8 @@ extension ProgressStore {
         let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)
         if pending.line.input == .giveUp, pending.areSolutionsWithheld {
-            try db.execute(sql: "UPDATE attempt SET caps_others = TRUE WHERE id = ?", arguments: [id])
+            try db.execute(
+                sql: "UPDATE attempt SET capped_steps = ? WHERE id = ?", arguments: [pending.line.record.step, id])
         }
         if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {
             try recordGradeChange(ofAttempt: id, db)

@@ -79,6 +79,19 @@ final class PostgresOutageTests: Sendable {
         #expect((1...10).contains { _ in (try? other.write(insert)) != nil })
     }
 
+    @Test("A frozen host is noticed although another host of the URL answers")
+    func frozenAmongSeveral() throws {
+        let port: Int = try direct.read { try Int.fetchOne($0, sql: "SELECT inet_server_port()") } ?? 0
+        let hosts = "host=127.0.0.1,127.0.0.1&port=\(proxy.port),\(port)&sslmode=disable"
+        var timeouts = PostgresTimeouts()
+        timeouts.silence = 1
+        let several = try ProgressStore(postgres: url.adding(hosts), timeouts: timeouts)
+        proxy.mode = .frozen
+        // Without time limits, only the check of the host ends the wait.
+        Thread.detachNewThread { try? several.read { try $0.removeTimeLimits() } }
+        try eventually("the outage") { several.statistics?.isReachable == false }
+    }
+
     @Test("A slow statement is not taken for an outage")
     func slow() throws {
         try store.read { try $0.execute(sql: "SELECT pg_sleep(1.5)") }

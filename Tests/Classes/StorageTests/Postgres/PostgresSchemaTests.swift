@@ -131,6 +131,12 @@ struct PostgresSchemaTests {
         #expect(message(opening: url.adding("dbname=\(name)")).contains("its encoding is LATIN1"))
     }
 
+    @Test("An idle session, which may hold the lock of an attempt, is not ended")
+    func idleSession() throws {
+        let connection = try PostgresConnection(url(setting: "idle_session_timeout=60000"))
+        #expect(try String.fetchOne(Database(connection), sql: "SHOW idle_session_timeout") == "0")
+    }
+
     @Test(
         "A commit waits for the disk, and a stricter setting stays",
         arguments: [("off", "on"), ("remote_apply", "remote_apply")])

@@ -16,7 +16,7 @@ package struct GradebookExport {
         return isSpreadsheet || isImport || isASCII ? [] : ["To open it in Excel with all accents, add --spreadsheet."]
     }
 
-    /// From the accepted submissions. With a roster, the table is an import for its platform.
+    /// Builds the table from the accepted submissions. With a roster, it is an import file for the roster's platform.
     ///
     /// - Throws: an error if it is unclear which column a lab belongs to.
     package init(_ results: [VerifiedFile], roster: Roster?, options: GradebookOptions) throws {
@@ -27,7 +27,7 @@ package struct GradebookExport {
         }
     }
 
-    /// From the members of a class.
+    /// Builds the table from a class's gradebook.
     init(_ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions) throws {
         let keys = try options.rosterKeys(in: roster)
         var gradebook = gradebook

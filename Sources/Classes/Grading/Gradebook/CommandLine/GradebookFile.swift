@@ -11,7 +11,7 @@ package struct GradebookFile {
     package init(_ path: String, classList: String?, files: [SubmittedFile]) throws {
         self.path = path
         guard let facts = FileFacts(path), facts.kind == .file else { return }
-        // An earlier gradebook may lie in a folder of submissions.
+        // Files found in a folder do not count, because an earlier gradebook may be among the submissions.
         let inputs = files.filter { !$0.isDiscovered || !$0.entries.isEmpty || $0.failure != nil }.map(\.path)
         let isInput = Set(inputs + [classList].compactMap(\.self)).contains {
             FileFacts($0)?.isSameFile(as: facts) == true

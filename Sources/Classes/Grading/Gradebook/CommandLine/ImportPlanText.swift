@@ -4,7 +4,7 @@ import Wording
 /// An import plan in words, with the options of `verify` that change it.
 struct ImportPlanText {
     let plan: ImportPlan
-    /// A learner, with what an instructor needs to find out who it is.
+    /// Describes a learner in enough detail for an instructor to identify them.
     let label: (Gradebook.Row) -> String
 
     /// How many of a person's other grades a warning shows.
@@ -29,7 +29,7 @@ struct ImportPlanText {
         matched + skipped + plan.columns.flatMap { [destination(of: $0)] + conflicts(in: $0) + gradesAtRisk(in: $0) }
     }
 
-    /// The matches that deserve a second look.
+    /// Remarks on the matches that the instructor should review.
     private var matched: [String] {
         var (folded, uploaded, borrowed) = ([String](), [String](), [String]())
         let matcher = RosterMatcher(plan.roster)

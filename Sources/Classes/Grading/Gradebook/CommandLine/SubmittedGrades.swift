@@ -1,7 +1,7 @@
 import LabEngine
 import Storage
 
-/// A gradebook from accepted submissions, in which a learner is only a name.
+/// A gradebook from accepted submissions, in which learners are identified only by name.
 struct SubmittedGrades {
     let gradebook: Gradebook
     let remarks: [String]
@@ -32,7 +32,7 @@ struct SubmittedGrades {
             + remark("Counted as one learner, but these attempts were started separately under the same name", doubtful)
     }
 
-    /// Files with one name are of different people if Canvas or the instructor says so.
+    /// Splits files with the same name into different people if their Canvas IDs or `--match` keys differ.
     private static func people(among files: [VerifiedFile], _ rosterKey: (VerifiedFile) -> String?) -> [[VerifiedFile]]
     {
         let identities = files.map { file -> String? in

@@ -6,14 +6,14 @@ import LabViews
 package struct GradeConflict: Sendable, Hashable {
     package enum Kind: Sendable {
         case higher
-        /// It is lower, and ShardLab did not write it.
+        /// The roster's grade is lower, and ShardLab did not write it.
         case lower
-        /// ShardLab wrote it, so it is always updated.
+        /// ShardLab wrote the roster's grade, so it is always updated.
         case ours
         case notANumber
         /// Canvas's EX, which is always kept.
         case excused
-        /// A spreadsheet would run it, so it is never copied.
+        /// A spreadsheet would evaluate the cell as a formula, so it is never copied.
         case formula
     }
 

@@ -30,7 +30,7 @@ package struct ImportPlan: Sendable {
     package private(set) var conflicts: [GradeConflict] = []
     /// The cells that get a grade from a class.
     package private(set) var written: [ExportedGrade] = []
-    /// Those with work, who get a row, in the order of the roster.
+    /// The entries that have work, in roster order. Each gets a row in the import.
     private let graded: [Combined]
     /// By lab, a cell for each of `graded`.
     private var cells: [String: [String]] = [:]

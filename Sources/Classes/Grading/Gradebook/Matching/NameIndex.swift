@@ -2,9 +2,9 @@
 ///
 /// Each index is built on first use, so a class whose names match exactly pays for nothing else.
 final class NameIndex {
-    /// Further words of a name are ignored where the cost would be quadratic.
+    /// Where the cost is quadratic in the number of words, only this many words of a name are used.
     private static let maxWords = 8
-    /// A pair of words that more people share identifies nobody.
+    /// A pair of words that is shared by more people than this identifies nobody.
     private static let maxNamesakes = 32
 
     private let entries: [Roster.Entry]
@@ -23,13 +23,13 @@ final class NameIndex {
 
     func identified(by text: String) -> [Int] { byIdentifier[NameWords.identifier(text)] ?? [] }
 
-    /// By identifier, or by the same words in any order.
+    /// Matches by identifier, or by the same words in any order.
     func exact(_ name: String) -> [Int] {
         let found = identified(by: name)
         return found.isEmpty ? byExactName[Self.sorted(NameWords.exact(name))] ?? [] : found
     }
 
-    /// Whatever the accents, apostrophes, hyphens and spaces.
+    /// Matches regardless of accents, apostrophes, hyphens and spaces.
     func folded(_ name: String) -> [Int] {
         let keys = NameWords.spellings(name).flatMap { words -> [String] in
             // "Lina" is not "Li Na", but 王伟 is 王 伟.
@@ -39,7 +39,7 @@ final class NameIndex {
         return Set(keys.flatMap { byFoldedName[$0] ?? [] }).sorted()
     }
 
-    /// Where one of the two names leaves out a middle name or a second surname.
+    /// Matches even if one of the two names omits a middle name or a second surname.
     func partial(_ name: String) -> [Int] {
         let typed = NameWords.spellings(name)
         let lists = typed.flatMap(Self.pairs).compactMap { byWordPair[$0] }
@@ -71,7 +71,7 @@ final class NameIndex {
 
     private static func sorted(_ words: [String]) -> String { words.sorted().joined(separator: " ") }
 
-    /// The words without spaces, starting with each of them.
+    /// Each rotation of the words, joined without spaces.
     private static func rotations(_ words: [String]) -> [String] {
         words.indices.prefix(maxWords).map { "+" + words[$0...].joined() + words[..<$0].joined() }
     }

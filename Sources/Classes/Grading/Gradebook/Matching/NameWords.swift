@@ -3,15 +3,15 @@ import Storage
 
 /// Splits names into lower-case words, in the spellings by which they are compared.
 enum NameWords {
-    /// With accents, apostrophes and hyphens.
+    /// The words with their accents, apostrophes and hyphens kept.
     static func exact(_ name: String) -> [String] {
         words(in: identifier(name)) { scalar in scalar == "-" || scalar == "'" ? String(scalar) : nil }
     }
 
-    /// As typed on a keyboard without the name's letters: "Jürgen O’Groß-Holm" is jurgen, ogross, holm.
+    /// The words as typed without special letters: "Jürgen O’Groß-Holm" gives jurgen, ogross, holm.
     static func plain(_ name: String) -> [String] {
         guard !isASCII(name) else { return words(in: name.lowercased()) { apostrophes.contains($0) ? "" : nil } }
-        // Before decomposing, which turns an acute accent that stands for an apostrophe into a space.
+        // Remove apostrophes first: decomposing would turn an acute accent that is used as one into a space.
         let scalars = LearnerName.key(name).unicodeScalars.filter { !apostrophes.contains($0) }
         return words(in: String(scalars).decomposedStringWithCompatibilityMapping.lowercased()) { scalar in
             accents.contains(scalar.value) ? "" : plainLetters[scalar]
@@ -49,8 +49,8 @@ enum NameWords {
 
     private static func isASCII(_ text: String) -> Bool { text.utf8.count == text.utf16.count }
 
-    /// `replacing` is asked about everything but ASCII letters and digits. Where it returns nil, letters and digits stay,
-    /// and anything else ends the word.
+    /// `replacing` is called for everything except ASCII letters and digits. Where it returns nil, letters and digits
+    /// are kept, and anything else ends the word.
     private static func words(in text: String, replacing: (Unicode.Scalar) -> String?) -> [String] {
         var words: [String] = []
         var word = ""

@@ -1,6 +1,6 @@
 /// Suggests the entry of a roster that a name most likely means, such as "Smith, Robert" for "Bob Smith".
 struct NearestNames {
-    /// Only entries with a word that begins like one of the name's are compared, unless there are more than this.
+    /// Entries are compared if they share a word prefix with the name. A prefix with more entries than this is skipped.
     private static let maxCandidates = 64
     private static let minSimilarity = 0.65
     /// Nicknames are far more common than different surnames.
@@ -44,7 +44,7 @@ struct NearestNames {
     private struct Name {
         let words: [String]
         private let numbers: [String]
-        /// The pairs of neighbouring letters, hashed to bits.
+        /// A 128-bit set of the name's hashed letter bigrams.
         private var (low, high): (UInt64, UInt64) = (0, 0)
 
         init(_ text: String) {

@@ -1,20 +1,20 @@
 import Synchronization
 
 /// Matches people to a roster. It keeps its indexes, so asking for one person at a time is as fast as asking for all.
-final class RosterMatcher: Sendable {
-    typealias Person = RosterMatching.Person
+package final class RosterMatcher: Sendable {
+    package typealias Person = RosterMatching.Person
 
     private let roster: Roster
     private let index: Mutex<NameIndex>
 
-    init(_ roster: Roster) {
+    package init(_ roster: Roster) {
         self.roster = roster
         index = Mutex(NameIndex(roster.entries))
     }
 
-    func match(_ person: Person) -> RosterMatch { matches(of: [person])[0] }
+    package func match(_ person: Person) -> RosterMatch { matches(of: [person])[0] }
 
-    func matches(of people: [Person]) -> [RosterMatch] {
+    package func matches(of people: [Person]) -> [RosterMatch] {
         index.withLock { Self.matches(of: people, in: roster, $0) }
     }
 

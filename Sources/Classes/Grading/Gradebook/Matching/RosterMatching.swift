@@ -1,13 +1,13 @@
 package import Classroom
 import Storage
 
-/// Who a person is on a roster.
+/// The result of matching a person to a roster.
 package enum RosterMatch: Sendable, Hashable {
-    /// By the person's roster key.
+    /// Matched by the person's roster key.
     case chosen(Roster.Entry)
-    /// By an identifier, or the same name in any order.
+    /// Matched by an identifier, or by the same name in any word order.
     case exact(Roster.Entry)
-    /// By the name in another spelling.
+    /// Matched by the name in another spelling.
     case folded(Roster.Entry)
     /// The platform names this entry as the uploader of the person's file.
     case uploader(Roster.Entry)
@@ -54,12 +54,14 @@ package struct RosterMatching: Sendable {
     /// The entries that nobody matches, except for Canvas's test student.
     package let absent: [Roster.Entry]
 
-    package init(_ roster: Roster, members: [Member]) {
-        self.init(roster, people: members.map { Person(name: $0.person.name, rosterKey: $0.rosterKey) })
+    package init(_ roster: Roster, members: [Member], matcher: RosterMatcher? = nil) {
+        let people: [Person] = members.map { Person(name: $0.person.name, rosterKey: $0.rosterKey) }
+        self.init(roster, people: people, matcher: matcher)
     }
 
-    package init(_ roster: Roster, people: [Person]) {
-        matches = RosterMatcher(roster).matches(of: people)
+    /// - Parameter matcher: The roster's index, if the caller has one.
+    package init(_ roster: Roster, people: [Person], matcher: RosterMatcher? = nil) {
+        matches = (matcher ?? RosterMatcher(roster)).matches(of: people)
         let taken = Set(matches.compactMap(\.entry))
         absent = roster.entries.filter { !taken.contains($0) && !$0.isTestStudent }
     }

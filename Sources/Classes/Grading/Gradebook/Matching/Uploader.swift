@@ -25,7 +25,7 @@ package enum Uploader: Sendable, Hashable {
         return .canvas(id: String(rest[rest.startIndex]), name: String(fields[0]))
     }
 
-    /// The entries that this may be.
+    /// The positions of the roster entries that may be this uploader.
     func positions(in roster: Roster, _ index: NameIndex) -> [Int] {
         switch self {
         case .canvas(let id, let name):

@@ -45,7 +45,7 @@ struct GradeColumns: Sendable {
         if let known = columns.first(where: { key($0.title) == "last downloaded from this course" }) { return known }
         return columns.last { column in
             guard !column.title.hasSuffix(")") else { return false }
-            // All rows have the same time, which tells it from a long ID.
+            // All rows have the same time, which distinguishes it from a long ID.
             let times = entries.compactMap { time(in: $0.cell(column.index)) }
             return 2 * times.count { $0 == times[0] } > entries.count
         }
@@ -60,7 +60,7 @@ struct GradeColumns: Sendable {
     /// Moodle may export an item as points, percentage, letter and feedback, in this order.
     private mutating func classify(_ columns: [Roster.Column], _ entries: [Roster.Entry]) {
         let percentages = Set(columns.filter { column in entries.contains { $0.cell(column.index).hasSuffix("%") } })
-        // An item without grades shows its format only by the word that it shares with the others.
+        // An item without grades has no % cells, so its format is recognised by the suffix it shares with the others.
         let otherFormats = Self.otherFormats.union(percentages.compactMap { Self.split($0.title).format })
         var firstTitles: [String: String] = [:]
         for column in columns {

@@ -1,15 +1,18 @@
 package import Classroom
 import DataFiles
 import Foundation
+import LabShell
 import LabViews
 package import SystemIO
 
 extension Roster {
-    /// For a roster that a server stores, and reads for its pages.
+    /// The size limit for a roster that a server stores and reads for its pages.
     package static let maxBytes = 4 << 20
-    /// For a file on the command line.
+    /// The size limit for a file given on the command line.
     static let maxFileBytes = 32 << 20
     package static let maxEntries = 50_000
+    /// Longer cells are truncated. With a wrong separator, a whole line is one cell.
+    static let maxCellBytes = 4 << 10
 
     /// Moodle offers all four.
     static let separators: [UInt8] = Array(",;\t:".utf8)
@@ -26,7 +29,7 @@ extension Roster {
         try self.init(bytes: Array(data ?? Data()), name: path, maxBytes: Self.maxFileBytes)
     }
 
-    /// - Parameter name: What errors call the file.
+    /// - Parameter name: The file's name in error messages.
     package init(bytes: [UInt8], name: String, maxBytes: Int = Roster.maxBytes) throws(PlainError) {
         guard bytes.count <= maxBytes else {
             throw PlainError("\(name) is larger than \(maxBytes >> 20) MiB. Export fewer people or assignments.")
@@ -98,7 +101,7 @@ extension Roster {
     private static func rows(of table: inout CSVTable, limit: Int) throws(CSVTable.Failure) -> [[String]] {
         var rows: [[String]] = []
         while rows.count < limit, let cells = try table.nextRow() {
-            var row = cells.map(trimmed)
+            var row = cells.map { trimmed($0.abridged(maxBytes: maxCellBytes)) }
             while row.last?.isEmpty == true { row.removeLast() }
             if !row.isEmpty { rows.append(row) }
         }
@@ -120,7 +123,7 @@ extension Roster {
         )
     }
 
-    /// Of rows that repeat a person or the header, only the first is used.
+    /// Skips rows that repeat the header or an earlier person.
     private static func entries(of rows: [[String]], _ header: RosterHeader) -> [Entry] {
         var entries: [Entry] = []
         var seen: Set<[String]> = []

@@ -101,5 +101,5 @@ package struct Roster: Sendable {
 
     package func entry(key: String) -> Entry? { position(ofKey: key).map { entries[$0] } }
 
-    func position(ofKey key: String) -> Int? { positions[key] }
+    package func position(ofKey key: String) -> Int? { positions[key] }
 }

@@ -9,16 +9,16 @@ struct RosterHeader {
     /// How many rows may stand above the header, or between it and the first person.
     static let maxLeadingRows = 20
 
-    /// Its position among the rows.
+    /// The index of the header row.
     let row: Int
     let titles: [String]
     private(set) var names: [Int] = []
-    /// The most stable first: Canvas's ID, or else the e-mail address.
+    /// The identifier columns, most stable first: Canvas's ID, or else the e-mail address.
     private(set) var identifiers: [Int] = []
     /// Columns such as "Department", which neither identify people nor hold grades.
     private(set) var profile: [Int] = []
     private let meanings: [ColumnTitle?]
-    /// In the order and spelling in which Canvas imports them.
+    /// Canvas's identity columns, in the order and spelling in which it imports them.
     private let canvasColumns: [Roster.Column]
 
     var platform: Roster.Platform { canvasColumns.count > 2 ? .canvas : .moodle }
