@@ -1,7 +1,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
-.PHONY: run serve demo build dev package install uninstall setup setup-integration build-tests lint test test-integration \
-	test-all record record-release screenshots format clean
+.PHONY: run serve demo build dev package wheel release install uninstall setup setup-integration build-tests lint \
+	test test-integration test-all record record-release screenshots format clean
 
 # Start the first lab at a terminal. Without a terminal, play the SCALE-OUT labs and show each verdict.
 run: build
@@ -9,7 +9,7 @@ run: build
 
 # Open the labs in a browser.
 serve: build
-	@exec .build/release/shardlab serve
+	@exec .build/release/shardlab serve --open
 
 demo: build
 	@data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
@@ -46,9 +46,20 @@ package: build
 	@.ci/package/debian $(PROGRAM) .
 	@.ci/package/archive $(PROGRAM) .
 
+# Write a wheel with the program and its pytest plugin into this folder.
+wheel: build
+	@.ci/setup package
+	@.ci/package/wheel $(PROGRAM) .
+
+# Write the wheel, the package and the archive of a tagged commit into .build/dist.
+release: build
+	@.ci/setup package
+	@rm -rf .build/dist
+	@.ci/package/release $(PROGRAM) .build/dist
+
 # The installation prefix. DESTDIR is prepended to it, and is only set by packagers.
 PREFIX ?= /usr/local
-INSTALLED := bin/shardlab share/doc/shardlab share/man/man1/shardlab.1.gz \
+INSTALLED := bin/shardlab bin/shardlab-admin share/doc/shardlab share/man/man1/shardlab.1.gz \
 	share/bash-completion/completions/shardlab share/zsh/site-functions/_shardlab \
 	share/fish/vendor_completions.d/shardlab.fish
 
@@ -84,6 +95,7 @@ test-integration: setup-integration build-tests
 	@.ci/test integration $(SELECTION)
 
 test-all: setup-integration build-tests
+	@.ci/setup all
 	@.ci/test all $(SELECTION)
 
 record: build-tests
@@ -104,4 +116,4 @@ format:
 	swift format --in-place --recursive --parallel Package.swift Sources Tests
 
 clean:
-	rm -rf .build shardlab_*.deb shardlab-*.tar.gz
+	rm -rf .build shardlab_*.deb shardlab-*.tar.gz shardlab-*.whl

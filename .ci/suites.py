@@ -41,7 +41,8 @@ def seeded(name: str, variable: str, default: int, *command: str) -> Suite:
 def lint() -> list[Suite]:
     return [
         Suite("swift-format", "swift format lint --strict --recursive --parallel Package.swift Sources Tests".split()),
-        Suite("ruff", ["ruff", "check", "--no-cache", ".ci", "Tests", *scripts("python3")]),
+        Suite("ruff", ["ruff", "check", "--no-cache", ".ci", "Sources/Python", "Tests", *scripts("python3")]),
+        Suite("mypy", "mypy --strict --python-version 3.10 --cache-dir .build/mypy Sources/Python/shardlab".split()),
         Suite("shellcheck", ["shellcheck", *scripts("sh")]),
         Suite("oxlint", ["oxlint", "--deny-warnings", "Sources", "Tests"]),
     ]
@@ -67,17 +68,17 @@ def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
 
 def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
-    folders = ["/wire", "/durability", "/editors", "/release", "/manual"]
+    folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual"]
     return [*swift_and_labs(), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
 def integration() -> list[Suite]:
-    folders = "browser conformance stores lti wire servers package durability editors release".split()
+    folders = "browser conformance stores lti wire servers package wheel durability editors release".split()
     return [*(pytest(name, f"/{name}", "-m", "not quick") for name in folders), *simulation(2, 300, 40, 400)]
 
 
 def everything() -> list[Suite]:
-    folders = "stores lti wire servers package durability editors release manual".split()
+    folders = "stores lti wire servers package wheel durability editors release manual".split()
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
@@ -86,6 +87,7 @@ def everything() -> list[Suite]:
         pytest("mongodb-generated", "/conformance/mongodb", "--all", "-k", "generated"),
         pytest("mongodb-scenarios", "/conformance/mongodb", "--all", "-k", "not generated"),
         *(pytest(f"pymongo-{part}", "/conformance/pymongo", "--all", "-k", f"part{part}") for part in (1, 2, 3)),
+        pytest("applications", "/conformance/applications", "--all"),
         pytest("drivers", "/conformance/drivers", "--all"),
         *simulation(20, 2000, 500, 2000),
         *lint(),

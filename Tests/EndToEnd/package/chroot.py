@@ -22,12 +22,15 @@ class Chroot:
     def __init__(self, path: Path):
         self.path, self.user, self.folder = path, "0", "/home"
         self.environment = {"HOME": "/home", "PATH": PATH, "LC_ALL": "C.UTF-8"}
+        # Folders of this machine that are mounted read-only, by their path in the chroot.
+        self.shared: dict[str, Path] = {}
         for name in ["proc", "dev", "tmp", "home"]:
             (path / name).mkdir(exist_ok=True)
 
     def command(self, *words: str, writable: list[str] | None = None, **variables: str) -> list[str]:
         """With `writable`, all other folders are read-only."""
         mounts = [MOUNTS]
+        mounts += [f'mount --bind -o ro "{source}" "$0{target}"' for target, source in self.shared.items()]
         if writable is not None:
             mounts += [f'mount --bind "$0{folder}" "$0{folder}"' for folder in writable]
             mounts += ['mount --rbind "$0" "$0"', 'mount -o remount,bind,ro "$0"']

@@ -2,6 +2,7 @@ import os
 from pathlib import Path
 
 import pytest
+from support.paths import ROOT
 from support.tools import require
 
 from .chroot import Chroot, require_mount_namespaces
@@ -32,6 +33,22 @@ def archive(program_path, tmp_path_factory):
 def installed(package, tmp_path_factory):
     """An empty root with the package and the libraries that it depends on."""
     return Root.with_package(tmp_path_factory.mktemp("installed") / "root", package)
+
+
+@pytest.fixture
+def clone(tmp_path):
+    """The last commit, without tags."""
+    output("git", "clone", "--depth=1", "--no-tags", ROOT.as_uri(), tmp_path / "clone")
+    return tmp_path / "clone"
+
+
+@pytest.fixture
+def built_clone(clone, program_path):
+    """Its build folder links to the program under test."""
+    (clone / ".build").mkdir()
+    (clone / ".build/release").symlink_to(program_path.parent)
+    (clone / ".build/checkouts").symlink_to(program_path.parents[1] / "checkouts")
+    return clone
 
 
 @pytest.fixture(scope="session")

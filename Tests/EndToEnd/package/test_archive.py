@@ -10,9 +10,9 @@ from support.program import free_port
 
 from .chroot import Chroot, require_mount_namespaces
 from .root import Root
-from .using import SCRIPTS, output, serving, solve_and_verify_a_lab, use_server
+from .using import PACK, SCRIPTS, output, serving, solve_and_verify_a_lab, use_server
 
-PACK = ROOT / "Tests/Apps/CommandLineTests/Packs/format-1.labs"
+SYSTEM_PACKAGES = ["libc6", "libgcc-s1", "libstdc++6"]
 
 
 def unpack(archive, folder):
@@ -21,24 +21,22 @@ def unpack(archive, folder):
     return folder
 
 
-def test_includes_every_library_except_glibc(archive, tmp_path):
+def test_includes_every_library_except_glibc_and_the_cpp_runtime(archive, tmp_path):
     folder = unpack(archive, tmp_path / "shardlab")
     files = [folder / "bin/shardlab", *(folder / "lib/shardlab").iterdir()]
     headers = output("objdump", "--private-headers", *files)
-    glibc = {Path(path).name for path in output("dpkg-query", "--listfiles", "libc6").split()}
+    system = {Path(path).name for path in output("dpkg-query", "--listfiles", *SYSTEM_PACKAGES).split()}
     included = {file.name for file in files}
     loaded = {Path(path).name for path in output(SCRIPTS / "loaded-libraries").split()[1::2]}
-    assert {*re.findall(r"NEEDED +(\S+)", headers), *loaded} - glibc <= included
-    assert not included & glibc
+    assert {*re.findall(r"NEEDED +(\S+)", headers), *loaded} - system <= included
+    assert not included & system
     minor = max(map(int, re.findall(r"GLIBC_2\.(\d+)", headers)))
     assert f"glibc 2.{minor} or later" in (ROOT / "Docs/operate/Installing.md").read_text()
 
 
-def test_works_with_only_glibc(archive, postgres, tmp_path):
+def test_works_with_only_glibc_and_the_cpp_runtime(archive, postgres, tmp_path):
     require_mount_namespaces()
-    root = Root(tmp_path / "root", "libc6")
-    for library in root.path.rglob("libgcc_s.*"):
-        library.unlink()
+    root = Root(tmp_path / "root", ",".join(SYSTEM_PACKAGES))
     install_and_use(archive, Chroot(root.path), postgres.new_database())
 
 

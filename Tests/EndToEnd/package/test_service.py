@@ -27,6 +27,10 @@ def test_systemd_finds_no_problems_in_the_unit(installed):
     assert "shardlab.service:" not in result.stderr
 
 
+def test_systemd_does_not_end_a_long_migration(installed):
+    assert assignments(installed.path / UNIT)["TimeoutStartSec"] == "infinity"
+
+
 def test_only_root_can_read_the_settings(installed):
     assert (installed.path / SETTINGS).stat().st_mode & 0o077 == 0
 

@@ -11,6 +11,7 @@ from support.visitor import NoResponse, Visitor
 from support.waiting import TIMEOUT, eventually
 
 SCRIPTS = ROOT / ".ci/package"
+PACK = ROOT / "Tests/Apps/CommandLineTests/Packs/format-1.labs"
 LAB = "scale-out/overview"
 SOLVE = ":next\n".join([":solution run\n:check\n"] * 3)
 # Some commands download and install Debian packages.

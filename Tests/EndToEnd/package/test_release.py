@@ -1,0 +1,75 @@
+"""What goes into a release, and the workflow that builds it."""
+
+import os
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+from support.paths import ROOT
+from support.tools import require
+
+from .using import SCRIPTS, output, run
+
+WORKFLOW = ROOT / ".github/workflows/release.yml"
+
+
+@pytest.fixture(scope="module")
+def linked(program_path):
+    return {Path(path).name for path in output(SCRIPTS / "linked-packages", program_path).splitlines()}
+
+
+def test_every_linked_package_has_an_exact_version(linked):
+    manifest = (ROOT / "Package.swift").read_text()
+    assert set(re.findall(r'\.package\(url: ".*/(.+?)(?:\.git)?", exact: ', manifest)) == linked
+
+
+def test_copyright_has_the_notices_of_the_linked_code(installed, linked):
+    text = (installed.path / "usr/share/doc/shardlab/copyright").read_text()
+    sections = dict(re.findall(r"^The program contains (.+?):\n(.*?)(?=^The program contains|\Z)", text, re.M | re.S))
+    assert {name for name in sections if " " not in name} == linked
+    for name, notice in [
+        ("Swift's standard library", "Runtime Library Exception"), ("ICU", "UNICODE LICENSE"),
+        ("LibYAML", "Kirill Simonov"), ("CNIOLLHTTP", "Fedor Indutny"), ("hummingbird", "The Hummingbird Project"),
+        ("tables of case folding", "Unicode, Inc."), ("a table of time zones", "public domain"),
+    ]:
+        assert any(title.startswith(name) and notice in body for title, body in sections.items()), name
+
+
+def test_workflow_passes_actionlint():
+    output(require("actionlint"), "-shellcheck", require("shellcheck"), WORKFLOW)
+
+
+@pytest.fixture
+def version(program_path):
+    return output(program_path, "--version").strip()
+
+
+def test_release_needs_its_tag_and_a_clean_checkout(clone, program_path, version, tmp_path):
+    def refusal():
+        result = run(clone / ".ci/package/release", program_path, tmp_path / "dist")
+        assert result.returncode == 1 and not (tmp_path / "dist").exists()
+        return result.stderr
+
+    output("git", "tag", "0.0.1", cwd=clone)
+    assert f"does not have the tag {version}" in refusal()
+    output("git", "tag", version, cwd=clone)
+    (clone / "README.md").write_text("")
+    assert "uncommitted changes" in refusal()
+
+
+@pytest.mark.full
+@pytest.mark.timeout(1200)
+def test_the_workflows_steps_write_a_release(built_clone, version):
+    output("git", "tag", version, cwd=built_clone)
+    steps = yaml.safe_load(WORKFLOW.read_text())["jobs"]["build"]["steps"]
+    for command in [step["run"] for step in steps if "run" in step]:
+        script = command.replace("make ", "make --assume-old=build ")
+        environment = os.environ | {"GITHUB_WORKSPACE": str(built_clone), "HOME": str(built_clone.parent)}
+        output("sh", "-c", script, cwd=built_clone, env=environment)
+
+    folder = built_clone / steps[-1]["with"]["path"]
+    checked = output("sha256sum", "--check", "SHA256SUMS", cwd=folder)
+    number = re.escape(version)
+    for name in [rf"-{number}-py3-none-\w+\.whl", rf"_{number}_\w+\.deb", rf"-{number}-linux-\w+\.tar\.gz"]:
+        assert re.search(rf"^shardlab{name}: OK$", checked, re.M)

@@ -1,0 +1,1 @@
+"""The wheel and its pytest plugin."""
