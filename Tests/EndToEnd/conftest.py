@@ -21,6 +21,8 @@ def pytest_addoption(parser):
     parser.addoption("--seed", type=int, default=1, help="the seed of samples and random choices (default: 1)")
     parser.addoption("--program", type=Path, default=BUILD / "shardlab", help="the shardlab to test")
     parser.addoption("--screenshots", type=Path, help="the folder in which browser tests save screenshots")
+    parser.addoption("--lab", action="append", help="a lab whose cards to test, instead of a sample")
+    parser.addoption("--lab-folder", type=Path, help="test the cards of the labs in this folder")
 
 
 def pytest_configure(config):

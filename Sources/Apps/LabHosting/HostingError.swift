@@ -6,7 +6,7 @@ package enum HostingError: Error, Sendable {
     case stale(LiveAttempt)
     /// The page shows a copy of the sandbox that no longer exists.
     case noCopy(LiveAttempt)
-    /// The input would count, so it cannot be used on a copy of the sandbox.
+    /// The input counts towards the attempt, as a check or a hint does, so it cannot be used on a copy of the sandbox.
     case notOnCopy
     /// Too many inputs are waiting for this attempt.
     case busy
@@ -14,7 +14,7 @@ package enum HostingError: Error, Sendable {
     case stopped
     /// The computation does not fit into the server's memory, even on its own.
     case outOfMemory
-    /// The computation has exceeded the limit of CPU time.
+    /// The computation has exceeded the CPU time limit.
     case timedOut
     /// The input is too long, or the journal is full.
     case refused(String)

@@ -23,7 +23,7 @@ package final class LabHost: Sendable {
     package let store: ProgressStore
     package let source: Source
     /// For short jobs, such as rendering a page or looking something up.
-    package let pages = FairPool()
+    package let pages: FairPool
     /// For inputs and replays, which can take seconds.
     let computations: Computations
     let cache = AttemptCache()
@@ -35,7 +35,7 @@ package final class LabHost: Sendable {
     /// Whether opening a lab may add its learner to the store. If not, a deleted learner stays deleted.
     let addsLearners: Bool
 
-    /// - Parameter whenStuck: called if a computation cannot be stopped.
+    /// - Parameter whenStuck: called if a computation cannot be stopped, or a page exceeds the same CPU limit.
     package init(
         store: ProgressStore, source: Source, addsLearners: Bool = true, inputs: FairPool = FairPool(),
         memory: MemoryBudget = MemoryBudget(), whenStuck: @escaping @Sendable () -> Void = {}
@@ -43,6 +43,7 @@ package final class LabHost: Sendable {
         self.store = store
         self.source = source
         self.addsLearners = addsLearners
+        pages = FairPool(cpuLimit: (Computations.maxCPUMinutes * 60, whenStuck))
         computations = Computations(pool: inputs, cache: cache, memory: memory, whenStuck: whenStuck)
         lines = BatchWriter { lines in Result { () throws(ProgressError) in try store.append(lines) } }
         scratch = BatchWriter { changes in

@@ -81,12 +81,12 @@ struct ShardLab: ParsableCommand {
         return ExitStatus(error.kind)
     }
 
-    /// The argument parser can neither put a section last nor name one without the word "subcommands".
+    /// Post-processes the help, because the parser can neither put a section last nor name one without "subcommands".
     private static func overview(from help: String) -> String {
         help.replacing(" SUBCOMMANDS:\n", with: ":\n") + "\n\n" + examples
     }
 
-    /// Help and version texts are answers; every other error of the argument parser is a usage error.
+    /// Help and version texts exit successfully. Other errors of the argument parser are usage errors.
     private static func report(_ error: any Error) -> ExitStatus {
         let text = fullMessage(for: error)
         if exitCode(for: error) == .success {

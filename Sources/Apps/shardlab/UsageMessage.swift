@@ -1,4 +1,4 @@
-/// Rewords the argument parser's errors in the form of all others.
+/// Rewords the argument parser's errors in the style of all other errors.
 enum UsageMessage {
     /// The first line of the parser's text without `Error: `, and where to find help.
     static func rendered(_ text: String) -> String {

@@ -15,7 +15,9 @@ static const struct page_file files[] = {
         #embed "styles/prose.css" suffix(,)
         #embed "styles/images.css" suffix(,)
         #embed "styles/step.css" suffix(,)
+        #embed "styles/cards.css" suffix(,)
         #embed "styles/tasks.css" suffix(,)
+        #embed "styles/tries.css" suffix(,)
         #embed "styles/shell.css" suffix(,)
         #embed "styles/charts.css" suffix(,)
         #embed "styles/stage.css" suffix(,)
@@ -42,7 +44,12 @@ static const struct page_file files[] = {
         #embed "styles/images.css" suffix(,)
         #embed "styles/charts.css" suffix(,)
         #embed "styles/handout.css" suffix(,)
+        #embed "styles/summary.css" suffix(,)
         #embed "styles/handout-print.css" suffix(,)
+    0}},
+    {"summary.css", CSS, (text){
+        #embed "styles/summary.css" suffix(,)
+        #embed "styles/cheat-sheet.css" suffix(,)
     0}},
     {"lab-picker.css", CSS, (text){
         #embed "styles/lab-picker.css" suffix(, 0)
@@ -55,6 +62,12 @@ static const struct page_file files[] = {
     }},
     {"icon.svg", "image/svg+xml", (text){
         #embed "icon.svg" suffix(, 0)
+    }},
+    {"card-order.js", JS, (text){
+        #embed "scripts/card-order.js" suffix(, 0)
+    }},
+    {"cards.js", JS, (text){
+        #embed "scripts/cards.js" suffix(, 0)
     }},
     {"class.js", JS, (text){
         #embed "scripts/class.js" suffix(, 0)
@@ -101,9 +114,6 @@ static const struct page_file files[] = {
     {"menu.js", JS, (text){
         #embed "scripts/menu.js" suffix(, 0)
     }},
-    {"more-text.js", JS, (text){
-        #embed "scripts/more-text.js" suffix(, 0)
-    }},
     {"morph.js", JS, (text){
         #embed "scripts/morph.js" suffix(, 0)
     }},
@@ -134,11 +144,17 @@ static const struct page_file files[] = {
     {"replays.js", JS, (text){
         #embed "scripts/replays.js" suffix(, 0)
     }},
+    {"scene-layout.js", JS, (text){
+        #embed "scripts/scene-layout.js" suffix(, 0)
+    }},
     {"shortcuts.js", JS, (text){
         #embed "scripts/shortcuts.js" suffix(, 0)
     }},
     {"site.js", JS, (text){
         #embed "scripts/site.js" suffix(, 0)
+    }},
+    {"spotlight.js", JS, (text){
+        #embed "scripts/spotlight.js" suffix(, 0)
     }},
     {"stage.js", JS, (text){
         #embed "scripts/stage.js" suffix(, 0)
@@ -148,6 +164,12 @@ static const struct page_file files[] = {
     }},
     {"suggestions.js", JS, (text){
         #embed "scripts/suggestions.js" suffix(, 0)
+    }},
+    {"tasks.js", JS, (text){
+        #embed "scripts/tasks.js" suffix(, 0)
+    }},
+    {"tries.js", JS, (text){
+        #embed "scripts/tries.js" suffix(, 0)
     }},
     {"tween.js", JS, (text){
         #embed "scripts/tween.js" suffix(, 0)

@@ -17,7 +17,8 @@
     F(PQfinish) F(PQsetNoticeProcessor) F(PQparameterStatus) F(PQsetnonblocking) F(PQsocket) F(PQenterPipelineMode) \
     F(PQsendPrepare) F(PQsendQueryPrepared) F(PQsendQueryParams) F(PQpipelineSync) F(PQflush) F(PQconsumeInput) \
     F(PQisBusy) F(PQgetResult) F(PQresultStatus) F(PQresultErrorField) F(PQclear) F(PQntuples) F(PQnfields) \
-    F(PQfname) F(PQftype) F(PQgetisnull) F(PQgetvalue) F(PQgetlength) F(PQcmdTuples)
+    F(PQfname) F(PQftype) F(PQgetisnull) F(PQgetvalue) F(PQgetlength) F(PQcmdTuples) F(PQbackendPID) \
+    F(PQhost) F(PQhostaddr) F(PQport) F(PQconnectionNeedsPassword)
 
 typedef struct {
 #define F(name) __typeof__(name) *name;

@@ -13,23 +13,23 @@ package final class ChildProcess: Sendable {
 
     package enum Ending: Sendable, Equatable {
         case exited(code: Int32)
-        /// By a signal from outside, for example during a shutdown, which says nothing about its work.
+        /// Killed by an external signal, for example during a shutdown. This does not mean that its work was at fault.
         case killed
-        /// By `kill(forMemory: true)`.
+        /// Killed by `kill(forMemory: true)`.
         case outOfMemory
-        /// At its limit of CPU time.
+        /// It reached its CPU time limit.
         case outOfTime
         case crashed(signal: Int32)
     }
 
     private struct State {
-        /// Its id may belong to another process from then on.
+        /// Once the process is reaped, its id may be reused by another process.
         var isReaped = false
         var isOutOfMemory = false
     }
 
     package let id: Int32
-    /// This process's end. The caller closes it.
+    /// The parent's end of the socket pair. The caller closes it.
     package let socket: Int32
     private let state = Mutex(State())
 
@@ -44,7 +44,7 @@ package final class ChildProcess: Sendable {
         defer { posix_spawn_file_actions_destroy(&actions) }
         var attributes = Self.attributes(kind)
         defer { posix_spawnattr_destroy(&attributes) }
-        // The caller reports a crash. A backtrace would take seconds, in which other requests wait.
+        // Backtraces are off: the caller reports a crash, and other requests would wait seconds for the backtrace.
         let all = ProcessInfo.processInfo.environment.merging(environment) { $1 }
             .merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
         let words: [UnsafeMutablePointer<CChar>?] = (["shardlab"] + arguments).map { strdup($0) }
@@ -100,7 +100,7 @@ package final class ChildProcess: Sendable {
     private static func attributes(_ kind: Kind) -> posix_spawnattr_t {
         var defaults = sigset_t()
         sigfillset(&defaults)
-        // Under nohup, the children must survive the terminal too.
+        // Keep SIGHUP ignored under nohup, so that children also survive when the terminal closes.
         sigdelset(&defaults, SIGHUP)
         var blocked = sigset_t()
         sigemptyset(&blocked)

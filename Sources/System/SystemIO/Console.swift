@@ -10,7 +10,8 @@ package enum Console {
     /// Keeps a file that is opened later from taking the place of a closed standard input, output or error.
     package static func reserveClosedDescriptors() {
         for descriptor in STDIN_FILENO...STDERR_FILENO where fcntl(descriptor, F_GETFD) == -1 {
-            // The lowest free number is given out, so that this is `descriptor`. Writing to it fails.
+            // `open` returns the lowest free number, which is `descriptor`. It is read-only, so writes to it still
+            // fail.
             _ = open("/dev/null", O_RDONLY)
         }
     }

@@ -1,8 +1,8 @@
-// The compiler takes `stat` for a part of whichever C module was built with its header first.
+// The compiler treats `stat` as part of whichever C module was built with its header first.
 package import CDispatch
 import Foundation
 
-/// What the system knows of a file.
+/// A file's metadata, from `stat`.
 package struct FileFacts: Equatable {
     package enum Kind {
         case file
@@ -18,7 +18,7 @@ package struct FileFacts: Equatable {
     let permissions: mode_t
     private let device: dev_t
     private let inode: ino_t
-    /// Changes when the file is saved, also by editors that put a new file in the place of the old one.
+    /// Changes when the file is saved, including by editors that replace the file.
     private let stamp: [Int64]
 
     /// Nil if there is no such file. A link is followed, unless `isLink` asks for the link itself.

@@ -1,4 +1,4 @@
-/// Detects that files are saved, also by editors that put a new file in the place of the old one.
+/// Detects when files are saved, including by editors that replace the file.
 package struct FileWatch {
     private var known: [String: FileFacts]
     /// A change that may not be complete yet.
@@ -8,9 +8,9 @@ package struct FileWatch {
         known = Self.stamps(paths)
     }
 
-    /// True once after each change, as soon as two polls find the same files.
+    /// Returns true once per change, as soon as two consecutive polls agree.
     ///
-    /// A file that has gone is no change: an editor may be about to write it again.
+    /// A missing file does not count as a change, because an editor may be about to write it again.
     package mutating func hasChange(_ paths: [String]) -> Bool {
         let present = known.merging(Self.stamps(paths)) { $1 }
         guard present != known else {

@@ -15,7 +15,7 @@ package enum JSON: Sendable, Hashable {
         self = value
     }
 
-    /// With sorted keys.
+    /// The value encoded as JSON, with sorted keys.
     package var data: Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

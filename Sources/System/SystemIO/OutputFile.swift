@@ -1,18 +1,18 @@
 package import Foundation
 
-/// A file that the caller of a command names to receive text.
+/// Writes text to a path that the user has specified.
 ///
-/// A file that exists keeps its mode, owner and links, and a pipe or device receives the text as from any other program.
-/// Where possible the text appears as a whole or not at all.
+/// An existing file keeps its mode, owner and links, and a pipe or device is written to directly.
+/// The write is atomic where possible.
 package enum OutputFile {
-    /// A file name made of what users wrote: its letters and digits, with hyphens between them.
+    /// A safe file name from user input: its runs of letters and digits, in lower case, joined by hyphens.
     package static func name(of words: [String]) -> String {
         words.joined(separator: "-").lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-")
     }
 
     package static func write(_ text: String, to path: String) throws(POSIXError) {
         guard let facts = FileFacts(path) else {
-            // A link to nothing creates what it names.
+            // Writing through a dangling symlink creates its target.
             if FileFacts(path, isLink: true) != nil { return try overwrite(path, with: text) }
             return try replace(path, with: text, like: nil)
         }
@@ -33,7 +33,7 @@ package enum OutputFile {
         try put(text, into: try opened(path, O_WRONLY | O_CREAT | O_TRUNC))
     }
 
-    /// Writes a new file beside the old one, which then takes its name.
+    /// Writes a temporary file next to the old one, and renames it over the old one.
     private static func replace(_ path: String, with text: String, like old: FileFacts?) throws(POSIXError) {
         let new = "\(path).\(getpid()).part"
         let descriptor = try opened(new, O_WRONLY | O_CREAT | O_EXCL)

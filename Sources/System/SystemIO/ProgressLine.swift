@@ -2,12 +2,12 @@ import Foundation
 
 /// Shows a progress line if something takes longer than a second, and removes it at the end.
 package enum ProgressLine {
-    /// Runs `body`; another thread draws while it has not returned.
+    /// Runs `body`, while another thread draws the line.
     package static func during<T>(_ what: String, isShown: Bool, _ body: () throws -> T) rethrows -> T {
         try during({ what }, isShown: isShown, body)
     }
 
-    /// `what` is asked for each time that the line is drawn.
+    /// `what` is called each time the line is drawn.
     package static func during<T>(
         _ what: @escaping @Sendable () -> String, isShown: Bool, _ body: () throws -> T
     ) rethrows -> T {

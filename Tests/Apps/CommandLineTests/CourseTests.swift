@@ -64,7 +64,7 @@ extension CommandLineTests {
                 rows.prefix(9) == [
                     "The Second First? (your course wholesale)", "lab sample/second", "Two Shops (your course shops)",
                     "lab sample/shop", "lab sample/second", "Your other labs", "lab sample/alone",
-                    "Scale a cluster under load (course scale-out)", "lab scale-out/overview",
+                    "Learn sharding (course sharding)", "lab scale-out/overview",
                 ])
             #expect(rows.last == "Start with: shardlab run sample/second")
             let json = try shardlab("list", "--json").output

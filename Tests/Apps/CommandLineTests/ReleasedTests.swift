@@ -218,13 +218,14 @@ extension CommandLineTests {
                 ), "\(verify.output)")
         }
 
-        @Test("Once opened, its file has the tables of a new one", arguments: versions)
+        @Test("Once changed, its file has the tables of a new one", arguments: versions)
         func tables(version: String) throws {
             let shardlab = try shardlab(version)
             let listed = try shardlab("learners", "list").output
             for row in try recorded("progress.json", of: version) {
                 #expect(listed.contains(try #require(row["learner"] as? String)))
             }
+            #expect(try shardlab("learners", "link", "--instructor").error.contains("Migrated the store"))
             #expect(try shardlab("run", "scale-out/overview", "--script", "-", "--data-dir", "new").status == 0)
             let tables = try [Self.data, "new"].map { folder in
                 let file = shardlab.folder.appending(path: folder).appending(path: "progress.sqlite")

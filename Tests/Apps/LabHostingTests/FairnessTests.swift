@@ -33,6 +33,27 @@ struct FairnessTests {
         await long
     }
 
+    @Test("An owner's further jobs wait while a few long ones run")
+    func share() async {
+        let pool = FairPool(width: 1, timeSlice: .milliseconds(2))
+        let works: [LongWork] = (0..<FairPool.maxPerOwner).map { _ in LongWork() }
+        let order = Order()
+        let long = works.map { work in Task.immediate { await pool.run(for: "ann") { work.run() } } }
+        for work in works { await work.hasBegun() }
+        let further = Task.immediate { await pool.run(for: "ann") { order.note("ann") } }
+        await pool.run(for: "bob") { order.note("bob") }
+        for work in works { work.end() }
+        for task in long + [further] { await task.value }
+        #expect(order.owners == ["bob", "ann"])
+    }
+
+    @Test("A job is reported at the pool's CPU limit")
+    func cpuLimit() async {
+        let work = LongWork()
+        let end: @Sendable () -> Void = { work.end() }
+        await FairPool(cpuLimit: (seconds: 0, whenExceeded: end)).run(for: "ann") { work.run() }
+    }
+
     @Test("Pages and short commands of others are answered meanwhile")
     func attempts() async throws {
         let shop = try Shop()

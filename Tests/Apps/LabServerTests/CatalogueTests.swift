@@ -68,7 +68,7 @@ struct CatalogueTests {
         let site = try Site.withCourses()
         let picture = try await site.thumbnail("two")
         #expect(picture.headers[.contentType] == "image/svg+xml")
-        #expect(picture.body.contains("data-scene") && !picture.body.contains("<text"))
+        #expect(picture.body.contains("data-scene") && !picture.body.contains("class=\"big"))
         let style = try #require(picture.body.firstMatch(of: /(?s)<style>(.*)<\/style>/)).1
         let hash = Data(HashFunction.sha256.hash(style.utf8).bytes).base64EncodedString()
         #expect(

@@ -77,8 +77,8 @@ struct LabPageTests {
     }
 
     @Test(
-        "Only a prediction with one correct option has radio buttons",
-        arguments: [(true, false, "radio"), (true, true, "checkbox"), (false, false, "checkbox")])
+        "A question with one correct option has radio buttons",
+        arguments: [(true, false, "radio"), (true, true, "checkbox"), (false, false, "radio")])
     func options(predict: Bool, isSecondRight: Bool, type: String) async throws {
         let second = isSecondRight ? "right: true" : "why: There are two."
         let options = "predict: \(predict)\noptions:\n  - { text: Two, right: true }\n  - { text: Even, \(second) }"
@@ -89,7 +89,7 @@ struct LabPageTests {
     @Test("A task shows its quantity with a meter")
     func quantity() async throws {
         let page = try await page(after: "stock(1)")
-        #expect(page.contains("1 item in the shop; at least 2 items"))
+        #expect(page.contains("1 item in the shop (goal: at least 2 items)"))
         #expect(page.contains(#"<progress class="meter" max="100" value="50""#))
     }
 
@@ -134,7 +134,7 @@ struct LabPageTests {
 
     @Test("The status line keeps a value apart from the count of tasks")
     func status() async throws {
-        #expect(try await page(after: "0").contains(">Output: 0. Tasks: 0 of 3 done.<"))
+        #expect(try await page(after: "0").contains(">Output: 0. Tasks: 0 of 2 done. 1 question left.<"))
     }
 
     @Test("A line in the address goes into the command field, as text")

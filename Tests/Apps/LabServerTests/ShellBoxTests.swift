@@ -32,6 +32,12 @@ struct ShellBoxTests {
         #expect(try await shell(after: list.replacing("COUNT", with: "11")).contains("<summary>6 more lines<"))
     }
 
+    @Test("A reply of twenty lines is not folded")
+    func replies() async throws {
+        let fields: String = (1...18).map { "field\($0): 0" }.joined(separator: ", ")
+        #expect(try await !shell(after: "({ \(fields) })").contains("<details"))
+    }
+
     @Test("Events of different kinds are a table")
     func events() async throws {
         let shell = try await shell(after: "faults.kill('shard-01', '20s'); wait('1m')", "cluster.events()")

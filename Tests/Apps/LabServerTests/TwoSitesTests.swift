@@ -166,7 +166,7 @@ struct TwoSitesTests {
         func isLeased() throws -> Bool {
             try classes.progress.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") } == 1
         }
-        let queue = PackCheckQueue(classes: classes, checker: .script("read pack; exec sleep 600"))
+        let queue = PackCheckQueue(classes: classes, checker: .script("read pack; read forever"))
         let pack = try classes.addPack(ManagedSite.pack(), fileName: "mine.labs", to: id, taught: [id], clock: 0)
         let jobs = JobRunner(store: classes.progress) { Issue.record("\($0): \($1)") }
         jobs.submit(queue.job)

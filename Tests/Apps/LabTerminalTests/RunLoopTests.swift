@@ -133,7 +133,7 @@ struct RunLoopTests {
     func failedCheck() throws {
         let transcript = try present(":check")
         #expect(transcript.lines[0].hasPrefix("[ ] An item"))
-        #expect(transcript.lines[0].hasSuffix(" 0 items in the shop; at least 1 item"))
+        #expect(transcript.lines[0].hasSuffix(" 0 items in the shop (goal: at least 1 item)"))
         #expect(transcript.lines[1] == "    There is no item.")
         #expect(transcript.json.joined().contains(#""quantity":{"atLeast":1,"#))
         #expect(try play(":check").transcript.lines.prefix(2) == ["[ ] An item", "    There is no item."])
@@ -143,7 +143,7 @@ struct RunLoopTests {
     func stepPage() throws {
         let transcript = try present(":text given\n:answer 8\n:text")
         let page = transcript.page.joined(separator: "\n")
-        #expect(page.contains("[ ] An item (3): 0 items in the shop; at least 1 item\n"))
+        #expect(page.contains("[ ] An item (3): 0 items in the shop (goal: at least 1 item)\n"))
         #expect(page.contains(":answer VALUE (a wrong answer costs 1 point)"))
         #expect(page.contains("size() counts the items.") && !page.contains("const size"))
         #expect(!page.contains("There is no item."))
@@ -154,7 +154,7 @@ struct RunLoopTests {
     @Test(":scene describes the step's scene, or another one")
     func scene() throws {
         let text = try present(":scene").lines.joined(separator: "\n")
-        #expect(text.contains("shard-01") && text.contains("0 items in the shop; at least 1 item"))
+        #expect(text.contains("shard-01") && text.contains("0 items in the shop (goal: at least 1 item)"))
         #expect(try present(":scene replicas").lines.joined().contains(":scene shards"))
         #expect(try play(":scene nope").result == .failedInput)
     }

@@ -59,7 +59,7 @@ def test_closing_views(browser, site, program, tmp_path):
     assert verified_points(program, download(person, "Download submission", tmp_path)) == [points], (
         "The lab's submission has a different score."
     )
-    assert "scale-out/setup" in link(person, "Next lab").get_attribute("href"), "The next lab is not offered."
+    assert link(person, "Next lab").get_attribute("href") == "/labs/mongodb/shard-keys?course=sharding"
     assert_accessible(person, "The closing view")
     person.open("/courses/scale-out")
     assert verified_points(program, download(person, "Download submissions", tmp_path)) == [points], (

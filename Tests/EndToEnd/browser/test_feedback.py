@@ -83,7 +83,7 @@ def test_output_and_failed_condition(person):
     task = person.page.locator("#task-check-1")
     assert (
         task.locator(".quantity").inner_text().strip()
-        == "0 files; at most 1. No file is stored yet."
+        == "0 files (goal: at most 1). No file is stored yet."
     )
     person.press("Check")
     assert task.inner_text().count("No file is stored yet.") == 1

@@ -110,9 +110,6 @@ def test_on_a_phone(browser, site):
     )
     picture = person.page.locator("#scene > svg")
     assert picture.bounding_box()["width"] <= PHONE["width"], "The scene is cut off."
-    person.page.get_by_text("Zoom").tap()
-    assert picture.bounding_box()["width"] > 2 * PHONE["width"], "Zoom does not enlarge the scene."
-    person.page.get_by_text("Zoom").tap()
     person.press("Run line 2")
     answer = person.page.locator("#line-2").get_by_text("Load is running")
     for name, part in (("scene", scene), ("main button", person.button("Check")), ("answer", answer)):

@@ -71,6 +71,7 @@ def test_menu(browser, site):
     person.page.keyboard.press("Enter")
     assert person.field("Command").input_value() == code, "The command is not in the command field."
     assert person.answers == [], "The command has run without being confirmed."
+    assert not person.faults
 
 
 def test_without_scripts(browser, site):

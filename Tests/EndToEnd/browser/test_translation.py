@@ -25,7 +25,7 @@ def test_translated(browser, site):
     answers = person.answers
     page.evaluate(TRANSLATE)
     assert person.answers == answers, f"The shell was translated: {person.answers}"
-    text = page.locator("#text > .prose > p").all_inner_texts()
+    text = page.locator("#text .card-body > .prose > p").all_inner_texts()
     assert "xxx" in text[0], "The text was not translated."
 
     page.keyboard.press("Alt+h")
@@ -33,5 +33,5 @@ def test_translated(browser, site):
     page.locator("#command").fill("1 + 1")
     page.keyboard.press("Enter")
     person.wait()
-    assert page.locator("#text > .prose > p").all_inner_texts() == text, "An input brings back the English text."
+    assert page.locator("#text .card-body > .prose > p").all_inner_texts() == text, "An input brings back the English text."
     assert page.locator("#task-check-1 .title").inner_text().startswith("xxx"), "An unchanged task is English again."

@@ -51,18 +51,18 @@ class TouchPlayer(Player):
 
 def test_with_keyboard(browser, site, program):
     """A learner can finish a lab with the keyboard alone, on a wide dark screen, and submit it for its course."""
-    person = browser.person(site.address, color_scheme="dark")
+    person = browser.person(site.address, color_scheme="dark", cards=True, reduced_motion="reduce")
     person.open("/")
     person.tab_to(person.field("Name"))
     person.page.keyboard.type(LEARNER)
     person.page.keyboard.press("Enter")
     person.page.wait_for_selector(f"li a[href^='{PATH}']")
-    person.tab_to(person.page.locator(f"li a[href^='{PATH}']"))
+    person.tab_to(person.page.locator(f"li a[href^='{PATH}']").first)
     person.page.keyboard.press("Enter")
     person.page.wait_for_selector("#tasks")
 
     KeyboardPlayer(person).play()
-    program.output("submit", "--course", "scale-out", "--learner", LEARNER, "--data-dir", "data", "-o", "submitted/")
+    program.output("submit", "--course", "sharding", "--learner", LEARNER, "--data-dir", "data", "-o", "submitted/")
     points = verified_points(program, "submitted")
     assert points == [25], f"The course's submissions have {points} points."
 
@@ -72,7 +72,7 @@ def test_with_touch(browser, site):
     """A learner can finish a lab by touch alone, on a phone."""
     person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
     person.open("/")
-    person.page.locator(f"li a[href^='{PATH}']").tap()
+    person.page.locator(f"li a[href^='{PATH}']").first.tap()
     person.page.wait_for_selector("#tasks")
 
     TouchPlayer(person).play()

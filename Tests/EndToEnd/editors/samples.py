@@ -27,6 +27,8 @@ SAMPLES = [
         database: shop
         data: [DATA]
         prerequisites: [scale-out/overview]
+        rules: [Add shards early.]
+        commands: [{ command: sh.status(), means: Lists the shards. }]
         concepts: [{ term: Chunk, means: A range. }]
         variables: { home: { pick: [north, south] }, size: { int: [1, 9], step: 2, not: home } }
         sandbox: { shards: 2, replicas: 3, tier: M40, region: EU_WEST_2, routers: 1, auth: false }
@@ -61,9 +63,19 @@ SAMPLES = [
           scene: shards, parts: [north], showGoal: true, data: [DATA] }
         """,
     ),
+    ("quiz", "{ ask: Which, predict: true, text: A, when: load.running, after: wait(1), result: A, explain: So }"),
     ("quiz", "{ ask: Which, predict: true, options: [{ text: A, right: true }, { text: B, why: Late, last: true }] }"),
     ("quiz", "{ ask: How many, answer: cluster.shards().length, within: 0.5 }"),
     ("quiz", "{ ask: Which command, text: [movePrimary] }"),
+    (
+        "controls",
+        """
+        { run: 'print("${a}", ${b}, ${c})', button: Go, settings: [
+          { name: a, label: A, choice: [{ value: x, label: X, real: { nginx: x } }, { value: z }] },
+          { name: b, label: B, slider: { min: 1, max: 9, step: 2 }, unit: s, default: 3, solution: 5 },
+          { name: c, label: C, switch: [cold, warm], real: { nginx: warm } }] }
+        """,
+    ),
     ("goal", "{ value: cluster.shards().length, better: lower }"),
     ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
     ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),

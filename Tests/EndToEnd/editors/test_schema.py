@@ -17,7 +17,11 @@ from .samples import samples, save, save_attachments
 # The rules for mistakes that a schema can express.
 RULES = {"unknown-key", "missing-key", "value", "empty-text", "variable-value", "unknown-scene", "unknown-metric"}
 # Messages of these rules that depend on other values or files, which a schema cannot check.
-BEYOND_SCHEMA = re.compile("not declared above|the lower one first|has only one value")
+BEYOND_SCHEMA = re.compile(
+    "not declared above|the lower one first|has only one value"
+    "|does not use the control|not a value of this control|whole steps above|values that all differ"
+    "|`0` is not a valid name|applies only to a prediction"
+)
 # Values of the wrong type, and strings that YAML would read as another type without quotes.
 REPLACEMENTS = [[], ["a"], {"a": "b"}, "", "word", "Two Words", "true", "3", True, 0]
 # Boundary values on both sides of each limit.
@@ -114,7 +118,7 @@ def test_schema_accepts_the_shipped_labs(validators):
         parts = [(kind, text[4 : text.index("\n---\n")])] + [block for block in blocks(text) if block[0] in validators]
         for kind, content in parts:
             # An expression may contain ": " without quotes, which is not valid YAML.
-            quoted = re.sub(r"(?m)^(answer|value|rows|atLeast|atMost): ([^'\"|>].*: .*)$", quote, content)
+            quoted = re.sub(r"(?m)^(answer|when|after|value|rows|atLeast|atMost): ([^'\"|>].*: .*)$", quote, content)
             errors = validators[kind].iter_errors(yaml.safe_load(quoted))
             assert [f"{error.json_path}: {error.message}" for error in errors] == [], f"{kind} in {path}"
 

@@ -75,6 +75,9 @@ def test_rejects_non_instructors_and_invalid_requests(world):
         client.submit(picker, do="add", lab=LAB, ticket="X" + picker.forms[0].fields["ticket"][1:]),
         "not started",
     )
-    Visitor(platform, lesson.link, course.enrol(colleague, names.LEARNER))
+    # In Moodle, a launch as a learner may be a switched role. Only the roster shows that the role is gone.
+    course.enrol(colleague, names.LEARNER)
+    lesson.instructor.press("roster")
+    lesson.instructor.wait_until_idle()
     assert_refused(world, client.submit(picker, do="add", lab=LAB), "Only an instructor")
     assert len(course.links) == 1

@@ -74,6 +74,8 @@ def test_roles(world):
     assert access(course.enrol("Assistant", names.ASSISTANT)) == [True, False]
     colleague = course.enrol("Colleague", names.INSTRUCTOR)
     assert access(colleague) == [True, True]
+    # The colleague's launch has started a fetch of the roster, which must not arrive after the change.
+    lesson.instructor.wait_until_idle()
     assert access(course.enrol(colleague, names.LEARNER)) == [False, False]
     assert_refused(
         world, Client().open(platform.launch(lesson.link, course.enrol("Outsider", names.INSTITUTION)).url), "role"

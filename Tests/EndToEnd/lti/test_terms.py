@@ -163,4 +163,8 @@ def test_exam(world, browser, screenshot):
     follow(learner, "All labs")
     assert "Grade: 8.5 of 10" in learner.text
     check(learner, "catalogue")
+    teacher.press("End class")
+    check(teacher, "ending")
+    teacher.press("End class")
+    check(teacher, "ended")
     assert problems == []

@@ -71,6 +71,22 @@ def test_progress_is_the_same(program, store, folder):
     assert_contains(program.json("progress", *store), recorded(folder, "progress.json"))
 
 
+def test_only_commands_that_write_migrate(program, store, folder, request):
+    def state():
+        if store[0] == "--data-dir":
+            return (program.folder / "data/progress.sqlite").read_bytes()
+        return request.getfixturevalue("postgres").query(store[1], "SELECT * FROM shardlab_version")
+
+    before = state()
+    for command in (["progress"], ["learners", "list"], ["lti", "list"]):
+        program.output(*command, *store)
+    program.output("verify", store[1], "--class", list(recorded(folder, "classes.json"))[1])
+    assert state() == before
+    # The latest release may have the current format.
+    if folder.name == VERSIONS[0]:
+        assert "Migrated the store" in program.run("learners", "link", "--instructor", *store).stderr
+
+
 def test_links_join_codes_and_grades_are_the_same(server, folder):
     for name in recorded(folder, "links.json").keys() - {"(administrator)"}:
         assert name in signed_in(server, folder, name).get("/account")

@@ -72,10 +72,21 @@ class Browser:
         self.people: list[Person] = []
 
     def person(
-        self, address: str | None = None, name: str | None = None, width: int = 1280, height: int = 900, **options: Any
+        self,
+        address: str | None = None,
+        name: str | None = None,
+        width: int = 1280,
+        height: int = 900,
+        cards: bool = False,
+        **options: Any,
     ) -> Person:
-        """Paths are relative to `address`. With a name, the person has joined. Options are those of `new_context`."""
+        """Paths are relative to `address`. With a name, the person has joined. Options are those of `new_context`.
+
+        Without `cards`, the person has chosen "Show all".
+        """
         context = self.chromium.new_context(viewport={"width": width, "height": height}, base_url=address, **options)
+        if not cards:
+            context.add_init_script("try { localStorage.cards ??= 'all' } catch {}")
         context.set_default_timeout(1000 * TIMEOUT)
         person = Person(context, context.new_page())
         self.people.append(person)
@@ -160,6 +171,10 @@ class Person:
         yield
         eventually(release, "the responses to the held forms")
         self.page.unroute("**/*")
+
+    @property
+    def card(self) -> Locator:
+        return self.page.locator("#text [aria-current=step]")
 
     @property
     def status(self) -> str:

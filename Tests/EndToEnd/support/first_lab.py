@@ -31,6 +31,14 @@ class Player:
     def tick(self, option: Locator) -> None:
         option.check()
 
+    def reach(self, part: Locator) -> Locator:
+        """Presses Continue until a part of the step is shown."""
+        onward = self.person.page.locator(".card-actions [data-card=continue]")
+        self.person.wait_for_scene()
+        while not part.is_visible():
+            self.press(onward)
+        return part
+
     def play(self) -> None:
         self.divide()
         self.finish(1)
@@ -54,14 +62,15 @@ class Player:
         self.choose(2, "too small to be worth a move")
 
     def add_shard(self) -> str:
-        shard = re.search(r"a third shard called (\S+)", self.person.text)[1]
-        self.choose(1, "has moved a range of keys to it")
+        shard = re.search(r"a third shard called (\S+)", self.person.page.text_content("#text"))[1]
         self.run_lines(2)
+        self.predict(1, "a chunk has moved to it")
         self.run(f'sh.addShard("{shard}")')
         self.run('wait("35m")')
         return shard
 
     def measure(self, shard: str) -> None:
+        self.run_lines(1)
         self.choose(1, "has to read and send it", "has to store it")
         self.enter(2, self.run(f'load.p95({{ since: load.joined("{shard}"), for: "5m" }})').split()[-1])
         self.run('charts.create({ title: "Batches", metric: "batch_execution_times" })')
@@ -72,7 +81,7 @@ class Player:
 
     def run_lines(self, count: int) -> None:
         for line in range(1, count + 1):
-            self.press(self.person.button(f"Run line {line}"))
+            self.press(self.reach(self.person.button(f"Run line {line}")))
 
     def run(self, command: str) -> str:
         self.fill(self.person.field("Command"), command)
@@ -80,16 +89,26 @@ class Player:
         return self.person.answers[-1]
 
     def enter(self, question: int, value: str) -> None:
-        self.fill(self.person.page.locator(f"#question-{question}").get_by_role("textbox"), value)
+        self.fill(self.reach(self.person.page.locator(f"#question-{question}")).get_by_role("textbox"), value)
         self.answer(question)
 
     def choose(self, question: int, *options: str) -> None:
         for option in options:
-            self.tick(self.person.page.get_by_label(option))
+            self.tick(self.reach(self.person.page.get_by_label(option)))
         self.answer(question)
 
-    def answer(self, question: int) -> None:
+    def predict(self, question: int, option: str) -> None:
+        self.tick(self.reach(self.person.page.get_by_label(option)))
+        self.submit(question)
+        assert "correct" not in self.person.status.lower(), (
+            f"The prediction is graded before its experiment: {self.person.status}"
+        )
+
+    def submit(self, question: int) -> None:
         self.press(self.person.page.locator(f"#question-{question}").get_by_role("button", name="Answer"))
+
+    def answer(self, question: int) -> None:
+        self.submit(question)
         assert "Correct" in self.person.status, (
             f"The right answer to question {question} is rejected: {self.person.status}"
         )

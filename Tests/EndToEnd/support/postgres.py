@@ -2,6 +2,7 @@
 
 import itertools
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -65,6 +66,9 @@ class Postgres:
                 self.environment["LD_LIBRARY_PATH"] = libraries
         if self.account:
             shutil.chown(self.folder, "nobody")
+        self.create_data()
+
+    def create_data(self) -> None:
         (self.folder / "password").write_text(PASSWORD)
         options = ["--username=shardlab", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-locale"]
         self.run("initdb", "--no-sync", *options, "data")
@@ -121,3 +125,35 @@ class Postgres:
         name = f"store_{next(self.numbers)}"
         self.query(self.url(), f"CREATE DATABASE {name}")
         return self.url(name)
+
+    def configure(self, name: str, value: str) -> None:
+        """Changes a setting of the running server."""
+        self.query(self.url(), f"ALTER SYSTEM SET {name} = '{value}'")
+        self.process.send_signal(signal.SIGHUP)
+        eventually(lambda: self.query(self.url(), f"SHOW {name}") == [value], f"{name} to change")
+
+
+class Standby(Postgres):
+    """A streaming standby. Every commit of the primary waits for it."""
+
+    def __init__(self, primary: Postgres):
+        super().__init__(**primary.settings, wal_retrieve_retry_interval="100ms")
+        self.primary = primary
+
+    def create_data(self) -> None:
+        options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync", "--no-manifest"]
+        self.run("pg_basebackup", *options, "--pgdata=data", f"--dbname={self.primary.url()}")
+
+    def start(self) -> None:
+        super().start()
+        self.primary.configure("synchronous_standby_names", "*")
+        query = "SELECT sync_state FROM pg_stat_replication"
+        eventually(lambda: self.query(self.primary.url(), query) == ["sync"], "the standby to be synchronous")
+
+    def promote(self) -> None:
+        assert self.query(self.url(), "SELECT pg_promote()") == ["t"]
+
+
+def with_ports(url: str, *ports: int) -> str:
+    """The URL with one host for each port."""
+    return re.sub(r"127\.0\.0\.1:\d+", ",".join(f"127.0.0.1:{port}" for port in ports), url)

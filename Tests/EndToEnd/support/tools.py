@@ -10,8 +10,8 @@ import pytest
 from .paths import TOOLS
 
 
-def missing(what: str) -> NoReturn:
-    reason = f"{what} is not installed; `.ci/setup integration` installs it"
+def missing(what: str, level: str = "integration") -> NoReturn:
+    reason = f"{what} is not installed; `.ci/setup {level}` installs it"
     if os.environ.get("CI"):
         pytest.fail(reason, pytrace=False)
     pytest.skip(reason, allow_module_level=True)

@@ -13,11 +13,11 @@ package struct AttemptKey: Sendable, Hashable {
     package var mode: Mode
     /// Practice with this seed, which is not graded.
     package var practiceSeed: UInt64?
-    /// Nil unless a preview starts at a later step.
+    /// The step that a preview starts at. Nil outside of a preview.
     package var start: PracticeStart?
-    /// For the seed of a new attempt.
+    /// The salt from which the seed of a new attempt is derived.
     package var salt: String?
-    /// Those of the learner's classes, which may have the lab or the course.
+    /// The packs of the learner's classes, which may contain the lab or the course.
     package var packs: [ClassPacks] = []
     /// Nil outside of an assignment.
     package var scope: AttemptScope?
@@ -59,7 +59,7 @@ package struct PracticeStart: Sendable, Hashable {
         case wrong(Int)
     }
 
-    /// From 1; the steps before it are solved.
+    /// The 1-based step number. The steps before it are solved.
     package var step: Int
     /// Played as soon as the step starts.
     package var answer: Answer?

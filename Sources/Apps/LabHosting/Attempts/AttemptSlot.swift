@@ -12,7 +12,7 @@ final class AttemptSlot: Sendable {
         var saved: SavedAttempt?
         /// The input that is running.
         var running: String?
-        /// That one, and those that wait for it.
+        /// The running input and those queued behind it.
         var pending: [PendingInput] = []
         /// The course whose rules were last found to allow the attempt.
         var admittedCourse = ""

@@ -1,28 +1,37 @@
 package import LabEngine
+import LabShell
 
-/// An input and its output.
+/// An input and its output, abridged so that a page can show them in linear time.
 package struct Exchange: Sendable {
-    /// From 1, among the inputs of the attempt.
+    /// The 1-based position among the attempt's inputs.
     package let number: Int
-    /// As it was typed.
+    /// The input as it was typed.
     package let text: String
     package let effects: [Effect]
     /// Whether this entry represents all external commands between two typed inputs.
-    package var isExternal = false
+    package let isExternal: Bool
+    /// What the shell printed, unabridged.
+    package let fullOutputs: [String]
+
+    init(number: Int, text: String, effects: [Effect], isExternal: Bool = false) {
+        (self.number, self.isExternal) = (number, isExternal)
+        (self.text, self.effects) = (text.abridged(), effects.map(\.abridged))
+        fullOutputs = effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
+    }
 
     /// The text of the step's line that this input ran.
     package var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
 
-    /// A line of the step is listed with its text, not as `:run 2`.
+    /// The text to display. A line of the step is listed with its text, not as `:run 2`.
     package var command: String { echo ?? text }
 
     var heldBytes: Int {
-        text.utf8.count + effects.reduce(0) { $0 + $1.textBytes }
+        fullOutputs.reduce(text.utf8.count) { $0 + $1.utf8.count } + effects.reduce(0) { $0 + $1.textBytes }
     }
 }
 
 extension [Exchange] {
-    /// How much history a page shows.
+    /// The maximum number of exchanges that a page shows.
     static var maxCount: Int { 40 }
     private static var maxBytes: Int { 4 << 20 }
 
@@ -53,9 +62,29 @@ extension Exchange {
 }
 
 extension Effect {
+    /// Each brief is a block on the page. An output with more briefs than this is shown as plain text.
+    private static let maxBriefs = 200
+
+    fileprivate var abridged: Effect {
+        switch self {
+        case .output(let text, let briefs):
+            if CombiningMarks.exceedLimit(in: text) { return .output(text.abridged()) }
+            return briefs.count > Self.maxBriefs ? .output(text) : self
+        case .error(var error, let source) where CombiningMarks.exceedLimit(in: source):
+            error.span = nil
+            return .error(error.abridged, source: "")
+        case .failed(let text): return .failed(text.abridged())
+        case .echo(let text): return .echo(text.abridged())
+        case .undone(let inputs): return .undone(inputs: inputs.map { $0.abridged() })
+        default: return self
+        }
+    }
+
+    /// The text of an output is counted in `fullOutputs` instead.
     fileprivate var textBytes: Int {
         switch self {
-        case .output(let text, _), .failed(let text), .echo(let text): text.utf8.count
+        case .failed(let text), .echo(let text): text.utf8.count
+        case .error(let error, _): error.message.utf8.count + error.details.utf8.count
         default: 200
         }
     }

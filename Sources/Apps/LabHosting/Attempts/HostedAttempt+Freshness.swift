@@ -8,11 +8,11 @@ extension HostedAttempt {
     struct Comparison: Sendable {
         /// Nil in a preview, which stores nothing.
         var head: WorkHead?
-        /// What is in memory; nil if there is nothing, or an upload has replaced its lab.
+        /// The cached attempt; nil if there is none, or an upload has replaced its lab.
         var live: LiveAttempt?
         var isCurrent = false
 
-        /// An input that another server is working on.
+        /// The text of an input that another server is running.
         func running(after live: LiveAttempt) -> String? {
             head?.running.flatMap { $0.isUnhandled(in: live) ? $0.text : nil }
         }
@@ -37,7 +37,7 @@ extension HostedAttempt {
         }
     }
 
-    /// This takes one query.
+    /// Compares the cached attempt with the store, in one query.
     ///
     /// - Throws: an error if the course does not allow the attempt, or a terminal has it open.
     func compareWithStore() async throws(HostingError) -> Comparison {

@@ -3,7 +3,7 @@ import Storage
 import Synchronization
 
 extension HostedAttempt {
-    /// How many times a form may lose the race for the next line before its page counts as outdated.
+    /// How many write conflicts a form may have before its page counts as stale.
     private static let maxConflicts = 8
 
     /// Handles inputs from a page that showed `version`: on the copy if the page showed that.
@@ -82,6 +82,7 @@ extension HostedAttempt {
     ) async -> ProgressError? {
         guard var line = PendingLine(after: live.session, in: next.session, to: saved) else { return nil }
         (line.holdsLock, line.outcome, line.areSolutionsWithheld) = (false, outcome, !key.limits.allowsSolutions)
+        line.hasQuota = !host.addsLearners
         return await host.lines.save(line)
     }
 }

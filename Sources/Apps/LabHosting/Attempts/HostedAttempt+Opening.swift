@@ -8,7 +8,7 @@ import Synchronization
 extension HostedAttempt {
     enum Opening: Equatable {
         case current
-        /// Also agrees to replay work that an earlier behaviour of the engine recorded.
+        /// Also consents to replaying work that was recorded under an earlier engine behaviour.
         case replaying
         /// With the identity of the new attempt, if it is stored.
         case startingOver(SessionIdentity?)
@@ -30,7 +30,7 @@ extension HostedAttempt {
         do throws(HostingError) {
             loaded = try load(opening)
         } catch {
-            // Another server has just carried the attempt over to the current behaviour.
+            // Another server has just migrated the attempt to the current engine behaviour.
             guard case .progress(.changedElsewhere) = error, !opening.isSwitch else { throw error }
             loaded = try load(opening)
         }
@@ -86,7 +86,7 @@ extension HostedAttempt {
 
     private func load(_ opening: Opening, from labs: LabProvider) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         if let point = StartingPoint.hosted(as: key.lab) {
-            // A replay takes the seed of practice from the journal. Any other seed would depend on a lab's id.
+            // A replay reads a practice seed from the journal. Any other seed would depend on a lab's id.
             return (try openUnstored(point.edition(), key.identity.unrelatedPractice, head(of: nil)), nil)
         }
         let lab = try labs.lab(key.lab)
@@ -111,7 +111,7 @@ extension HostedAttempt {
         do { try host.store.resume(earlier.attempt, in: key.scope) } catch { throw .progress(error) }
     }
 
-    /// Its course and practice seed may differ from the key's.
+    /// The identity of the attempt to open. Its course and practice seed may differ from the key's.
     func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
         do {
             return try host.store.identity(

@@ -118,7 +118,7 @@ extension HostedAttempt {
 }
 
 extension LiveAttempt {
-    /// A stored copy of an earlier state does not count.
+    /// Whether the cached sandbox copy matches the stored one. A stored copy of an earlier state is ignored.
     func hasSameCopy(as head: WorkHead) -> Bool {
         guard let stored = head.copy, stored.origin == copyOrigin else { return trial == nil }
         guard let trial, stored.token == self.stored.trialToken else { return false }

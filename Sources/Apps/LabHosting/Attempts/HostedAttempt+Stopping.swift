@@ -1,7 +1,7 @@
 import Storage
 import Synchronization
 
-/// Stop, and the page's "Running", for an input on any server.
+/// Implements the Stop button and the page's "Running" status for an input on any server.
 ///
 /// A quick input writes nothing for this. A slow one is announced in the store, and its server polls for a
 /// `StopSignal`.
@@ -18,7 +18,7 @@ extension HostedAttempt {
         let limit: Int = version?.number ?? .max
         let inputs: [PendingInput] = slot.state.withLock { $0.pending }.filter { $0.version.number <= limit }
         let elsewhere: RunningInput? = inputs.isEmpty ? try await compareWithStore().head?.running : nil
-        // The signal comes first: an input that is sent after the answer to a stopped one must find it stored.
+        // Store the signal first: an input that is sent after a stopped one has been answered must see it.
         let failure: ProgressError? = await send(.stop(StopSignal(token: Token.random(), version: limit)))
         guard inputs.isEmpty else {
             stop(inputs)
@@ -42,7 +42,7 @@ extension HostedAttempt {
         return input.isUnhandled(in: try await view().live) ? input.text : nil
     }
 
-    /// Runs until its task is cancelled.
+    /// Polls for stop signals and renews the input's announcement, until its task is cancelled.
     func watch(_ pending: PendingInput) async {
         guard case .library = host.source else { return }
         var announced: (token: String, time: ContinuousClock.Instant)?

@@ -11,7 +11,7 @@ extension HostedAttempt {
     ) async throws(HostingError) -> LiveAttempt {
         try await acquireLock()
         defer { slot.lock.release() }
-        // It is chosen before the version is checked, so two servers that both pass the check begin the same attempt.
+        // The identity is chosen before the version check, so two servers that both pass it begin the same attempt.
         let identity = try await host.pages.run(for: key.learner) { () throws(HostingError) -> SessionIdentity? in
             _ = try cached()
             return key.isStored ? try self.identity(isStartingOver: true) : nil

@@ -20,7 +20,7 @@ package struct HostedAttempt: Sendable {
 
     // MARK: Reading
 
-    /// The current state. `replaying` agrees to replay work that an earlier behaviour of the engine recorded.
+    /// The current state. `replaying` consents to replaying work that was recorded under an earlier engine behaviour.
     package func view(replaying: Bool = false) async throws(HostingError) -> View {
         if !slot.lock.tryAcquire() {
             if let view = try await viewWithoutLock() { return view }
@@ -32,7 +32,7 @@ package struct HostedAttempt: Sendable {
         return View(live: live, running: comparison.running(after: live))
     }
 
-    /// Nil if what is in memory is outdated.
+    /// Nil if the cached attempt is missing or stale.
     private func viewWithoutLock() async throws(HostingError) -> View? {
         let (live, running) = slot.state.withLock { ($0.live, $0.running) }
         guard case .library = host.source else {

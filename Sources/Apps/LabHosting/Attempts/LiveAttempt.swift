@@ -6,7 +6,7 @@ import Storage
 /// A snapshot of an attempt with everything that its page shows. A page can be rendered while the next input runs.
 package struct LiveAttempt: Sendable {
     private(set) var own: Workspace
-    /// A copy of the sandbox to try things on. Its inputs are not stored and earn no points.
+    /// A copy of the sandbox to try things on. Its inputs are stored only as scratch work, and earn no points.
     package internal(set) var trial: Workspace?
     /// What a `:check` would find now.
     package var currentVerdicts: [Verdict] { verdicts.value(in: session) }
@@ -83,7 +83,7 @@ package struct LiveAttempt: Sendable {
         return next
     }
 
-    /// Estimated.
+    /// An estimate of the memory that the attempt holds.
     var heldBytes: Int { Self.baseBytes + own.heldBytes + (trial?.heldBytes ?? 0) }
 
     /// What a newly started lab holds besides its documents.

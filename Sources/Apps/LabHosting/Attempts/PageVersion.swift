@@ -3,10 +3,10 @@ import LabEngine
 /// The state that a page shows, sent back with its forms as the field `n`. For a first attempt without a copy of the
 /// sandbox, `n` is the number of inputs.
 package struct PageVersion: Sendable, Hashable {
-    /// From 1.
+    /// The 1-based attempt number.
     var attempt: Int
     var inputs: Int
-    /// Of the session on the copy; nil if there is none.
+    /// The number of inputs in the session on the sandbox copy; nil if there is no copy.
     var copyInputs: Int?
 
     /// Bits for a number of inputs. The size limit of a journal allows far fewer.

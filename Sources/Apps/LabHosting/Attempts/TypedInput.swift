@@ -21,10 +21,10 @@ package struct TypedInput: Sendable {
         isBlankOfForm = true
     }
 
-    /// Only commands and what prepares them. Help and points belong to the learner's own sandbox.
+    /// True only for commands and the inputs that prepare them. Help and points belong to the learner's own sandbox.
     fileprivate var worksOnCopy: Bool {
         switch input {
-        case .command, .runShown, .fill, .undo: true
+        case .command, .runShown, .fill, .undo, .runTry, .restart: true
         default: false
         }
     }

@@ -43,7 +43,7 @@ package final class Workspace: Sendable {
             }
             next = session
         }
-        // This skips a command that was undone, and knows which differences from the record matter.
+        // `Replay.play` skips a command that was undone, and knows which differences from the record matter.
         let effects: [Effect] = try Replay.play(line, in: &next)
         return followed(by: Exchange(line, effects, in: next), in: next, playable: nil)
     }
@@ -74,10 +74,17 @@ package final class Workspace: Sendable {
         return Workspace(next, exchanges: exchanges, playable: newPlayable ?? (isOutdated ? nil : playable))
     }
 
-    /// Estimated.
+    /// An estimate of the memory that the workspace holds.
     var heldBytes: Int { session.heldBytes + exchanges.reduce(0) { $0 + $1.heldBytes } }
 }
 
 extension [Effect] {
-    fileprivate var hasUndone: Bool { contains { if case .undone = $0 { true } else { false } } }
+    fileprivate var hasUndone: Bool {
+        contains { effect in
+            switch effect {
+            case .undone, .tried: true
+            default: false
+            }
+        }
+    }
 }

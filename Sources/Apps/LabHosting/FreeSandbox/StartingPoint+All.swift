@@ -1,7 +1,7 @@
 extension StartingPoint {
     package static let all = [shards, replicas, balancers, ring, scalers, regions, pools, transactions, cloud]
 
-    /// Where the free sandbox opens.
+    /// The default starting point of the free sandbox.
     package static let shards = StartingPoint(
         name: "shards", title: "Shards", sandbox: "{ shards: 2, replicas: 3, tier: M40, region: EU_WEST_2 }",
         setup: """

@@ -1,12 +1,12 @@
 import LabEngine
 import LabFormat
 
-/// A prepared sandbox to experiment in. It is hosted as a lab with one step and no tasks, and is never stored.
+/// A prepared sandbox to experiment in, hosted as a lab with one step and no tasks. It is stored only as scratch work.
 package struct StartingPoint: Sendable {
-    /// The kind of its scene, which is also its name in addresses.
+    /// The kind of its scene, which is also its name in URLs.
     package let name: String
     package let title: String
-    /// As in a lab's front matter.
+    /// The `sandbox` value of a lab's front matter.
     var sandbox = "{ shards: 1, replicas: 3, tier: M10, region: US_EAST_1 }"
     /// Commands that have run when the learner arrives.
     let setup: String

@@ -1,4 +1,5 @@
 package import LabFormat
+import LabLibrary
 
 /// The labs and courses that a server lists.
 package struct Catalogue: Sendable {
@@ -7,21 +8,23 @@ package struct Catalogue: Sendable {
         package let course: Course?
         /// Nil for the server's own labs that are in no course.
         package let title: String?
-        /// The ids of those that are listed.
+        /// The ids of the group's labs that are listed.
         package let labs: [String]
     }
 
     /// In the recommended order: uploaded packs, the server's own labs, and the bundled ones.
     package private(set) var groups: [Group] = []
     package private(set) var courses: [Course] = []
-    /// By id.
+    /// The listed labs by id.
     package private(set) var labs: [String: Lab] = [:]
-    /// Each id once, in the order of the groups.
+    /// Each id once, in the order of the gradebook's columns.
     package private(set) var orderedLabs: [String] = []
+    /// The id of the bundled course for newcomers; nil if it is not listed, or an author's course has replaced it.
+    package private(set) var introductoryCourse: String?
 
     package init() {}
 
-    /// - Parameter listings: In the order of the search path. The first that has an id hides the others.
+    /// - Parameter listings: In the order of the search path. If several have the same id, the first one wins.
     init(_ listings: [FolderListing]) {
         var (labIDs, courseIDs) = (Set<String>(), Set<String>())
         let visible: [FolderListing] = listings.map { listing in
@@ -40,8 +43,25 @@ package struct Catalogue: Sendable {
         add(visible.filter { $0.source == .own }, title: nil, inCourses: inCourses)
         add(visible.filter { $0.source == .shipped }, title: "Other bundled labs", inCourses: inCourses)
         courses = groups.compactMap(\.course)
-        var seen: Set<String> = []
-        orderedLabs = groups.flatMap(\.labs).filter { seen.insert($0).inserted }
+        let shipped: [Course] = visible.filter { $0.source == .shipped }.flatMap(\.courses)
+        introductoryCourse = shipped.first { $0.id == LabsFolder.introductoryCourse }?.id
+        orderedLabs = ordered(Set(labs.keys))
+    }
+
+    /// The indices of the groups in the order that suits a selection of labs.
+    ///
+    /// The introductory course comes last unless it has all of them, so that it does not reorder another course.
+    package func groupOrder(for selection: Set<String>) -> [Int] {
+        guard let id = introductoryCourse, let index = groups.firstIndex(where: { $0.course?.id == id }),
+            !selection.isSubset(of: groups[index].labs)
+        else { return Array(groups.indices) }
+        return groups.indices.filter { $0 != index } + [index]
+    }
+
+    /// The selected ids in catalogue order, without those that are not listed.
+    package func ordered(_ selection: Set<String>) -> [String] {
+        var remaining: Set<String> = selection
+        return groupOrder(for: selection).flatMap { groups[$0].labs }.filter { remaining.remove($0) != nil }
     }
 
     private mutating func add(_ listings: [FolderListing], title: String?, inCourses: Set<String>) {
@@ -68,6 +88,11 @@ package struct Catalogue: Sendable {
 
     package func course(_ id: String) -> Course? { courses.first { $0.id == id } }
 
-    /// The id itself for a lab that is not listed.
+    /// The titles of the listed labs that a lab builds on.
+    package func prerequisites(of lab: Lab) -> [String] {
+        lab.prerequisites.filter { labs[$0.name] != nil }.map { title(ofLab: $0.name) }
+    }
+
+    /// The lab's title, or its id if it is not listed.
     package func title(ofLab id: String) -> String { labs[id].map { $0.withoutValues($0.title) } ?? id }
 }

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Caches the names and sizes of the images of each lab or course, until its text or one of the files changes.
 final class ImageIndex<Text: Equatable & Sendable>: Sendable {
-    /// Has its own lock, so a class that opens a lab together reads its images once and holds up no other lab.
+    /// Has its own lock, so a class that opens a lab together reads its images once and blocks no other lab.
     private final class Entry: Sendable {
         let state = Mutex<(text: Text, images: LabImages)?>(nil)
     }

@@ -4,14 +4,16 @@ package import Storage
 import SystemIO
 
 extension LabProvider {
-    /// All attempts of a learner, and the progress that they make in each of the courses.
+    /// All attempts of a learner, and the resulting progress in each course.
     package func progress(
         of learner: String, in courses: [Course]
     ) throws(HostingError) -> (attempts: [AttemptSummary], courses: [CourseProgress]) {
         do throws(ProgressError) {
             let attempts = try store.summaries(learner: learner)
             let progress = try courses.map { course throws(ProgressError) in
-                try courseRules.progress(in: course, of: learner, attempts: attempts)
+                try courseRules.progress(
+                    in: course, of: learner, attempts: attempts,
+                    replayer: editionChecks.replayer(store: store, packs: packs))
             }
             return (attempts, progress)
         } catch {
@@ -19,11 +21,11 @@ extension LabProvider {
         }
     }
 
-    /// Applies the same rules as `shardlab run --course`. A name that is no course is a group's label, without rules.
+    /// Applies the same rules as `shardlab run --course`. A name that is not a course labels a group, and has no rules.
     func checkCourseRules(for key: AttemptKey) throws(HostingError) {
         let course: Course?
         do {
-            course = try library.course(played: key.course)
+            course = try library.course(played: key.course, lab: key.lab)
         } catch {
             // The message of a broken file names paths on the server; that of a typo suggests the right name.
             let exists = (try? library.course(named: key.course) == nil) != true

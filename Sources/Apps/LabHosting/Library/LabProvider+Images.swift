@@ -2,7 +2,7 @@ package import LabFormat
 package import LabLibrary
 
 extension LabProvider {
-    /// Those of the lab as it is now, also for attempts on earlier editions. None if it is missing or has errors.
+    /// The current lab's images, also used by attempts on earlier editions. Empty if the lab is missing or has errors.
     package func images(ofLab id: String) -> LabImages {
         guard let texts = try? lab(id).texts else { return LabImages() }
         let parsed = parsed

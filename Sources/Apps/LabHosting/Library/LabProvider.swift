@@ -23,7 +23,7 @@ struct ParsedLab: Sendable {
 package final class LabProvider: Sendable {
     private struct State {
         var parsed: ParsedLibrary
-        /// Of the folders in which packs are installed.
+        /// The file metadata of the folders in which packs are installed, used to detect changes.
         var stamps: [FileFacts?]
         var lastScan = ContinuousClock.now
     }
@@ -31,8 +31,10 @@ package final class LabProvider: Sendable {
     static let rescanInterval = Duration.seconds(1)
 
     package let store: ProgressStore
+    package let editionChecks: EditionChecks
+    let packs: [ClassPacks]
     private let state: Mutex<State>
-    /// Nil unless this one includes packs.
+    /// The server's base provider. Nil unless this one includes packs.
     private let server: LabProvider?
 
     package var withoutPacks: LabProvider { server ?? self }
@@ -45,8 +47,9 @@ package final class LabProvider: Sendable {
         _ = catalogue()
     }
 
-    private init(_ parsed: ParsedLibrary, store: ProgressStore, server: LabProvider? = nil) {
-        (self.store, self.server) = (store, server)
+    private init(_ parsed: ParsedLibrary, store: ProgressStore, server: LabProvider? = nil, packs: [ClassPacks] = []) {
+        (self.store, self.server, self.packs) = (store, server, packs)
+        editionChecks = server?.editionChecks ?? EditionChecks()
         state = Mutex(State(parsed: parsed, stamps: Self.stamps(of: parsed.library)))
     }
 
@@ -54,7 +57,7 @@ package final class LabProvider: Sendable {
     package func including(_ packs: [ClassPacks]) throws(HostingError) -> LabProvider {
         if packs.isEmpty { return self }
         do {
-            return LabProvider(try parsed.including(packs), store: store, server: withoutPacks)
+            return LabProvider(try parsed.including(packs), store: store, server: withoutPacks, packs: packs)
         } catch {
             throw .progress(ProgressError(any: error, path: ProgressStore.fileName))
         }

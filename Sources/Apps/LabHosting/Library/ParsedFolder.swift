@@ -13,7 +13,7 @@ struct FolderListing: Sendable {
     }
 
     let source: Source
-    /// Including those with errors, which still hide the same ids in later folders.
+    /// Includes labs with errors, which still shadow the same ids in later folders.
     let labIDs: [String]
     let courseIDs: [String]
     var labs: [String: Lab] = [:]
@@ -32,7 +32,7 @@ final class ParsedFolder: Sendable {
 
     let folder: LabsFolder
     private let source: FolderListing.Source
-    /// For enhancements that are in another folder.
+    /// Used to find enhancements that are in another folder.
     private let library: LabSearchPath
     private let store: ProgressStore
     private let parsed = Mutex<[String: ParsedLab]>([:])

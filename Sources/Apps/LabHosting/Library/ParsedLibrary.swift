@@ -14,7 +14,7 @@ final class ParsedLibrary: Sendable {
     let labImages = ImageIndex<LogicTexts>()
     let courseImages = ImageIndex<Course>()
     private let classes: ClassStore
-    /// With the revisions of the listings that it was made from.
+    /// The cached catalogue, with the revisions of the listings that it was built from.
     private let merged = Mutex<(revisions: [Int], catalogue: Catalogue)?>(nil)
     private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
     private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))

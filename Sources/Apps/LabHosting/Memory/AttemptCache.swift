@@ -17,7 +17,7 @@ final class AttemptCache: Sendable {
         }
     }
 
-    /// Ordinary attempts are far smaller.
+    /// The size from which an attempt counts as large. Ordinary attempts are far smaller.
     private static let largeBytes = 32 << 20
     private static let activeSeconds = 60.0
 

@@ -46,7 +46,7 @@ package final class BoundedCache<Key: Hashable & Sendable, Value: Sendable>: Sen
         }
     }
 
-    /// Loads one value at a time, so that callers who miss together load it once. Hits do not wait for that.
+    /// Loads one value at a time, so that concurrent misses load it only once. Hits do not wait for a load.
     package func value(for key: Key, load: () throws -> Value) rethrows -> Value {
         if let known = value(for: key) { return known }
         return try loading.withLock { _ in
@@ -57,7 +57,7 @@ package final class BoundedCache<Key: Hashable & Sendable, Value: Sendable>: Sen
         }
     }
 
-    /// Callers who miss together each load the value.
+    /// Concurrent misses each load the value.
     package func value(for key: Key, load: () async throws -> Value) async throws -> Value {
         if let known = value(for: key) { return known }
         let loaded = try await load()

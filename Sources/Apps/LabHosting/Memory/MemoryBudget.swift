@@ -32,7 +32,7 @@ package struct MemoryBudget: Sendable {
         if isExceeded { computations.refuseExclusive() }
     }
 
-    /// Frees a tenth more, so that the next input does not cross the limit again.
+    /// Evicts down to 90% of the limit, so that the next input does not cross it again.
     private func evict(_ slots: [AttemptSlot], downTo limit: Int) {
         var rest = slots[...]
         while !rest.isEmpty, case var excess = used() - limit / 10 * 9, excess > 0 {

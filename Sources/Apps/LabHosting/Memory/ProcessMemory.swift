@@ -49,7 +49,7 @@ struct ThreadUsage: Sendable {
         }
     }
 
-    /// Of another thread of this process; nil if it has ended.
+    /// The usage of another thread of this process; nil if it has ended.
     static func of(_ thread: pid_t) -> ThreadUsage? {
         // The fields after the thread's name, see proc_pid_stat(5).
         let fields = ProcFile.text("/proc/self/task/\(thread)/stat").split(separator: ")").last?.split(separator: " ")

@@ -16,24 +16,24 @@ package struct AttemptReview: Sendable {
     package var position: Int { live.session.journal.lines.count }
 }
 
-/// Replays stored attempts for somebody else to look at. It takes no lock and writes nothing.
+/// Replays stored attempts for review. It takes no lock and writes nothing.
 package final class AttemptReviewer: Sendable {
     private static let maxAttempts = 4
 
     private let host: LabHost
     private let labs: LabProvider
     private let maxBytes: Int
-    /// By attempt id. The last one was used last.
+    /// The cached replays with their attempt ids, most recently used last.
     private let replays = Mutex<[(id: Int64, replay: SteppedReplay)]>([])
 
-    /// - Parameter maxBytes: what the cached replays may hold. The latest one always keeps two checkpoints.
+    /// - Parameter maxBytes: the memory limit for cached replays. The latest one always keeps two checkpoints.
     package init(host: LabHost, labs: LabProvider, maxBytes: Int = 96 << 20) {
         self.host = host
         self.labs = labs
         self.maxBytes = maxBytes
     }
 
-    /// The attempt after `position` inputs; by default after all of them. Jobs of the same `viewer` take turns.
+    /// The attempt after `position` inputs; by default after all of them. Jobs of the same `viewer` run serially.
     package func review(
         _ attempt: SavedAttempt, at position: Int? = nil, for viewer: String, packs: [ClassPacks] = []
     ) async throws -> AttemptReview {

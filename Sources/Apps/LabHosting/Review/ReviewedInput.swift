@@ -6,7 +6,7 @@ package struct ReviewedInput: Sendable, Hashable {
         case error, wrongAnswer, failedCheck, hint, revealedBlank, solution, gaveUp, passed
     }
 
-    /// From 1.
+    /// The 1-based position in the journal.
     package let number: Int
     /// The step that is current after the input.
     package let step: Int
@@ -41,7 +41,7 @@ package struct ReviewedInput: Sendable, Hashable {
         case .solution: .solution
         case .passed: .passed
         case .gaveUp: .gaveUp
-        case .output, .echo, .points, .filled, .undone, .entered, .finished: nil
+        case .output, .echo, .points, .filled, .undone, .entered, .finished, .settled, .tried: nil
         }
     }
 }

@@ -19,7 +19,7 @@ struct SteppedReplay: Sendable {
 
     /// The inputs that have been replayed.
     private(set) var inputs: [ReviewedInput] = []
-    /// Whether the input after those cannot be replayed.
+    /// Whether the next input after `inputs` failed to replay.
     private(set) var hasFailed = false
     /// How many lines were played, including repetitions.
     private(set) var playedLines = 0
@@ -88,7 +88,7 @@ struct SteppedReplay: Sendable {
                 let gap = positions[index + 1] - (index > 0 ? positions[index - 1] : 0)
                 return Double(gap) / Double(abs(positions[index] - new.position))
             }
-            // The last one stays, because the learner may add inputs.
+            // The last checkpoint is kept, because the learner may add inputs.
             let candidates = positions.indices.dropLast().filter { positions[$0] != new.position }
             guard let index = candidates.min(by: { worth($0) < worth($1) }) else { return }
             checkpoints.remove(at: index)

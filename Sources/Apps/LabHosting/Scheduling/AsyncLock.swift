@@ -7,7 +7,7 @@ final class AsyncLock: Sendable {
         var waiters: [CheckedContinuation<Bool, Never>] = []
     }
 
-    /// Nobody types further ahead than this.
+    /// The queue limit, which is more inputs than a learner types ahead.
     static let maxWaiters = 16
 
     private let state = Mutex(State())

@@ -38,10 +38,10 @@ final class Computation: Sendable {
 struct ComputationRun: Sendable {
     /// What happens instead of delivering the result.
     enum Interruption: Sendable {
-        /// It runs again as the exclusive one.
+        /// The computation is queued again as an exclusive run.
         case postponed
         case failed(HostingError)
-        /// It has been answered already.
+        /// The caller has already been answered, so the result is discarded.
         case abandoned
     }
 
@@ -65,7 +65,7 @@ struct ComputationRun: Sendable {
         self.isExclusive = isExclusive
     }
 
-    /// What it has used so far; nil during its first moments, which is all that most inputs need.
+    /// The resources used so far; nil during the first 50 ms, within which most inputs finish.
     var usage: ThreadUsage? {
         guard let start, ContinuousClock.now - start.time > .milliseconds(50) else { return nil }
         return ThreadUsage.of(start.thread).map { $0 - start.usage }

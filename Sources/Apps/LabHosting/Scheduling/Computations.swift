@@ -18,7 +18,7 @@ final class Computations: Sendable {
     static let maxCPUMinutes = 5
     /// A single database command does not notice an interruption, but ends at the step limit well before this.
     static let maxSecondsToStop = 60
-    /// An input can take about 50 MB in this time.
+    /// The interval between memory checks. An input can allocate about 50 MB in this time.
     private static let tickMs = 25
 
     private let pool: FairPool

@@ -3,14 +3,19 @@ import Synchronization
 
 /// A thread pool that serves its owners round robin, so that one learner's many jobs do not delay the others.
 ///
-/// A job that runs for longer than `timeSlice` gives up its slot and continues at a lower priority.
+/// A job that runs for longer than `timeSlice` gives up its slot and continues at a lower priority. An owner has at
+/// most one slot, and `maxPerOwner` threads. The empty owner is the server itself, and has neither limit.
 package final class FairPool: Sendable {
+    /// A job cannot be interrupted, so `whenExceeded` can only end the process.
+    package typealias CPULimit = (seconds: Int, whenExceeded: @Sendable () -> Void)
+
     private struct Job {
         let number: Int
         let body: @Sendable () -> Void
     }
 
     private struct Running {
+        let owner: String
         let since = ContinuousClock.now
         /// Zero until its thread has started.
         var thread: pid_t = 0
@@ -36,20 +41,29 @@ package final class FairPool: Sendable {
         var isTimerSet = false
 
         var longJobs: Int { running.values.count(where: \.isLong) }
+
+        func canStartJob(of owner: String) -> Bool {
+            let own: [Running] = owner.isEmpty ? [] : running.values.filter { $0.owner == owner }
+            return own.count < FairPool.maxPerOwner && own.allSatisfy(\.isLong)
+        }
     }
 
-    /// Each long job has a thread. Further ones keep their slots, and other jobs wait for them.
+    /// Each long job has its own thread. Beyond this limit, long jobs keep their slots, and other jobs wait for them.
     package static let maxLongJobs = 64
+    package static let maxPerOwner = 4
     private static let idleSeconds = 10
 
     private let width: Int
     private let timeSlice: Duration
+    private let cpuLimit: CPULimit?
     private let state = Mutex(State())
     private let timer = DispatchQueue(label: "time slices")
 
     package init(
-        width: Int = ProcessInfo.processInfo.activeProcessorCount, timeSlice: Duration = .milliseconds(100)
+        width: Int = ProcessInfo.processInfo.activeProcessorCount, timeSlice: Duration = .milliseconds(100),
+        cpuLimit: CPULimit? = nil
     ) {
+        self.cpuLimit = cpuLimit
         self.width = max(width, 1)
         self.timeSlice = timeSlice
     }
@@ -87,15 +101,17 @@ package final class FairPool: Sendable {
 
     /// The next job, if there is a slot for it.
     private func dequeue(_ state: inout State) -> Job? {
-        guard !state.owners.isEmpty, state.running.count - state.longJobs < width else { return nil }
-        let owner = state.owners.removeFirst()
+        guard state.running.count - state.longJobs < width,
+            let index = state.owners.firstIndex(where: { state.canStartJob(of: $0) })
+        else { return nil }
+        let owner = state.owners.remove(at: index)
         guard var jobs = state.jobs.removeValue(forKey: owner) else { return nil }
         let job = jobs.removeFirst()
         if !jobs.isEmpty {
             state.jobs[owner] = jobs
             state.owners.append(owner)
         }
-        state.running[job.number] = Running()
+        state.running[job.number] = Running(owner: owner)
         if !state.isTimerSet { setTimer(&state) }
         return job
     }
@@ -111,7 +127,7 @@ package final class FairPool: Sendable {
                 state.running[number]?.thread = thread
                 if state.running[number]?.isLong == true { Self.lowerPriority(of: thread) }
             }
-            // What the job has captured is freed before the thread waits.
+            // Taking the job releases its captured values before the thread goes idle.
             next.take()?.body()
             let wasLong = state.withLock { state in
                 if state.running.removeValue(forKey: number)?.isLong == true { return true }
@@ -124,7 +140,7 @@ package final class FairPool: Sendable {
         }
     }
 
-    /// Nil if no job arrives in time.
+    /// Nil after `idleSeconds` without a job.
     private func waitForJob(_ idle: IdleThread) -> Job? {
         while idle.hasJob.wait(timeout: .now() + .seconds(Self.idleSeconds)) == .timedOut {
             let wasIdle = state.withLock { state in
@@ -136,7 +152,7 @@ package final class FairPool: Sendable {
     }
 
     private static func lowerPriority(of thread: pid_t) {
-        // Zero would mean the caller.
+        // A thread id of zero would mean the calling thread.
         if thread > 0 { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(thread), 10) }
     }
 
@@ -145,6 +161,17 @@ package final class FairPool: Sendable {
     private func setTimer(_ state: inout State) {
         state.isTimerSet = true
         timer.asyncAfter(deadline: .now() + timeSlice / .seconds(2)) { [self] in demoteLongJobs() }
+    }
+
+    /// - Parameter start: The CPU seconds of its thread at the first check, which include those of earlier jobs.
+    private func watchCPUTime(ofJob number: Int, since start: Int?) {
+        guard let cpuLimit else { return }
+        timer.asyncAfter(deadline: .now() + .seconds(1)) { [self] in
+            guard let thread = state.withLock({ $0.running[number]?.thread }) else { return }
+            let used: Int? = ThreadUsage.of(thread)?.cpuSeconds
+            if let used, used - (start ?? used) >= cpuLimit.seconds { return cpuLimit.whenExceeded() }
+            watchCPUTime(ofJob: number, since: start ?? used)
+        }
     }
 
     /// Frees the slots of jobs that have used up their time slice.
@@ -158,6 +185,7 @@ package final class FairPool: Sendable {
                 state.running[number]?.isLong = true
                 // The thread still exists: it takes this lock before it ends.
                 Self.lowerPriority(of: job.thread)
+                watchCPUTime(ofJob: number, since: nil)
             }
             if state.running.values.contains(where: { !$0.isLong }) { setTimer(&state) }
         }

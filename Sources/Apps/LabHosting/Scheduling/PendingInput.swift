@@ -4,7 +4,7 @@ import Synchronization
 /// A form's inputs, from their arrival until they are answered.
 final class PendingInput: Sendable {
     let text: String
-    /// Of the page that sent them.
+    /// The version of the page that sent the inputs.
     let version: PageVersion
     /// Set when the learner presses Stop. The inputs may still have finished first.
     let isStopRequested = Atomic(false)

@@ -5,7 +5,7 @@ import Logging
 import Storage
 
 extension LabSite {
-    /// Stores the maximums of the classes that an earlier release has left without any. Call it before the first
+    /// Backfills the maximum points of classes that an earlier release stored without them. Call it before the first
     /// request, because work in a newer edition of a lab could change them.
     package func storeMissingMaximums() throws {
         for labClass in try ClassStore(labs.store).classesWithoutMaximums() {
@@ -13,13 +13,20 @@ extension LabSite {
         }
     }
 
-    /// Starts deleting expired rows and, for classes, sending grades. Pack checks and replays start with their routes.
+    /// Starts deleting expired rows and, for classes, sending grades and checking the store. Pack checks and replays
+    /// start with their routes.
     package func startJobs() {
         let store = labs.store
         jobs.poll(for: "expired rows", after: 60, every: 600) {
             [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: WallTime.now()) }]
         }
-        if access != .owner { jobs.poll(for: "passback", every: 1, due: passback.dueJobs) }
+        guard access != .owner else { return }
+        jobs.poll(for: "passback", every: 1, due: passback.dueJobs)
+        // The log must show a fault even if nothing polls the health checks.
+        jobs.poll(for: "health", after: 30, every: 30) { [monitor] in
+            Task { await monitor.store.fault() }
+            return []
+        }
     }
 
     private var passback: PassbackJobs {

@@ -7,7 +7,7 @@ package import Storage
 
 /// The site of `shardlab serve`.
 package struct LabSite: Sendable {
-    /// How the site knows whose request it is.
+    /// How the site authenticates requests.
     package enum Access: Sendable, Equatable {
         /// Everyone is the user of this machine, so only direct requests from this machine are answered.
         case owner
@@ -18,9 +18,9 @@ package struct LabSite: Sendable {
 
     package let monitor: Monitor
     package let jobs: JobRunner
-    /// Without one, only administrators who are signed in can read the metrics.
+    /// Without a token, only signed-in administrators can read the metrics.
     package var metricsToken: MetricsToken?
-    /// Only for a single user.
+    /// Only set on a single-user site.
     package var drivers: DriverGateway?
     let host: LabHost
     let authenticator: Authenticator
@@ -44,6 +44,7 @@ package struct LabSite: Sendable {
         grader = .workers(WorkerCommand(.replay, library: labs.library, isBackground: true))
         packChecker = .worker(WorkerCommand(.packCheck, library: labs.library, isBackground: true))
         self.workers = workers
+        if let workers { EditionCheckRoutes.forward(from: labs, to: workers) }
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
         monitor = Monitor(host: host, workers: workers)
@@ -59,6 +60,7 @@ package struct LabSite: Sendable {
         let services = authenticator.services
         let monitoring = MonitoringRoutes(monitor: monitor, token: metricsToken)
         let router = Router.site(access, authenticator, monitoring: monitoring)
+        monitoring.addHealth(to: router, services: services)
         if access != .owner {
             let assignments = AssignmentRoutes(services: services, labs: labs)
             router.add(middleware: AssignmentMiddleware(routes: assignments))
@@ -96,8 +98,10 @@ extension Router<SiteContext> {
         router.add(middleware: PathPrefixMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         monitoring?.addUnchecked(to: router)
+        router.add(middleware: TextLimitMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.add(middleware: AccessMiddleware(authenticator: authenticator))
+        router.add(middleware: ConcurrencyMiddleware())
         router.add(middleware: HelpMiddleware(services: authenticator.services))
         router.addPageFiles()
         return router

@@ -6,8 +6,8 @@ import NIOCore
 enum PageFiles {
     static let all: [String: StaticFile] = PageFile.all.mapValues { StaticFile(type: $0.type, bytes: $0.text.utf8) }
 
-    /// Changes with any of the files. It is a folder in their addresses, so that modules which import each other by
-    /// relative names can be cached indefinitely.
+    /// A hash of all the files. It is a path segment of their URLs, so that modules which import each other by relative
+    /// names can be cached indefinitely.
     static let version: String = {
         let bytes = all.sorted { $0.key < $1.key }.flatMap(\.value.plain.readableBytesView)
         return HashFunction.sha256.hash(bytes).bytes.prefix(6).map { String($0, radix: 36) }.joined()

@@ -7,7 +7,7 @@ struct SiteServices: Sendable {
     let host: LabHost
     let forms: FormReader
 
-    /// Uses the store without blocking a network thread. Jobs of the same `owner` take turns with those of others.
+    /// Uses the store without blocking a network thread. Jobs are scheduled round robin by `owner`.
     func query<Value: Sendable>(
         for owner: String = "", _ body: @escaping @Sendable (ClassStore) throws -> Value
     ) async throws -> Value {

@@ -14,7 +14,7 @@ enum LTIPage {
             """)
     }
 
-    /// Also logs the reason.
+    /// The page for a refused launch or registration. Also logs the reason.
     static func refusal(_ error: LTIError, _ context: SiteContext, status: HTTPResponse.Status = .forbidden) -> Response
     {
         let isRegistration: Bool = context.endpointPath == ToolURLs.registrationPath
@@ -45,7 +45,7 @@ enum LTIPage {
         return Response.page(page("Open ShardLab", content: content)).allowing(frames: .any)
     }
 
-    /// Sends a launch again from this site.
+    /// A page that reposts a launch from this site's own origin.
     static func resending(_ fields: [(String, String)]) -> Response {
         let content: Markup = """
             <form method="post" action="\(ToolURLs.launchPath)" data-submit>

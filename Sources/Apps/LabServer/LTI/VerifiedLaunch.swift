@@ -9,7 +9,7 @@ import LabViews
 import Logging
 import Storage
 
-/// A launch that has been accepted, with the person, the class and the labs that it stands for.
+/// An accepted launch, with the person, class and labs that it resolves to.
 struct VerifiedLaunch: Sendable {
     let launch: Launch
     let platform: RegisteredPlatform
@@ -55,7 +55,7 @@ struct VerifiedLaunch: Sendable {
         path = address.path()
     }
 
-    /// A learner's launch has their own due date. That of the class comes from the platform's column.
+    /// Saves the learner's own due date from their launch. The class's due date comes from the platform's column.
     private func adoptDueDate(of lab: String, labs: LabProvider) throws {
         let old: Schedule = try ClassStore(labs.store).schedule(of: labClass)
         var new: Schedule = old

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 
-/// What of a lab an author looks at: a step, how it begins, whose values it has, and how wide the screen is.
+/// What an author has chosen to preview: the step, its answer, the mode, the seed and the screen width.
 struct PreviewChoice: Sendable, Hashable {
     enum Width: String, CaseIterable {
         case phone
@@ -17,7 +17,7 @@ struct PreviewChoice: Sendable, Hashable {
 
     init() {}
 
-    /// Reads the fields of an address or a form. What it does not understand is as usual.
+    /// Reads the fields of a query or a form. Missing or invalid fields keep their defaults.
     init(_ field: (String) -> String?) {
         start = PracticeStart(step: field("step") ?? "1", answer: field("play")) ?? start
         mode = field("mode").flatMap(Mode.init) ?? mode
@@ -37,7 +37,7 @@ struct PreviewChoice: Sendable, Hashable {
         return choice
     }
 
-    /// Its fields, for an address or a form.
+    /// The fields for a query or a form.
     var fields: [(String, String)] {
         [("step", "\(start.step)"), ("mode", mode.rawValue), ("seed", "\(seed)"), ("width", width.rawValue)]
             + (start.answer.map { [("play", $0.text)] } ?? [])
@@ -51,9 +51,9 @@ struct PreviewChoice: Sendable, Hashable {
         return choice
     }
 
-    /// Where the learner's page is.
+    /// The address of the learner's page.
     var address: LabAddress {
-        // There is one lab, whose file may have any name.
+        // A preview has only one lab, whose file may have any name, so its id is fixed.
         var address = LabAddress(lab: "preview/lab")
         address.mode = mode
         address.seed = seed

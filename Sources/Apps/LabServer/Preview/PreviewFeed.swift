@@ -1,11 +1,11 @@
 import Foundation
 import Synchronization
 
-/// Holds what is known of a lab that is being written, and tells those who wait when that changes.
+/// Holds the state of a lab that is being edited, and notifies waiters when it changes.
 package final class PreviewFeed: Sendable {
     private struct State {
         var lab = PreviewedLab()
-        /// Begins with the time, so that a page notices that the server was started again.
+        /// Starts at the current time, so that a page notices a server restart.
         var version = Int(Date().timeIntervalSince1970 * 1_000)
         var waiting: [Int: AsyncStream<Never>.Continuation] = [:]
         var waits = 0
@@ -30,7 +30,7 @@ package final class PreviewFeed: Sendable {
         for wait in waiting { wait.finish() }
     }
 
-    /// Returns when the version is another than `seen`, or the task is cancelled.
+    /// Returns when the version differs from `seen`, or the task is cancelled.
     func waitForChange(since seen: Int) async {
         let (changes, continuation) = AsyncStream<Never>.makeStream()
         let number = state.withLock { state -> Int? in

@@ -7,19 +7,19 @@ import LabLibrary
 import Synchronization
 import SystemIO
 
-/// Reads a lab whenever it or a file that it names is saved, then lints and tests it.
+/// Reloads a lab whenever it or a file that it refers to is saved, then lints and tests it.
 final class PreviewFollower: Sendable {
     /// The file's path.
     let path: String
     private let library: LabSearchPath
     private let feed: PreviewFeed
     private let pool: FairPool
-    /// Counts the times that the lab was read: work on an earlier one is dropped.
+    /// Counts the reloads, so that work on an earlier version is dropped.
     private let newest = Mutex(0)
 
-    /// Seconds between two polls of the files. A change is taken when two polls find the same.
+    /// Seconds between polls of the files. A change is accepted once two polls agree.
     private static let interval = 0.02
-    /// Before a saved lab is linted and tested.
+    /// The delay before a saved lab is linted and tested.
     private static let pause = Duration.milliseconds(200)
 
     init(path: String, library: LabSearchPath, feed: PreviewFeed, pool: FairPool) {
@@ -29,7 +29,7 @@ final class PreviewFollower: Sendable {
         self.pool = pool
     }
 
-    /// Reads the lab, and follows it on a thread of its own.
+    /// Reads the lab, and watches its files on a dedicated thread.
     func start() {
         var watch = LabWatch([path, enhancements])
         read(&watch)
@@ -73,13 +73,13 @@ final class PreviewFollower: Sendable {
             lab.images = images
         }
         Task {
-            // The page comes first.
+            // Let the page reload first.
             try? await Task.sleep(for: Self.pause)
             await pool.run(for: "author") { [self] in check(edition, number) }
         }
     }
 
-    /// What keeps a lab from being parsed.
+    /// The errors from parsing the lab and its enhancements.
     private static func mistakes(in texts: LogicTexts) -> [Diagnostic] {
         let found =
             texts.parsedLab.diagnostics

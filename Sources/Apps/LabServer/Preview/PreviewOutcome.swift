@@ -1,13 +1,13 @@
 import LabEngine
 import LabHosting
 
-/// What the author's answer, which the preview has played, leads to.
+/// The result of the author's answer that the preview has played.
 struct PreviewOutcome: Sendable {
     let text: String
     /// Whether it is the outcome that the lab declares.
     let isExpected: Bool
 
-    /// Nil if none was played.
+    /// Nil if no answer was played.
     init?(_ verdicts: [Verdict], of start: PracticeStart, in plan: LabPlan) {
         let open = verdicts.filter { !$0.holds && $0.part != .goal }
         switch start.answer {

@@ -2,12 +2,12 @@ import LabEngine
 import LabFormat
 import LabViews
 
-/// The page around the learner's page: what of the lab it shows, and what is wrong with the lab.
+/// The frame around the learner's page, with the preview controls and the lab's findings.
 struct PreviewPage {
     /// The path of the lab's file.
     let file: String
     let lab: PreviewedLab
-    /// The number of what is shown.
+    /// The feed's version that the page shows.
     let version: Int
     let choice: PreviewChoice
     var outcome: PreviewOutcome?

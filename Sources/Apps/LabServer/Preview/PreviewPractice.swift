@@ -6,13 +6,13 @@ import Synchronization
 /// The attempts that a preview shows. Each starts at its step. When the lab changes, it restarts and
 /// the author's inputs are replayed.
 final class PreviewPractice: Sendable {
-    /// How an attempt began.
+    /// The starting state of an attempt.
     struct Beginning: Sendable {
-        /// Of the lab's edition.
+        /// The number of the lab's edition.
         let edition: Int
-        /// The inputs that solved steps and played an answer.
+        /// The number of inputs that solved earlier steps and played an answer.
         let inputs: Int
-        /// What a check finds after them.
+        /// The verdicts after those inputs.
         let verdicts: [Verdict]
     }
 
@@ -30,7 +30,7 @@ final class PreviewPractice: Sendable {
 
     func beginning(of key: AttemptKey) -> Beginning? { state.withLock { $0.beginnings[key] } }
 
-    /// The attempt as it is now, given what it was.
+    /// Returns `known` if the lab is unchanged. Otherwise restarts the attempt and replays the author's inputs.
     @Sendable
     func attempt(_ key: AttemptKey, after known: LiveAttempt?) throws(HostingError) -> LiveAttempt {
         let lab = feed.lab

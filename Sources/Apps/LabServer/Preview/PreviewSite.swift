@@ -6,7 +6,7 @@ package import LabLibrary
 import ServiceLifecycle
 package import Storage
 
-/// Shows a lab to its author as learners see it, and follows its file. Nothing is stored.
+/// Shows a lab to its author as learners see it, and watches its file. Nothing is stored.
 package struct PreviewSite: Sendable {
     private let feed: PreviewFeed
     /// The path of the lab's file, as the author knows it.
@@ -21,7 +21,7 @@ package struct PreviewSite: Sendable {
     /// How long a request waits for a change.
     private static let pollTimeoutSeconds = 20.0
 
-    /// Reads the lab at `file`, and follows it for as long as the process runs.
+    /// Reads the lab at `file`, and watches it for as long as the process runs.
     package init(file: String, library: LabSearchPath) throws(ProgressError) {
         let (feed, pool) = (PreviewFeed(), FairPool())
         let practice = PreviewPractice(feed)

@@ -2,25 +2,25 @@ package import LabEngine
 package import LabFormat
 import LabLibrary
 
-/// What is known of a lab that is being written.
+/// The state of a lab that is being edited.
 package struct PreviewedLab: Sendable {
-    /// The lab as it was when it could last be played; nil until then.
+    /// The last playable version of the lab; nil if there has been none.
     package private(set) var edition: LabEdition?
     var images = LabImages()
-    /// Counts the editions.
+    /// The edition's number, which grows with each playable save.
     package private(set) var number = 0
-    /// Whether the file was saved since, and cannot be played as it is.
+    /// Whether the file as last saved cannot be played.
     package private(set) var isBroken = false
     /// Mistakes in the lab and in the enhancements beside it.
     package private(set) var findings: [Diagnostic] = []
-    /// Whether the findings are those of the file as it is.
+    /// Whether `findings` has the lint results for the current file.
     package private(set) var isLinted = false
-    /// What the lab test proves; nil while it runs.
+    /// The result of the lab test; nil while it runs.
     package private(set) var report: LabReport?
 
     package init() {}
 
-    /// Notes a saved file that can be played.
+    /// Records a saved file that can be played.
     package mutating func note(_ edition: LabEdition) {
         self.edition = edition
         number += 1
@@ -29,7 +29,7 @@ package struct PreviewedLab: Sendable {
         report = nil
     }
 
-    /// Notes a saved file that cannot be played, and why.
+    /// Records a saved file that cannot be played, with its errors.
     package mutating func note(mistakes: [Diagnostic]) {
         isBroken = true
         findings = mistakes

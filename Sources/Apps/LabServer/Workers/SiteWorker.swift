@@ -15,14 +15,16 @@ package struct SiteWorker: Sendable {
     /// - Parameter addsLearners: true for a server with a single user.
     package init(labs: LabProvider, addsLearners: Bool, memory: MemoryBudget) {
         let host = LabHost(store: labs.store, source: .library(labs), addsLearners: addsLearners, memory: memory) {
-            Logger.server.error("An input could not be stopped. Restarting its worker.")
-            kill(getpid(), SIGKILL)
+            Logger.server.error("An input or a page could not be stopped. Restarting its worker.")
+            // The server counts this signal as a crash, and isolates the person who caused it.
+            kill(getpid(), SIGXCPU)
         }
         services = SiteServices(host: host, forms: FormReader())
         let router = Router(context: SiteContext.self)
         router.add(middleware: ErrorPageMiddleware())
         SandboxRoutes(services: services, labs: labs).add(to: router)
         DriverRoutes(host: host).add(to: router)
+        EditionCheckRoutes(host: host, labs: labs).add(to: router)
         responder = router.buildResponder()
     }
 
@@ -40,7 +42,7 @@ package struct SiteWorker: Sendable {
         while true { pause() }
     }
 
-    /// Sends this process's metrics whenever they have changed. The first report says that the worker has started.
+    /// Sends this process's metrics whenever they have changed. The first report signals that the worker has started.
     private func report(to server: FrameChannel, after last: MetricValues?) {
         let metrics = MetricValues(of: services.host)
         if metrics != last, let bytes = try? JSONEncoder().encode(metrics) {

@@ -6,14 +6,14 @@ enum WorkerFailure: Sendable, Hashable, Codable {
     case crashed
     /// The server killed it to stay within its memory.
     case outOfMemory
-    /// It was killed from elsewhere, or could not start. Its requests may have nothing to do with that.
+    /// It was killed externally, or could not start. Its requests may not be the cause.
     case unavailable
 }
 
 /// How a request has reached its handler.
 enum Delivery: Sendable, Hashable, Codable {
     case first
-    /// A worker ended while it had the request, and may have carried it out.
+    /// A worker exited while it had the request, and may have handled it.
     case repeated
     /// The request has crashed an isolated worker. The handler reports this instead of trying again.
     case failed(WorkerFailure)

@@ -5,9 +5,9 @@ import Hummingbird
 import NIOCore
 import Storage
 
-/// A request as a worker gets it, after the server has checked who may send it.
+/// A request as a worker receives it, after the server has authorized it.
 struct WorkerRequest: Sendable {
-    /// What the server's middleware has found out.
+    /// The context that the server's middleware has determined.
     struct Facts: Sendable, Codable {
         var visitor: Visitor?
         var classID: ClassID?

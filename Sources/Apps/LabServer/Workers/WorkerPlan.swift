@@ -8,7 +8,7 @@ package struct WorkerPlan: Sendable {
     static let maxDefaultWorkers = 8
 
     package let count: Int
-    /// For the whole server.
+    /// The memory limit for the whole server.
     package let memoryBytes: Int
 
     /// - Parameter count: by default one per core, as far as the memory allows.

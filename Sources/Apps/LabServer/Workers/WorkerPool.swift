@@ -7,7 +7,7 @@ import Storage
 import Synchronization
 import SystemIO
 
-/// The server's worker processes. It carries out what `WorkerSchedule` decides, and enforces the memory cap.
+/// The server's worker processes. It executes the actions of `WorkerSchedule`, and enforces the memory cap.
 package final class WorkerPool: Sendable {
     enum Outcome: Sendable {
         case answered(ByteBuffer)
@@ -81,7 +81,7 @@ package final class WorkerPool: Sendable {
         return workers.compactMap(\.metrics).reduce(own + ended, +)
     }
 
-    /// Otherwise only a request for a lab replaces one, and a server that is not ready gets none.
+    /// Restarts workers that have exited. Otherwise only a lab request would, and a server that is not ready gets none.
     func replaceEndedWorkers() {
         update { $0.schedule.replaceEndedWorkers() }
     }
@@ -112,7 +112,7 @@ package final class WorkerPool: Sendable {
         }
     }
 
-    /// Its callbacks come through other threads, since the caller holds the lock.
+    /// The worker's callbacks run on other threads, since the caller holds the lock.
     private func start(_ worker: Int) -> Worker? {
         do {
             let process = try command.start()

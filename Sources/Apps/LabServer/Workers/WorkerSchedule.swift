@@ -19,7 +19,7 @@ struct WorkerSchedule {
 
     private struct Job {
         let person: PersonID
-        /// Nil while it waits.
+        /// Nil while the request is queued.
         var worker: Int?
         var isRepeated = false
         /// Whether it needs an exclusive worker.
@@ -42,7 +42,7 @@ struct WorkerSchedule {
     private static let maxStrikes = 3
 
     private var jobs: [Int: Job] = [:]
-    /// Nil for one that has ended. The next request replaces it.
+    /// The ids of the shared workers; nil for one that has exited. The next request replaces it.
     private var shared: [Int?]
     private var isolated: [IsolatedWorker] = []
     /// The open requests of the people who are isolated now, oldest first.
@@ -63,7 +63,7 @@ struct WorkerSchedule {
         for index in shared.indices where shared[index] == nil { shared[index] = startWorker() }
     }
 
-    /// What has to be done since the last call, in order.
+    /// Returns the actions that were queued since the last call, in order.
     mutating func takeActions() -> [Action] { exchange(&actions, with: []) }
 
     mutating func add(request: Int, of person: PersonID, now: ContinuousClock.Instant) {
@@ -137,7 +137,7 @@ struct WorkerSchedule {
         isolatedJobs[person]?.sort()
     }
 
-    /// Gives free isolated workers to those who wait, and retires the ones that nobody will need.
+    /// Assigns free isolated workers to the people in the queue, and retires the workers that are no longer needed.
     private mutating func advance() {
         for (index, worker) in isolated.enumerated() where worker.isBusy && isolatedJobs[worker.person] == [] {
             isolatedJobs[worker.person] = nil
@@ -179,7 +179,7 @@ struct WorkerSchedule {
         return true
     }
 
-    /// Requests that were in a worker when it ended go one at a time, to tell which of them is at fault.
+    /// Requests that were in a worker when it exited are sent one at a time, to find out which is at fault.
     private mutating func sendWaitingRequests(to worker: IsolatedWorker) {
         let requests = isolatedJobs[worker.person] ?? []
         var isTestingOne = requests.contains { jobs[$0]?.worker != nil && jobs[$0]?.strikes != 0 }

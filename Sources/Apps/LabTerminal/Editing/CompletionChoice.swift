@@ -3,7 +3,7 @@ import LabViews
 
 /// What Tab does with the completions of a line's last word.
 struct CompletionChoice: Equatable {
-    /// In order, each whole word once.
+    /// The matching whole words, sorted and without duplicates.
     let candidates: [String]
     /// The text to insert at the cursor; empty if the candidates have no common continuation.
     let addition: String
@@ -21,7 +21,7 @@ struct CompletionChoice: Equatable {
         addition = String(shared.dropFirst(word.count))
     }
 
-    /// In columns as even as the width allows.
+    /// The candidates in as many equal columns as fit into the width.
     func listing(width: Int) -> [String] {
         let cell = (candidates.map { TextWidth.of($0) }.max() ?? 0) + 2
         let columns = max(width / max(cell, 1), 1)

@@ -1,9 +1,9 @@
 import LabEngine
 
-/// Gives completion the session as it is after the last input.
+/// Holds the session after the last input, for tab completion.
 final class CompletionSource {
     var session: Session?
 
-    /// Completions of the last word of `line`: the session's words after a colon, else names of the shell.
+    /// Completions of the last word of `line`: session commands after a colon, otherwise shell names.
     func words(_ line: String) -> [String] { session?.completions(of: line) ?? [] }
 }

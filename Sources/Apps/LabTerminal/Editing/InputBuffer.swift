@@ -1,6 +1,6 @@
 import Foundation
 
-/// The bytes of a descriptor: read as they are needed, and what has arrived can be looked at before.
+/// A buffered reader for a file descriptor, which can also peek at the bytes that have arrived.
 final class InputBuffer {
     enum Reading: Equatable {
         case byte(UInt8)
@@ -59,7 +59,7 @@ final class InputBuffer {
         return position < bytes.count || poll(&source, 1, timeout) > 0
     }
 
-    /// What has arrived and has not been read, after at most `ms` milliseconds.
+    /// Peeks at the unread bytes, waiting up to `ms` milliseconds for each further chunk.
     func available(withinMs ms: Int32) -> ArraySlice<UInt8> {
         var source = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
         while poll(&source, 1, ms) > 0, source.revents & Int16(POLLIN) != 0 {
@@ -68,10 +68,10 @@ final class InputBuffer {
         return bytes[position...]
     }
 
-    /// Forgets what has arrived and has not been read.
+    /// Discards the buffered bytes.
     func drop() { position = bytes.count }
 
-    /// Reads what there is, or waits for something; returns the count, 0 at the end and a negative number after an error.
+    /// Does one blocking read. Returns the byte count, 0 at the end of the input, or a negative number on error.
     private func fill() -> Int {
         var piece = [UInt8](repeating: 0, count: Self.chunkBytes)
         let count = read(descriptor, &piece, piece.count)
@@ -85,8 +85,8 @@ final class InputBuffer {
 }
 
 extension InputBuffer {
-    /// Waits for a whole line, without its end; nil at the end of the input. `signal` is called when a signal ended the
-    /// wait, and says whether to continue it.
+    /// Reads a line without its terminator; nil at the end of the input. `signal` is called when a signal or the
+    /// timeout interrupts the wait, and returns whether to keep waiting.
     func line(signal: () throws -> Bool = { true }) throws -> [UInt8]? {
         var line: [UInt8] = []
         while true {

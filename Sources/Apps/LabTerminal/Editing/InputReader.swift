@@ -4,26 +4,26 @@ import SystemIO
 
 /// The result of reading an input of one or more lines.
 enum CompleteInput: Equatable {
-    /// `isAsTyped` is false if a copied prompt was taken off, so that columns differ from those on the screen.
+    /// `isAsTyped` is false if a copied prompt was removed, so that columns differ from those on the screen.
     case text(String, isAsTyped: Bool)
     /// Control-C: what was typed is dropped.
     case interrupted
     case end
 }
 
-/// Joins lines into whole inputs: while one breaks off, as in an open bracket, or the next line can only continue it.
+/// Joins lines into complete inputs. It reads on while the input is incomplete, as with an open bracket, or the next
+/// line can only be a continuation.
 struct InputReader {
     private let source: any LineSource
 
-    /// The most bytes of an input; beyond it, an open one no longer continues.
+    /// The size limit of an input. Beyond it, an incomplete input is returned as it is.
     private static let maxBytes = 1 << 20
 
     init(_ source: any LineSource) {
         self.source = source
     }
 
-    /// The next whole input, without a prompt that was copied along. At the end of the source, an unfinished input is
-    /// returned as it is.
+    /// The next complete input, without a copied prompt. At the end of the source, an unfinished one is returned as is.
     func next(prompt: String, isVariable: (String) -> Bool) throws -> CompleteInput {
         var input = TypedInput()
         while true {
@@ -46,19 +46,18 @@ struct InputReader {
         }
     }
 
-    /// Whether a line is `:3`: the learner gets back the command that it runs.
+    /// Whether a line runs a shown command, such as `:3`. The history gets that command instead of the line.
     static func runsShown(_ line: String) -> Bool {
         if case .input(.runShown) = TypedLine(line) { true } else { false }
     }
 
     func discardTypeahead() { source.discardTypeahead() }
 
-    /// Adds an input to the history.
     func addToHistory(_ input: String) { source.addToHistory(input) }
 
     func allow(_ asyncOutput: AsyncOutput) { source.allow(asyncOutput) }
 
-    /// Tells a learner who wants to leave an open input how; true if the line is not part of the input.
+    /// Tells a learner how to discard an incomplete input; returns true if the line is not part of the input.
     private func handlesExitAttempt(_ line: String, in input: TypedInput) throws -> Bool {
         guard source.isTyped, source.upcoming() == .nothing else { return false }
         let isWord = TypedLine.isWord(line)
@@ -81,10 +80,10 @@ private struct TypedInput {
     private var brackets = OpenInput()
     private(set) var hadPrompt = false
 
-    /// A command of the shell; a session's own, such as `:fill 2 {`, ends with its line.
+    /// Whether this is a shell command. A session command, such as `:fill 2 {`, always ends with its line.
     var isCommand: Bool { text.first { !$0.isWhitespace }.map { $0 != ":" } ?? false }
 
-    /// Adds a line, or several that history gave back as one.
+    /// Appends a line, or a multi-line entry from the history.
     mutating func append(_ typed: String, isVariable: (String) -> Bool) {
         var line = typed
         if isEmpty, let command = CopiedPrompt.removed(from: typed, isVariable: isVariable) {

@@ -1,4 +1,4 @@
-/// Turns the bytes of a terminal into what the line editor acts on. No byte of an escape sequence reaches the line.
+/// Turns a terminal's bytes into events for the line editor. No byte of an escape sequence reaches the line.
 struct KeyReader {
     enum Event: Equatable {
         /// For libedit, which inserts it or runs the function that it is bound to.
@@ -52,7 +52,7 @@ struct KeyReader {
         return stop ?? .end
     }
 
-    /// Terminals without bracketed paste give themselves away by speed: more text follows at once.
+    /// Without bracketed paste, a paste is detected by its speed: more text follows immediately.
     private var isTabPasted: Bool {
         isPasting
             || bytes.hasByte(withinMs: UpcomingLine.pasteGapMs)

@@ -1,6 +1,6 @@
 import CEditLine
 
-/// Edits that libedit lacks, or performs differently from bash: it takes `db.items.find` for one word.
+/// Edits that libedit lacks, or performs differently from bash: it treats `db.items.find` as one word.
 enum LineEdit {
     case wordLeft, wordRight, delete, deleteWord
     case insertTab

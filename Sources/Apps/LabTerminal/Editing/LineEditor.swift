@@ -4,7 +4,7 @@ import LabViews
 import Storage
 import SystemIO
 
-/// A learner's line, edited with libedit: arrows, history kept over runs, completion with Tab.
+/// Reads lines with libedit: arrow keys, persistent history and tab completion.
 final class LineEditor: LineSource {
     /// Returns completions of a line's last word.
     typealias Completion = (String) -> [String]
@@ -109,7 +109,7 @@ final class LineEditor: LineSource {
 
     func discardTypeahead() { keys.reset() }
 
-    /// An input of several lines is one entry with its line ends, so that it can be recalled as a whole.
+    /// A multi-line input is one entry, including its line breaks, so that it can be recalled as a whole.
     func addToHistory(_ input: String) {
         _ = shardlab_history_add(recallList, input)
         history?.append(input)
@@ -150,7 +150,7 @@ final class LineEditor: LineSource {
     }
 }
 
-/// The characters that libedit asks for, and what signals do meanwhile.
+/// Supplies libedit with characters, and handles signals while waiting for them.
 extension LineEditor {
     /// Returns 1 for a character, 0 at the end of the input, and -1 after Control-C.
     private func read(into character: UnsafeMutablePointer<wchar_t>?) -> Int32 {
@@ -195,7 +195,7 @@ extension LineEditor {
         try? Console.write("\r" + (rows > 0 ? "\u{1B}[\(rows)A" : "") + "\u{1B}[J")
     }
 
-    /// How far the terminal has moved the cursor below the prompt's row by breaking the line.
+    /// The number of rows between the prompt and the cursor, including wrapped lines.
     private var rowsAboveCursor: Int {
         let width = surface().width
         let lines = lineToCursor.split(separator: "\n", omittingEmptySubsequences: false).map { TextWidth.of($0) }

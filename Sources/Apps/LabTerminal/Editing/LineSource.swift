@@ -8,11 +8,11 @@ enum InputLine: Equatable {
 
 /// Where a session's lines come from: a learner at a terminal, or a script.
 protocol LineSource: AnyObject {
-    /// Whether somebody types the lines and reads what is shown in between.
+    /// Whether the source is interactive.
     var isTyped: Bool { get }
     /// Returns the next line; a script shows the prompt with it, so that a transcript reads as typed.
     func next(prompt: String) throws -> InputLine
-    /// What is there already behind the last line; for typed lines a paste, as typing takes longer.
+    /// Peeks at the input after the last line. At a terminal, input that has already arrived must be a paste.
     func upcoming() -> UpcomingLine
     /// Adds a complete input to the history.
     func addToHistory(_ input: String)

@@ -13,9 +13,9 @@ final class ScriptLines: LineSource {
 
     var isTyped: Bool { false }
 
-    /// A file's text as a whole.
+    /// Reads the lines of a complete text.
     init(text: String) {
-        // Not by characters: CR and LF are one.
+        // Split by bytes, because CR LF is a single `Character`.
         var lines = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map { String(Substring($0)) }
         if lines.last?.isEmpty == true { lines.removeLast() }
         source = .text(lines, next: 0)

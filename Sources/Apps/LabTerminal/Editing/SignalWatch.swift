@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Detects Control-C, a return from the background and a new size of the window while a line is read; each of them ends the
+/// Detects Control-C, a return from the background and a window resize while a line is read. Each interrupts the
 /// blocked read.
 struct SignalWatch {
     private static let interrupted = Atomic<Bool>(false)
@@ -50,7 +50,7 @@ struct SignalWatch {
     /// True once after each return from the background.
     func takeResumed() -> Bool { Self.resumed.exchange(false, ordering: .relaxed) }
 
-    /// True once after each change of the window.
+    /// True once after each window resize.
     func takeResized() -> Bool { Self.resized.exchange(false, ordering: .relaxed) }
 
     func end() {

@@ -1,13 +1,13 @@
 import ShellSyntax
 
-/// What has arrived behind the current line, as in a paste or a script.
+/// What has already arrived after the current line, as in a paste or a script.
 enum UpcomingLine {
     case nothing
     /// A line that can only continue the current one, such as `.limit(3)`.
     case continuation
     case other
 
-    /// A pause that is longer ends a paste; nobody types that fast.
+    /// A longer pause ends a paste. Nobody types this fast.
     static let pasteGapMs: Int32 = 10
 
     /// Empty lines and comments in between do not matter.

@@ -1,7 +1,7 @@
 import LabShell
 import LabViews
 
-/// Draws the brief form of a value in the present width.
+/// Renders the brief form of a value at the current width.
 struct BriefText {
     let surface: Surface
 
@@ -16,7 +16,7 @@ struct BriefText {
 
     private var hint: String { surface.paint("print(...) shows everything.", .dim) }
 
-    /// The columns that fit; those that say the same in every row stand below, once.
+    /// Shows the columns that fit. Those with the same value in every row are listed once below the table.
     private func lines(_ table: ListTable) -> [String] {
         let same = table.columns.indices.filter { column in
             column > 0 && table.rows.allSatisfy { $0[column] == table.rows[0][column] }

@@ -9,7 +9,7 @@ struct EffectRecord: Encodable {
 
     enum Key: String, CodingKey {
         case type, text, cost, number, of, step, points, verdicts, solutions, blank, file, quiz, right, why, title
-        case reasons, inputs
+        case reasons, inputs, predicted
     }
 
     private struct ReasonRecord: Encodable {
@@ -101,6 +101,16 @@ struct EffectRecord: Encodable {
             try fields.encode(quiz, forKey: .quiz)
             try fields.encodeIfPresent(right, forKey: .right)
             try fields.encode(why.map(values.source), forKey: .why)
+        case .settled(let result):
+            try values.source(of: result.actual).put("settled", &fields)
+            try fields.encode(result.quiz, forKey: .quiz)
+            try fields.encodeIfPresent(result.predicted.map(values.source), forKey: .predicted)
+            try fields.encode(result.isRight, forKey: .right)
+            try fields.encode(result.explanations.map(values.source), forKey: .why)
+        case .tried(let result, let verdicts):
+            try result.settings.input.line().put("tried", &fields)
+            try fields.encode(result.number, forKey: .number)
+            try fields.encode(verdicts.map(Part.init), forKey: .verdicts)
         case .broken(let title, let reasons):
             try fields.encode("broken", forKey: .type)
             try fields.encode(title, forKey: .title)

@@ -21,8 +21,11 @@ struct EffectText {
         var width = promptWidth
         var command = command
         var lines: [String] = []
+        let givesUp: Bool = effects.contains { if case .gaveUp = $0 { true } else { false } }
         for effect in effects {
             switch effect {
+            // Skip the verdicts: advice is useless once the step is given up.
+            case .verdicts where givesUp: break
             case .error(let error, let source): lines += self.error(error, in: source, promptWidth: width)
             case .echo(let text):
                 let shown = self.lines(effect)
@@ -61,6 +64,9 @@ struct EffectText {
         case .revealed(let blank, let answer, let cost):
             ["Blank \(blank): \(TerminalText.cleanLine(answer))\(Self.price(cost))"]
         case .answered(let quiz, let right, let why): answered(quiz, right, why)
+        case .settled(let result): settled(result)
+        case .tried(let result, _):
+            TryText(plan: plan, surface: surface).results(session.state.tries.results, latest: result)
         case .broken(let title, let reasons): broken(title, reasons)
         case .undone(let inputs): inputs.flatMap { rows("Undone: \($0)") }
         case .passed(let step, let words): passed(step, words)
@@ -98,9 +104,20 @@ struct EffectText {
             switch right {
             case true?: surface.paint("Correct.", .boldGreen)
             case false?: surface.paint("Incorrect.", .boldRed) + value(ofQuiz: quiz)
-            case nil: "Prediction recorded. The next :check will grade it."
+            case nil: "Prediction recorded. It will be compared with the result."
             }
         return [verdict] + why.flatMap { prose.lines($0) }
+    }
+
+    private func settled(_ result: PredictionResult) -> [String] {
+        let question: String = session.step.quizzes.first { $0.number == result.quiz }?.ask ?? ""
+        let predicted: [String]? = result.predicted.map { prose.wrapped($0, first: "  You predicted: ", rest: "    ") }
+        let verdict: String =
+            result.isRight
+            ? surface.paint("Your prediction was right.", .boldGreen) : String(value(ofQuiz: result.quiz).dropFirst())
+        var lines: [String] = surface.sentence(prose.title(question)) + (predicted ?? [])
+        lines += prose.wrapped(result.actual, first: "  What happened: ", rest: "    ")
+        return lines + (verdict.isEmpty ? [] : [verdict]) + result.explanations.flatMap { prose.lines($0) }
     }
 
     private func value(ofQuiz number: Int) -> String {
@@ -126,6 +143,6 @@ struct EffectText {
             surface.paint(
                 plan.mode.counts ? "The lab is done: \(points) of \(counted(of, "point"))." : "The lab is done.",
                 .boldGreen)
-        ]
+        ] + SummaryText(prose: prose).lines(plan.lab.summary)
     }
 }

@@ -5,8 +5,8 @@ import LabViews
 struct ErrorText {
     let surface: Surface
 
-    /// Directly under the typed line, only the caret is shown; otherwise the line is repeated above it. In a narrow window
-    /// a line that does not fit is repeated in part.
+    /// Directly under the typed line, only the caret is shown; otherwise the line is repeated above it. In a narrow
+    /// window, a line that does not fit is truncated.
     func rows(_ error: ShellError, in source: String, promptWidth: Int?) -> [String] {
         let fits = !surface.isWindow || TextWidth.of(source) + (promptWidth ?? 0) <= surface.width
         var rows = Self.rows(error.rendered(source: source, promptWidth: fits ? promptWidth : nil))
@@ -22,7 +22,7 @@ struct ErrorText {
         return Array(rows.prefix(place)) + rows.dropFirst(place).flatMap { surface.sentence($0) }
     }
 
-    /// The caret, and beside it the message, or below where there is too little room.
+    /// The caret with the message beside it, or below it if there is too little space.
     private func pointing(_ column: Int, _ message: String) -> [String] {
         let caret = String(repeating: " ", count: column) + "^"
         let isNarrow = TextWidth.of(message) + column + 2 > surface.width && column > surface.width / 2

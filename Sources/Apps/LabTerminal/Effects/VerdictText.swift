@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabViews
 
-/// The result of a check: parts that hold in short, others with their quantity and the author's advice.
+/// The result of a check: passed parts in brief, and the others with their quantity and the author's advice.
 struct VerdictText {
     let prose: ProseView
 
@@ -11,7 +11,8 @@ struct VerdictText {
     private static let maxTitleWidth = 36
 
     func lines(_ verdicts: [Verdict]) -> [String] {
-        surface.isPlain ? spoken(verdicts) : drawn(verdicts)
+        let required: [Verdict] = verdicts.filter { !$0.isOptional }
+        return surface.isPlain ? spoken(required) : drawn(required)
     }
 
     private func drawn(_ verdicts: [Verdict]) -> [String] {
@@ -22,7 +23,7 @@ struct VerdictText {
         return first + open.flatMap { failed($0, titleWidth: width) }
     }
 
-    /// The facts stand beside the title if they fit there, and otherwise below it.
+    /// The facts are shown beside the title if they fit, and otherwise below it.
     private func failed(_ verdict: Verdict, titleWidth: Int) -> [String] {
         let head = surface.paint("[ ]", .boldRed) + " "
         let (title, facts) = (title(verdict), facts(verdict))
@@ -75,7 +76,7 @@ struct VerdictText {
 }
 
 extension String {
-    /// At most `width` cells, cut where a word ends.
+    /// Truncates to at most `width` cells at a word boundary.
     fileprivate func cutAtWord(to width: Int) -> String {
         guard TextWidth.of(self) > width else { return self }
         var kept = ""

@@ -59,7 +59,7 @@ package struct LabListing {
 
     private var hasOneSetOfModes: Bool { Set(sections.flatMap(\.labs).map(Self.modes)).count == 1 }
 
-    /// Titles are whole: in a narrow window the last columns are left out instead.
+    /// Titles are never truncated: in a narrow window the last columns are dropped instead.
     private func rows(_ labs: [LabEntry], on surface: Surface) -> [String] {
         var columns: [(TextTable.Column, (LabEntry) -> String)] = [
             (.init("lab", isWhole: true), \.id), (.init("title", isWhole: true), { $0.title ?? "" }),

@@ -21,7 +21,7 @@ package struct LabText {
         if let description = lab.description { lines.append(prose.inline(description)) }
         if let author = lab.author { lines.append("By \(author)") }
         if !lab.prerequisites.isEmpty {
-            lines.append("Prerequisites: \(lab.prerequisites.map(\.name).joined(separator: ", "))")
+            lines.append("Builds on: \(lab.prerequisites.map(\.name).joined(separator: ", "))")
         }
         if !lab.concepts.isEmpty {
             lines += ["", "Concepts:"] + lab.concepts.map { "  \(prose.inline($0.term)): \(prose.inline($0.means))" }

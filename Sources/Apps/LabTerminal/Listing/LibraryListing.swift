@@ -61,7 +61,7 @@ package struct LibraryListing {
             try Console.print(lines())
             try Console.printClean(broken.map { "\($0.id) cannot be played. \($0.problem)" })
         }
-        // An author's script must not fail because of a pack that somebody else made.
+        // A broken third-party pack must not make an author's script fail.
         if broken.contains(where: { $0.pack == nil }) { throw ExitStatus.failed }
     }
 }

@@ -3,8 +3,8 @@ import LabViews
 
 /// An enhancement: prose, code, tips and troubleshooting.
 ///
-/// `:answer` and `:fill` belong to the step, so blanks and questions are read here as in a book: they have letters, and
-/// their answers are on a page of their own.
+/// `:answer` and `:fill` apply to the step, so blanks and questions here are not interactive: they are labelled with
+/// letters, and their answers are on a separate page.
 struct EnhancementPage {
     let enhancement: Enhancement
     /// Set up for the enhancement's file.
@@ -80,7 +80,7 @@ struct EnhancementPage {
         }
     }
 
-    /// An answer is not Markdown.
+    /// Quotes an answer so that it is not parsed as Markdown.
     private func literal(_ text: String) -> String { ProseLiteral.quoted(prose.values.text(text)) }
 
     /// A short text after a marker, wrapped and indented.

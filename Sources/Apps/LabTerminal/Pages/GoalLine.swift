@@ -6,7 +6,7 @@ import LabViews
 struct GoalLine {
     let step: StepPlan
     let held: Set<String>
-    /// By the titles of their checks.
+    /// Keyed by the title of the check.
     let quantities: [String: Quantity]
     let prose: ProseView
 
@@ -29,7 +29,7 @@ struct GoalLine {
         return texts.enumerated().flatMap { Self.flow([$1], head: $0 == 0 ? head : indent, gap: "", surface) }
     }
 
-    /// Wraps goals between them, and within one only if it is longer than a line.
+    /// Breaks lines between goals, and within a goal only if it is longer than a line.
     static func flow(_ texts: [String], head: String, gap: String, _ surface: Surface) -> [String] {
         let indent = String(repeating: " ", count: TextWidth.of(head))
         var lines: [String] = []
@@ -66,7 +66,7 @@ struct GoalLine {
     private var parts: [Part] {
         step.checks.map { Part(title: $0.title, key: $0.title, points: $0.points) }
             + step.goals.map { Part(title: $0.title, key: $0.title, points: $0.points) }
-            + step.quizzes.map {
+            + step.quizzes.filter { !$0.isOptional }.map {
                 Part(
                     title: step.quizzes.count > 1 ? "question \($0.number)" : "question", key: $0.ask, points: $0.points
                 )

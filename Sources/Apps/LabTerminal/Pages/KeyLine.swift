@@ -1,7 +1,7 @@
 import LabEngine
 import LabViews
 
-/// The words that lead on from here, under a step.
+/// The line below a step that lists the commands to use next.
 struct KeyLine {
     let session: Session
     let surface: Surface

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabViews
 
-/// `:text 1`: a step that the learner has reached, with what was filled in and its closing words.
+/// `:text 1`: a step that the learner has reached, with its filled-in blanks and its closing text.
 struct ReachedStep {
     let session: Session
     let step: StepPlan
@@ -23,7 +23,7 @@ struct ReachedStep {
         return page.lines() + [""] + ProseView(session, surface: surface).lines(words)
     }
 
-    /// The sandbox of a past step is gone, and its values with it.
+    /// A past step's sandbox is gone, so the values in its closing text are shown as "...".
     private func closingText(isPast: Bool) -> String? {
         guard isPast else { return session.closingText }
         return step.passed.map { text in

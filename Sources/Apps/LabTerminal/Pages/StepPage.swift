@@ -13,7 +13,7 @@ struct StepPage {
     let entered: [Int: String]
     /// Titles of the parts that held at the last check.
     let held: Set<String>
-    /// By the titles of their checks.
+    /// Keyed by the title of the check.
     var quantities: [String: Quantity] = [:]
     /// The points that a wrong answer costs, by the number of the question.
     var costs: [Int: Int] = [:]
@@ -51,6 +51,7 @@ struct StepPage {
             case .code(let block): prose.code(block.text, language: block.language)
             case .quiz(let quiz): question(quiz)
             case .fill(let fill): file(fill)
+            case .controls(let block): TryText(plan: plan, surface: surface).controls(block, canRun: !isPast)
             case .picture(let block): ViewNote.lines(block, plan: plan, surface: surface)
             case .check, .goal: []
             }
@@ -99,7 +100,9 @@ struct StepPage {
         let call = step.quizzes.count > 1 ? ":answer \(quiz.number) " : ":answer "
         func usage(_ text: String) -> [String] {
             let cost = costs[quiz.number] ?? 0
-            let warning = cost > 0 ? " (a wrong answer costs \(counted(cost, "point")))" : ""
+            let warning =
+                cost > 0
+                ? " (a wrong answer costs \(counted(cost, "point")))" : quiz.isOptional ? " (a free prediction)" : ""
             return isPast ? [] : surface.sentence("  \(call)\(text)\(warning)", rest: "  ")
         }
         switch quiz.response {
@@ -109,11 +112,11 @@ struct StepPage {
             let rows = options.enumerated().flatMap { index, option in
                 prose.wrapped(option.text, first: "  \(index + 1)) ", rest: "     ")
             }
-            return ask + rows + usage("N, or \(call)1,3 for several")
+            return ask + rows + usage(options.count(where: \.right) > 1 ? "N, or \(call)1,3 for several" : "N")
         }
     }
 
-    /// What the solution is made of; finding out how is the learner's part.
+    /// The methods that the solution uses. How to use them is left to the learner.
     private func words() -> [String] {
         guard !step.words.isEmpty else { return [] }
         return [surface.paint("You will need:", .bold)]

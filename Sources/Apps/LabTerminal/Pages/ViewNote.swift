@@ -16,7 +16,7 @@ enum ViewNote {
                 ([":timeline"] + ["last", "namespace"].compactMap { block[$0] }.map(plan.replaced))
                     .joined(separator: " ")
             }
-        // The command for a chart holds its title.
+        // A chart's command already contains its title.
         let note = call.hasPrefix(":chart") ? "See the \(block.kind.rawValue) with \(call)" : "\(title): see \(call)"
         return surface.sentence(note).map { surface.paint($0, .dim) }
     }

@@ -30,7 +30,7 @@ struct AssignmentOpening {
     var salt: String? { access.enrolment?.salt }
     var scope: AttemptScope? { access.scope(isPractice: isPractice) }
 
-    /// For anything that shows solutions and is not stored. It also works on a store that cannot be written.
+    /// Records that solutions were shown in an unstored session. Errors are ignored, so a read-only store also works.
     func recordDemo() {
         guard access.learnerEnrolment != nil, let person = try? classes.progress.person(learner: learner) else {
             return

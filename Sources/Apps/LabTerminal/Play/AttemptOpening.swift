@@ -4,7 +4,7 @@ import LabViews
 package import Storage
 import SystemIO
 
-/// Opens a learner's attempt. If it was recorded under another behaviour of the engine, a replay is offered.
+/// Opens a learner's attempt. If it was recorded under another engine behaviour, a replay is offered.
 package struct AttemptOpening {
     package let edition: LabEdition
     package let texts: LogicTexts
@@ -12,7 +12,7 @@ package struct AttemptOpening {
     package let mode: Mode
     package let store: ProgressStore
     private let scope: AttemptScope?
-    /// Whether a learner types at a terminal and can answer a question.
+    /// Whether the session is interactive, so that the learner can be prompted.
     let canAsk: Bool
 
     package init(
@@ -32,7 +32,7 @@ package struct AttemptOpening {
     ///
     /// - Parameter moving: Whether to accept the offer of a new edition without asking.
     package func attempt(replaying: Bool, moving: Bool) throws -> Attempt? {
-        // The scope releases the attempt's lock before it is opened again.
+        // Leaving this block releases the attempt's lock before it is opened again.
         do {
             let opened: Attempt? = try attempt(replaying: replaying)
             guard let offer = opened?.editionOffer else { return opened }

@@ -4,13 +4,13 @@ package import SystemIO
 
 /// A session without a lab: a cluster to try commands on.
 package enum ClusterShell {
-    /// The path, and so the id, of the text that stands for a lab; no file has it.
+    /// The path, and so the id, of the placeholder lab. No file has this path.
     private static let path = ""
 
-    /// Words of a session that need a lab.
+    /// The session commands that need a lab.
     static let labWords: Set<Substring> = [
         "1", "check", "next", "hint", "fill", "reveal", "answer", "solution", "text", "status", "submit", "wrong",
-        "give-up",
+        "give-up", "try", "restart",
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.

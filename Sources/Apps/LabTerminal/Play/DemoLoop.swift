@@ -7,7 +7,7 @@ package import Storage
 package struct DemoLoop {
     private(set) var persisted: PersistedSession
     package let display: any Display
-    /// Seconds before each command; none without a terminal.
+    /// The pause before each command, in seconds; 0 without a terminal.
     let pause: Double
     package let showsProgress: Bool
 

@@ -10,9 +10,9 @@ package protocol Display {
     func echo(_ line: String, prompt: String) throws
     /// `promptWidth` is the width of the prompt, if the learner's line is the last on the screen.
     func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws
-    /// Shows the answer to a word such as `:status`.
+    /// Shows the output of a session command such as `:status`.
     func tell(_ lines: [String], word: String) throws
-    /// An input that was not understood.
+    /// Reports an input that was not understood.
     func problem(_ message: String) throws
     func farewell(_ session: Session) throws
 }

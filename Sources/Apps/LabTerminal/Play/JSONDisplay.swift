@@ -3,7 +3,7 @@ import LabFormat
 import LabViews
 import SystemIO
 
-/// One JSON object a line, each with its `type`.
+/// Prints one JSON object per line, each with a `type`.
 struct JSONDisplay: Display {
     private struct Text: Encodable {
         let type: String

@@ -7,10 +7,10 @@ import LabViews
 struct LabEnd {
     let session: Session
     let library: LabSearchPath
-    /// The call that the lab was played with.
+    /// The command line that the lab was started with.
     let call: RunCall
 
-    /// Whether nothing was done since the lab was finished: then the lines have been shown.
+    /// Whether the last input finished the lab, in which case the lines have just been shown.
     var isNew: Bool {
         if session.isFinished, session.journal.lines.last?.record.gaveUp == true { return true }
         let passed = session.journal.lines.suffix(2).map(\.record.passed)
@@ -23,28 +23,35 @@ struct LabEnd {
         return (isPractice ? [] : surface.invitation(lead: "Submit it with:", call.submission)) + next(on: surface)
     }
 
-    /// The lab that follows in the course; after its last one, the first lab of the next course.
+    /// The lab that follows in the course; after its last one, the first new lab of the next course.
     private func next(on surface: Surface) -> [String] {
-        guard let (course, later) = course else { return [] }
+        guard let (course, later) = self.course(of: session.plan.lab.id) else { return [] }
         var next = call
         (next.seed, next.step) = (nil, nil)
         if let lab = course.labs.drop(while: { $0.lab.name != session.plan.lab.id }).dropFirst().first {
             next.lab = lab.lab.name
+            // Name the course, or a lab that is in several courses would continue in another one.
+            if call.course.isEmpty, course.modes.contains(session.plan.mode),
+                self.course(of: lab.lab.name)?.0.id != course.id
+            {
+                next.course = course.id
+            }
             return surface.invitation(lead: "Next in the course \(course.id):", next.text)
         }
         let end = "This was the last lab of the course \(course.id)."
-        guard let following = later, let lab = following.labs.first else { return surface.sentence(end) }
+        guard let following = later, let lab = following.labs.first(where: { !course.contains(lab: $0.lab.name) })
+        else { return surface.sentence(end) }
         next.lab = lab.lab.name
         if next.course == course.id { next.course = following.id }
         return surface.invitation(end, lead: "Start the course \(following.id) with:", next.text)
     }
 
     /// The course that the lab is played in, or else the first that has it; and the course after that.
-    private var course: (Course, next: Course?)? {
+    private func course(of lab: String) -> (Course, next: Course?)? {
         for folder in [library.folder(ofCourse: call.course)].compactMap(\.self) + library.folders {
             let courses = library.courses(in: folder)
             let own = courses.indices.filter { place in
-                courses[place].labs.contains { $0.lab.name == session.plan.lab.id }
+                courses[place].labs.contains { $0.lab.name == lab }
             }
             guard let place = own.first(where: { courses[$0].id == call.course }) ?? own.first else { continue }
             return (courses[place], courses.dropFirst(place + 1).first)

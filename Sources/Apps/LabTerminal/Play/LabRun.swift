@@ -11,7 +11,7 @@ package struct LabRun {
     /// Seconds before each command of a demonstration, so that an audience can read it.
     private static let demoPause = 1.2
 
-    /// Nil for the next lab of the course.
+    /// Nil to open the next lab of the course.
     private let lab: String?
     private let course: String
     private let learner: LearnerChoice
@@ -19,7 +19,7 @@ package struct LabRun {
     private let labsPath: String?
     package var mode = Mode.lab
     package var seed: UInt64?
-    /// Where practice begins.
+    /// The step at which practice starts.
     package var step: Int?
     /// The number of an earlier attempt to return to.
     package var attempt: Int?
@@ -49,15 +49,15 @@ package struct LabRun {
     /// - Parameter driverPort: The value of `--driver-port`, for the command that resumes the attempt.
     package func play(with player: SessionPlayer, driverPort: Int?) throws -> PlayResult {
         let library = player.library
-        // What is not stored only reads the store, and works without it.
-        let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
+        // An unstored session only reads the store, and works without one.
+        let store = try isStored ? data.store() : (try? data.storeToRead()) ?? ProgressStore()
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
         func guide(_ course: Course) throws -> CourseGuide {
             try CourseGuide(
-                course, learner: learner, library: library, store: isStored ? store : data.existingStore(),
+                course, learner: learner, library: library, store: isStored || data.location().hasStore() ? store : nil,
                 dataOptions: data.arguments)
         }
-        let before = try library.course(played: course).map(guide)
+        let before = try library.course(played: course, lab: self.lab).map(guide)
         let lab = try chosenLab(before)
         let texts = store.restoringFiles(of: try library.texts(of: lab))
         let edition = try PlayableLab.edition(texts)

@@ -2,14 +2,14 @@ import LabEngine
 package import Storage
 import SystemIO
 
-/// Finds the learner that `--learner` names. Names are normalized, so that two ways to type one are one learner.
+/// Finds the learner that `--learner` names. Names are normalized, so that equivalent spellings match.
 package struct LearnerChoice {
-    /// Nil for the name that was given earlier.
+    /// Nil to use the remembered name.
     let name: String?
 
     package init(_ name: String?) { self.name = name }
 
-    /// The `Person.learner` of the person who is meant, or the name of a new learner.
+    /// The `Person.learner` of the named person, or the name of a new learner.
     package func stored(in store: ProgressStore) throws -> String {
         guard let name else { return try store.rememberedName() ?? SessionIdentity.unnamed }
         // Earlier versions stored some names that are not valid any more.

@@ -14,7 +14,7 @@ enum LoadCall {
         return InputReader(try ScriptLines(path: path))
     }
 
-    /// The script's path, if the call stands alone; `load` is a namespace otherwise.
+    /// The script's path, if the line is only a call of `load`. Otherwise `load` is a namespace.
     static func path(in line: String) -> String? {
         guard line.contains("load"), case .success(let program) = Parser.parse(line), program.statements.count == 1,
             case .expression(let expression) = program.statements[0].kind,

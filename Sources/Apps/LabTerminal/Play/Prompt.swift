@@ -2,7 +2,7 @@ import LabEngine
 import LabViews
 import SimKernel
 
-/// Where the learner is: step, virtual time, database.
+/// The prompt, which shows the step, the virtual time and the database.
 enum Prompt {
     static func text(_ session: Session) -> String {
         let time = Figure.clock(seconds: session.state.now / Micros.seconds(Int64(1)))

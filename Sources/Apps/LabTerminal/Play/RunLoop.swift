@@ -14,7 +14,7 @@ struct RunLoop {
     let library: LabSearchPath
     let display: any Display
     let reader: InputReader
-    /// The terminal as it is now: its window may change.
+    /// Returns the current surface, since the window may be resized.
     let surface: () -> Surface
     /// A script's lines are shown with their output, and its failures decide the result.
     let isScript: Bool
@@ -112,7 +112,8 @@ struct RunLoop {
         return isScript ? outcome.result : .success
     }
 
-    /// Handles a line; `promptWidth` is the width before it if it is the last on the screen. False when it asks to leave.
+    /// Handles a line, and returns false if it exits the session. `promptWidth` is the width of the prompt, if the line
+    /// is the last on the screen.
     private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
         let session = persisted.session
         let typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
@@ -145,7 +146,7 @@ struct RunLoop {
         return true
     }
 
-    /// Handles a script's inputs as if they were typed, up to the first that fails. False when one asks to leave.
+    /// Handles a script's inputs as if they were typed, up to the first that fails. Returns false if one exits.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
         let reader: InputReader
         do throws(PlainError) {

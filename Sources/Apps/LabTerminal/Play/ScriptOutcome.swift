@@ -3,9 +3,9 @@ import SystemIO
 
 /// The result of a script's or a demonstration's inputs.
 struct ScriptOutcome {
-    /// Whether the last check of each step, by its number, found all true.
+    /// Whether the last check of each step passed, by step number.
     private var checks: [Int: Bool] = [:]
-    /// Inputs that were wrong or could not be done.
+    /// The number of inputs that were invalid, were refused or failed.
     private(set) var failures = 0
 
     mutating func note(_ effects: [Effect], step: Int) {

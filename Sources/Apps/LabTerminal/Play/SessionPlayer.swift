@@ -21,10 +21,10 @@ package struct SessionPlayer {
         self.isPlain = isPlain
     }
 
-    /// Whether somebody types at a terminal.
+    /// Whether the session is interactive.
     package var isTyped: Bool { script == nil && facts.isInputTerminal && facts.isOutputTerminal && !isJSON }
 
-    /// Whether a line may be drawn while something takes long.
+    /// Whether a progress line may be drawn during slow operations.
     package var showsProgress: Bool { facts.canRedraw(isPlain: isPlain) && !isJSON }
 
     /// JSON is the same whatever the terminal and the locale.

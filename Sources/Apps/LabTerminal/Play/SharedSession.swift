@@ -3,7 +3,7 @@ import LabEngine
 import LabShell
 import Storage
 
-/// The session of a terminal, which the prompt and the driver port use in turn.
+/// A terminal's session, shared under a lock by the prompt and the driver port.
 final class SharedSession: @unchecked Sendable {
     private let lock = NSLock()
     // These are guarded by `lock`.
@@ -48,7 +48,7 @@ final class SharedSession: @unchecked Sendable {
     func takeReport() -> [Effect]? { lock.withLock { report.take() } }
 }
 
-/// Decides when a prompt is interrupted to say what external commands have done: once they pause, but not too often.
+/// Debounces the reports of external commands at the prompt: they are shown after a pause, but not too often.
 private struct ExternalReport {
     private static let pause: Duration = .milliseconds(500)
     private static let promptReports = 4

@@ -2,13 +2,13 @@ import Foundation
 import LabShell
 import Synchronization
 
-/// Control-C while no line is read: the first stops the running command, the next one ends the program with a
+/// Handles Control-C while no line is being read: the first stops the running command, and the second exits with a
 /// message.
 enum StopSignal {
-    /// The address of the text that the signal handler writes: it may not allocate.
+    /// The address of the text that the signal handler writes, since the handler must not allocate.
     private static let farewell = Atomic<Int>(0)
 
-    /// Once in a process.
+    /// Installs the handler. Call it once per process.
     static func watch(farewell message: String) {
         let text = strdup("\n\(message)\n")
         farewell.store(Int(bitPattern: text), ordering: .relaxed)

@@ -7,9 +7,9 @@ import Wording
 
 /// Text for a learner.
 struct TextDisplay: Display {
-    /// The terminal as it is now: its window may change.
+    /// Returns the current surface, since the window may be resized.
     let currentSurface: () -> Surface
-    /// The call that resumes this attempt.
+    /// The command line that resumes this attempt.
     let call: RunCall
     let library: LabSearchPath
 

@@ -5,7 +5,7 @@ package import SystemIO
 
 /// A session that is not stored: a demonstration, or practice that begins at a later step.
 package enum UnstoredSession {
-    /// The identity of practice from a step, whose solutions are free and so must not fit graded work.
+    /// The identity for practice from a step. Its solutions are free, so its values must differ from graded work.
     ///
     /// `shardlab test` tells authors to reproduce a failure with `--learner NAME --step N`. So a learner who is named
     /// explicitly and is unknown to the store keeps the values of that name.

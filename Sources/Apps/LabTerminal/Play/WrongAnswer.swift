@@ -5,7 +5,7 @@ import SystemIO
 
 /// `:wrong "title"`: an author plays a wrong answer of the lab.
 enum WrongAnswer {
-    /// What it does. Graded work refuses it: a wrong answer shows much of the right one.
+    /// The moves of the wrong answer. Graded work refuses this, because a wrong answer reveals much of the right one.
     static func moves(_ argument: String, in session: Session) -> Result<[Move], PlainError> {
         guard session.identity.isPractice else {
             return .failure(

@@ -25,12 +25,12 @@ struct LinkHints {
             return plan?.enhancement(topic: topic, anchor: anchor).map { ":text \($0.id)" }
         case .course(let id, _):
             return file == "courses/\(id)" ? nil : "shardlab show \(id)"
-        case .unsupported:
+        case .scene, .unsupported:
             return nil
         }
     }
 
-    /// The number depends on the mode, so it is given unless the link's text has the same.
+    /// The step's number depends on the mode, so it is added unless the link's text already says it.
     private func step(at anchor: String?, in plan: LabPlan, text: String) -> String? {
         guard let step = plan.step(atAnchor: anchor) else { return nil }
         if step.isIntro { return ":text intro" }

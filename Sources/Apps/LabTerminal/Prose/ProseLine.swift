@@ -1,7 +1,7 @@
 import LabFormat
 import LabViews
 
-/// Text within a paragraph as one line, still to be wrapped.
+/// Renders inline text as one line, before wrapping.
 struct ProseLine {
     let surface: Surface
     let links: LinkHints
@@ -18,7 +18,7 @@ struct ProseLine {
         case .lineBreak: "\n"
         case .emphasis(let inner): self.text(inner, paint ?? .italic)
         case .strong(let inner): self.text(inner, .bold)
-        // Many terminals cannot strike text out, and without a mark it would say the opposite.
+        // Many terminals cannot strike text out, and unmarked it would read as valid.
         case .strikethrough(let inner):
             surface.isPlain ? "(deleted: \(self.text(inner)))" : "~~\(self.text(inner, .dim))~~"
         case .keyboard(let inner): surface.isPlain ? self.text(inner) : "[\(self.text(inner, .bold))]"
@@ -39,7 +39,7 @@ struct ProseLine {
         return "\(text(inner, paint ?? .underlined)) \(painted("(\(hint))", paint))"
     }
 
-    /// The path starts in the labs folder.
+    /// The path that is shown is relative to the labs folder.
     private func image(_ description: [ProseText], at destination: String, _ paint: Paint?) -> String {
         let folder = links.file.split(separator: "/").dropLast().map { "\($0)/" }.joined()
         let path = LabImage.path(of: destination).map { folder + $0 }

@@ -15,7 +15,7 @@ struct ProseView {
     private var width: Int { min(surface.width, Self.maxWidth) }
     private var line: ProseLine { ProseLine(surface: surface, links: links) }
 
-    /// For the texts of an enhancement.
+    /// A copy that resolves links relative to the enhancement's file.
     func reading(_ enhancement: Enhancement) -> ProseView {
         var view = self
         view.links.file = enhancement.file
@@ -24,7 +24,7 @@ struct ProseView {
 
     func lines(_ markdown: String) -> [String] { lines(values.blocks(of: markdown)) }
 
-    /// A text between the blocks of a file. Its notes are left to `footnotes(of:)`.
+    /// Renders the prose between a file's blocks. Its footnotes are left to `footnotes(of:)`.
     func lines(_ text: Prose) -> [String] { lines(values.blocks(of: text.markdown).withoutFootnotes) }
 
     func footnotes(of texts: [Prose]) -> [String] { lines([.footnotes(values.footnotes(of: texts))]) }
@@ -88,7 +88,7 @@ struct ProseView {
         return quoted([surface.paint(surface.paint(kind.rawValue, .bold), kind.paint)] + body, kind.paint)
     }
 
-    /// Nothing can be unfolded in a terminal, so the content is always shown.
+    /// A terminal cannot expand a section, so the content is always shown.
     private func details(_ summary: [ProseText], _ inner: [ProseBlock], width: Int) -> [String] {
         let title = line.text(summary.isEmpty ? [.text("Details")] : summary, .bold)
         let mark = surface.isPlain ? "" : isDrawn ? "▾ " : "+ "
@@ -109,14 +109,14 @@ struct ProseView {
         return rows.map { surface.isPlain ? "    \($0)" : surface.paint(gutter, .dim) + " \($0)" }
     }
 
-    /// Line by line, so that a colour does not spread to the gutter.
+    /// Paints each line separately, so that a colour does not spread to the gutter.
     private func painted(_ piece: CodePiece) -> String {
         guard let paint = piece.kind?.paint else { return piece.text }
         return piece.text.split(separator: "\n", omittingEmptySubsequences: false)
             .map { surface.paint(String($0), paint) }.joined(separator: "\n")
     }
 
-    /// Commands of the shell; in a window their lines are broken where they can be copied back.
+    /// Shell commands. In a window, lines are broken only where they still work when pasted.
     func commands(_ text: String) -> [String] { code(surface.command(text, indent: 4).joined(separator: "\n")) }
 
     private func list(_ items: [[ProseBlock]], start: Int?, isTight: Bool, width: Int) -> [String] {
@@ -155,7 +155,7 @@ extension ProseView {
         self.init(surface: surface, values: plan.values, links: links)
     }
 
-    /// For a lab that nobody is playing.
+    /// For a lab outside a session, whose variables have no values.
     init(_ lab: Lab, surface: Surface) {
         self.init(surface: surface, values: lab.valuesLeftOut, links: LinkHints(file: lab.id))
     }

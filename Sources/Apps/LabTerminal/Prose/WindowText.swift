@@ -1,7 +1,7 @@
 import LabViews
 import ShellSyntax
 
-/// Text that a terminal's window would break within words if it were printed as it is. Files get whole lines.
+/// Wraps text that a terminal window would otherwise break within words. Output to a file is not wrapped.
 extension Surface {
     /// A sentence, broken between words.
     func sentence(_ text: String, rest: String = "") -> [String] {
@@ -13,14 +13,14 @@ extension Surface {
         }
     }
 
-    /// A command of the shell behind `indent` columns. The lines can be copied back together.
+    /// A shell command that starts after `indent` columns. The wrapped lines still work when pasted together.
     package func command(_ text: String, indent: Int = 0) -> [String] {
         isWindow
             ? CommandWrapping.lines(text, width: width - indent)
             : text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     }
 
-    /// A sentence and a call for the system's shell, which stays whole. `lead` stands directly before the call.
+    /// A sentence followed by a command line, which is never wrapped. `lead` comes directly before the command.
     func invitation(_ sentence: String = "", lead: String = "", _ call: String) -> [String] {
         let end = lead.isEmpty ? call : "\(lead) \(call)"
         if sentence.isEmpty { return [end] }
@@ -29,9 +29,9 @@ extension Surface {
     }
 }
 
-/// Help of the shell: names with what they do, in columns.
+/// The shell's help: names and their summaries, in columns.
 enum HelpLines {
-    /// Breaks a summary between words, and continues it in its column, or where that is far right under the name.
+    /// Wraps a summary between words. It continues in its column, or under the name if that column is too far right.
     static func broken(_ lines: [String], on surface: Surface) -> [String] {
         guard surface.isWindow else { return lines }
         return lines.flatMap { line -> [String] in

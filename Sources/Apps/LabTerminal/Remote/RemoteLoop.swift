@@ -107,7 +107,7 @@ struct RemoteLoop {
         }
         let result: ShellResult = shell.run(source, show: isJSON ? nil : show)
         if let failure { throw failure }
-        // Ends the line with the terminal's ^C.
+        // Ends the line on which the terminal has echoed ^C.
         if StopRequest.process.isMade, !isScript { try Console.print("") }
         let secrets = Secrets(in: source)
         let error: ShellError? = result.error.map { Self.shown($0, without: secrets) }

@@ -26,7 +26,7 @@ package struct TerminalFacts {
         return isOutputTerminal ? surface : surface.narrowed(by: surface.width - 1_000)
     }
 
-    /// Whether a line may be drawn over: never for screen readers, pipes and dumb terminals.
+    /// Whether a line may be redrawn: never for screen readers, pipes and dumb terminals.
     package func canRedraw(isPlain: Bool) -> Bool {
         isOutputTerminal && !isPlain && !isDumb
     }

@@ -39,7 +39,7 @@ struct ChartPage {
         return .success(ChartSVG.document(data))
     }
 
-    /// What the steps so far show, what the learner has built, and the metrics in which something has happened.
+    /// Lists the charts of the steps so far, the learner's charts, and the metrics that have changed.
     private func listing() -> [String] {
         let metrics = charts.metrics
         let groups = [
@@ -74,7 +74,7 @@ struct ChartPage {
 }
 
 extension ChartData {
-    /// Whether a line has two values.
+    /// Whether any line has at least two different values.
     fileprivate var hasChanged: Bool {
         lines.contains { line in line.points.contains { $0.y != line.points.first?.y } }
     }

@@ -14,7 +14,7 @@ struct ScenePage {
         stage(name).map { stage in
             let scene = stage.scene
             let goals = stage.goals.compactMap { goal in
-                goal.figure.map { TerminalText.cleanLine("\($0) \(goal.label); \(goal.limitText)") }
+                goal.figure.map { TerminalText.cleanLine("\($0) \(goal.label) (goal: \(goal.limitText))") }
             }
             let others = SceneRegistry.available(in: session.state.sandbox).map { $0.kind }.filter { $0 != scene.kind }
             var lines = [surface.paint(scene.title, .bold)] + scene.lines(on: surface)

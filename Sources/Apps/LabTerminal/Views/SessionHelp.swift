@@ -2,7 +2,7 @@ package import LabEngine
 import LabFormat
 package import LabViews
 
-/// `:help`: the session's own words, one per line, and the terms of the lab.
+/// `:help`: the session commands, one per line, and the terms of the lab.
 package struct SessionHelp {
     let session: Session
     let surface: Surface
@@ -22,6 +22,8 @@ package struct SessionHelp {
         (":answer N", "answer the question; :answer 2 1,3 picks options 1 and 3 of question 2"),
         (":solution", "show a solution (halves the step's points); :solution run also runs it"),
         (":give-up", "keep the points earned in this step, and continue with the next"),
+        (":try NAME=VALUE", "run the step's controls with these settings"),
+        (":restart", "go back to the start of the step; answers and points stay"),
         (":undo [N]", "undo the last N changes to data and time; points are not restored"),
         (":text [NAME]", "show this step again, or step 1, intro or the further reading NAME"),
         (":status", "show points, steps and time"),
@@ -40,7 +42,7 @@ package struct SessionHelp {
     /// Commands that make no sense in a browser.
     private static let terminalWords: Set<Substring> = ["svg", "quit"]
 
-    /// Without a lab, only what concerns the cluster.
+    /// Without a lab, only the commands that concern the cluster are listed.
     func lines() -> [String] {
         commands(except: [])
             + surface.sentence("Ctrl-C interrupts a running command or discards an incomplete input.")

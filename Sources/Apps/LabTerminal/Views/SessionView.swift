@@ -6,7 +6,7 @@ import SimKernel
 import Storage
 package import SystemIO
 
-/// Answers words that only show something; they are not inputs and change nothing.
+/// Handles the read-only session commands. They are not recorded as inputs.
 package struct SessionView {
     package let session: Session
     let library: LabSearchPath
@@ -59,7 +59,7 @@ package struct SessionView {
         }
     }
 
-    /// The source of the step's helpers, which its page may fold away.
+    /// The source of the step's helpers, which its page may hide.
     private var given: Result<[String], PlainError> {
         let sources = session.step.nodes.compactMap { if case .given(let source, _) = $0 { source } else { nil } }
         guard !sources.isEmpty else { return .failure(PlainError("This step defines no helpers.")) }

@@ -14,7 +14,7 @@ struct TermHelp {
         session.plan.lab.concepts.map { TerminalText.cleanLine(session.plan.values.plain($0.term)) }
     }
 
-    /// Nil for a term of other labs only.
+    /// Nil unless this lab defines the term.
     func own(_ term: String) -> [String]? {
         Self.concept(term, in: session.plan.lab).map { ProseView(session, surface: surface).lines($0) }
     }

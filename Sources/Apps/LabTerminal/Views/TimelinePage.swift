@@ -7,7 +7,7 @@ import ShardCluster
 import SimKernel
 import SystemIO
 
-/// `:timeline [SPAN] [NAMESPACE]`: elections, faults and migrations, of a recent span if asked.
+/// `:timeline [SPAN] [NAMESPACE]`: elections, faults and migrations, optionally limited to a recent span.
 struct TimelinePage {
     let session: Session
     let surface: Surface

@@ -1,7 +1,7 @@
 import LabViews
 import SimKernel
 
-/// What the metrics were before and after the cluster grew; without that, in the first and the last minutes.
+/// Compares the metrics before and after a shard joined; if none did, in the first and the last minutes.
 struct Comparison {
     /// The first shard that joined later than the others, and its name.
     let join: TimelinePicture.Event?
@@ -43,7 +43,7 @@ struct Comparison {
         }
     }
 
-    /// In the reader's unit; nil where nothing was measured.
+    /// The values in the display unit; nil where nothing was measured.
     func figures(_ metric: SeriesCollector.Measured, _ line: ChartData.Line) -> (before: Double?, after: Double?) {
         guard let first = line.points.first?.x, let last = line.points.last?.x else { return (nil, nil) }
         // A load that still runs is measured up to now, as `load.p95({ last: "5m" })` does.
@@ -59,7 +59,7 @@ struct Comparison {
         return (figure(before), figure(after))
     }
 
-    /// The 95th percentile of single observations, the last of whole numbers, and the mean of all others.
+    /// The 95th percentile for a summary, the last value if all are integers, and otherwise the mean.
     private static func figure(_ values: [Double], _ kind: String) -> Double? {
         guard let last = values.last else { return nil }
         if kind == "summary" { return NearestRank.percentile(95, of: values) }

@@ -21,7 +21,7 @@ struct EvidenceBuilder {
     let digest: String?
     let otherHelp: [HelpTaken]
 
-    /// Events that the page lists.
+    /// The maximum number of events that the page lists.
     private static let maxEvents = 200
 
     private typealias Fact = EvidenceReport.Fact
@@ -129,7 +129,7 @@ struct EvidenceBuilder {
         }
     }
 
-    /// Events of the platform that charts mark: what changes how much there is of something, or who leads.
+    /// The platform events that are marked in charts: scaling and promotions.
     private static let marked = Set(
         [
             "NODE_ADDED", "NODE_REMOVED", "NODE_SCALED", "SCALING_COMPLETED", "DATABASE_SCALED", "DATABASE_PROMOTED",

@@ -16,7 +16,7 @@ struct EvidenceCollector {
     /// The current step's predictions that are not graded yet: indices of the quiz and of its answer.
     private var waiting: [(quiz: Int, answer: Int)] = []
 
-    /// The most inputs of a step, and the most characters of an input's output, that are shown.
+    /// The limits on the inputs shown per step, and on the characters shown per output.
     static let maxInputs = 400
     static let maxOutputLength = 4_000
 
@@ -61,7 +61,7 @@ struct EvidenceCollector {
         steps[current].inputs.append(Self.input(line.input, effects, number: line.n, time: line.at.inSeconds))
     }
 
-    /// External commands in a row are one input, and the last line describes them all.
+    /// Consecutive external commands count as one input, and the last line describes them all.
     private mutating func extendRun(with line: JournalLine, _ effects: [Effect]) {
         guard steps[current].furtherInputs == 0, let first = steps[current].inputs.popLast() else { return }
         steps[current].inputs.append(Self.input(line.input, effects, number: first.number, time: first.time))
@@ -81,6 +81,11 @@ struct EvidenceCollector {
         case .revealed(let blank, _, let cost): help("blank \(blank) revealed", cost)
         case .gaveUp: help("given up", 0)
         case .solution: help("solution shown", 0)
+        case .settled(let result):
+            if let last = steps[current].quizzes[result.quiz - 1].answers.indices.last {
+                steps[current].quizzes[result.quiz - 1].answers[last].isRight = result.isRight
+            }
+            waiting.removeAll { $0.quiz == result.quiz - 1 }
         case .answered(let quiz, let right, _):
             if case .answer(_, let text) = input {
                 answer(text, to: quiz, right, session)
@@ -109,11 +114,13 @@ struct EvidenceCollector {
         gradePredictions(verdicts)
     }
 
-    /// Settles predictions; the verdicts are in the order of the step's questions.
+    /// Settles predictions recorded under earlier engine behaviours. The verdicts are in the order of the questions.
     private mutating func gradePredictions(_ verdicts: [Verdict]) {
         let settled = verdicts.filter { $0.part == .quiz }
         waiting.removeAll { quiz, answer in
-            guard settled.indices.contains(quiz), settled[quiz].state != .waiting else { return false }
+            guard settled.indices.contains(quiz), settled[quiz].state != .waiting, !settled[quiz].isOptional else {
+                return false
+            }
             steps[current].quizzes[quiz].answers[answer].isRight = settled[quiz].holds
             return true
         }

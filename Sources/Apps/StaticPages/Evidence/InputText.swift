@@ -12,7 +12,8 @@ struct InputText {
     var text: String {
         var lines = [input.line()]
         switch input {
-        case .runShown, .solution: lines += effects.compactMap { if case .echo(let text) = $0 { text } else { nil } }
+        case .runShown, .runTry, .solution:
+            lines += effects.compactMap { if case .echo(let text) = $0 { text } else { nil } }
         default: break
         }
         return lines.joined(separator: "\n")
@@ -31,7 +32,10 @@ struct InputText {
             case .filled(let blank, _, _): "Blank \(blank) filled in."
             case .revealed(let blank, _, _): "Blank \(blank) revealed."
             case .answered(_, let right, _): right.map { $0 ? "Correct." : "Incorrect." } ?? "Answer recorded."
+            case .settled(let result): result.predicted.map { _ in "Prediction \(result.isRight ? "right" : "wrong")." }
             case .broken(let title, _): "\"\(title)\" no longer holds."
+            case .tried(let result, _): result.sentences
+            case .undone where input == .restart: "Step restarted."
             case .undone(let inputs): "\(counted(inputs.count, "input")) undone."
             case .passed(let step, _): "Step \(step) passed."
             case .gaveUp(let step): "Step \(step) given up."

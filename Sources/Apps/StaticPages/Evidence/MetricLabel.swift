@@ -4,7 +4,7 @@ import LabViews
 struct MetricLabel {
     let title: String
     let unit: String
-    /// The measured values times this are in `unit`.
+    /// Multiplying a measured value by this converts it to `unit`.
     let factor: Double
 
     /// - Parameter largest: The largest value, which decides between bytes and megabytes.

@@ -55,7 +55,7 @@ package struct ReportFolder {
         }
     }
 
-    /// The page names its generator in its head.
+    /// Whether the folder has a report, going by the generator tag in the page's head.
     private var holdsReport: Bool {
         guard let file = FileHandle(forReadingAtPath: "\(path)/\(Self.page)") else { return false }
         defer { try? file.close() }

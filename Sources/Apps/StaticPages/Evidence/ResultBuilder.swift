@@ -64,7 +64,7 @@ struct ResultBuilder {
         return "\(join.text) after \(Figure.clock(seconds: Int64(join.time))) and received \(received)."
     }
 
-    /// The observations that were made one by one, such as the times of batches.
+    /// Sentences on the summary metrics, such as batch times, before and after a shard joined.
     private var observed: [String] {
         series.metrics.filter { $0.kind == "summary" }.flatMap { metric in
             metric.chart.lines.compactMap { line in
@@ -94,7 +94,7 @@ struct ResultBuilder {
         if done + failed > 0 { rows += [("Batches inserted", Double(done)), ("Batches failed", Double(failed))] }
         for metric in series.metrics where metric.kind == "counter" {
             let total = metric.chart.lines.reduce(0) { $0 + ($1.points.last?.y ?? 0) }
-            // Zero tells something of a database or a client, but nothing where there was none.
+            // A zero total is meaningful for a named database or client, but not if there was none.
             guard total > 0 || metric.chart.lines.contains(where: { !$0.name.isEmpty }) else { continue }
             let help = metric.help.hasSuffix(".") ? String(metric.help.dropLast()) : metric.help
             rows.append((help.isEmpty ? metric.words.title : help, total * metric.words.factor))

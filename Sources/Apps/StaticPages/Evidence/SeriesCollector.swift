@@ -16,7 +16,7 @@ struct SeriesCollector {
         let kind: String
         let words: MetricLabel
 
-        /// For readers: with words for its title and axes.
+        /// The chart for display, with a readable title and unit.
         var shown: ChartData { chart.shown(title: words.title, unit: words.unit, factor: words.factor) }
     }
 
@@ -55,7 +55,7 @@ struct SeriesCollector {
                 + charts.flatMap { Self.series(of: $0, "chart", "") })
     }
 
-    /// The learner's charts for readers. One whose points are samples of a metric has that metric's unit.
+    /// The learner's charts for display. One whose points are samples of a metric gets that metric's unit.
     var shownCharts: [ChartData] {
         let measured = metrics.filter { !$0.chart.isConstant }.map { metric in
             (metric.words, Set(metric.chart.lines.flatMap(\.points)))
@@ -83,7 +83,7 @@ struct SeriesCollector {
 }
 
 extension ChartData {
-    /// Over time, with these titles and with values in another unit.
+    /// A time chart with this title, and with its values converted to `unit` by `factor`.
     fileprivate func shown(title: String, unit: String, factor: Double) -> ChartData {
         let lines = lines.map { line in
             Line(name: line.name, points: line.points.map { Point(x: $0.x, y: $0.y * factor) })

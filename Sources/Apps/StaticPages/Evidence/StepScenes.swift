@@ -17,7 +17,7 @@ struct StepScenes {
         }
     }
 
-    /// By the number of the step.
+    /// Keyed by step number.
     private var snapshots: [Int: Snapshot] = [:]
 
     mutating func observe(_ session: Session, _ effects: [Effect]) {

@@ -33,7 +33,7 @@ struct SubmittedWork {
         self.verified = verified
         let known = editions.editions(submission.header)
         let accepted = known.first { verified.verification.accepted && $0.source == verified.gradedBy }
-        // Work that is refused is shown as it was played.
+        // A refused submission is shown with the edition that it was played in.
         let played: LabEdition? = submission.edition?.edition(withFilesOf: known.map(\.edition))
         guard let shown = accepted?.edition ?? played ?? known.first?.edition else {
             throw PlainError("\(file): \(verified.verification.reason ?? "Its lab is unknown.")")
@@ -43,7 +43,7 @@ struct SubmittedWork {
         edition = shown.label(among: known)
     }
 
-    /// Replays all inputs, or those before the first that leads to another result.
+    /// Replays all inputs, or those before the first whose result differs from the record.
     private static func replayed(
         _ submission: Submission, _ edition: LabEdition, _ file: String
     ) throws -> (Session, EvidenceCollector, Int?) {

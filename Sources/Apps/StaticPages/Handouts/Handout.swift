@@ -15,7 +15,7 @@ package struct Handout {
     let course: HandoutCourse?
     let labs: [PlayedLab]
     let showsAnswers: Bool
-    /// The name of the learner whose values it has.
+    /// The name of the learner whose values the handout uses.
     let learner: String?
     /// Each enhancement once, with the index of the first lab that refers to it.
     let readings: [(reading: Reading, lab: Int)]
@@ -33,7 +33,7 @@ package struct Handout {
         (self.course, self.labs, self.showsAnswers, self.learner) = (course, played, showsAnswers, learner)
     }
 
-    /// Steps without a scene, because it would show how an earlier step is solved.
+    /// The number of steps whose scene is omitted, because it would reveal how an earlier step is solved.
     package var omittedScenes: Int { labs.flatMap(\.steps).count { $0.start.scene == nil } }
 
     package func pages() throws -> [Page] { try pages(maxImageBytes: EmbeddedImages.maxBytes) }

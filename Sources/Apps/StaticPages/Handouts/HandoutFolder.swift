@@ -10,7 +10,7 @@ package struct HandoutFolder {
         self.path = path
         guard FileFacts(path, isLink: true) != nil else { return }
         guard FileFacts(path)?.kind == .folder else { throw Self.refusal("\(path) is not a folder") }
-        // Hidden files, such as .git, do not count: a fresh checkout is a common place to publish from.
+        // Hidden files, such as .git, are ignored: a fresh checkout is a common place to publish from.
         guard try names().allSatisfy({ $0.hasPrefix(".") }) || isExported(Handout.firstPage) else {
             throw Self.refusal("\(path) is not empty and was not written by shardlab export")
         }
@@ -23,7 +23,7 @@ package struct HandoutFolder {
         }
         let staging = file(".shardlab-export-\(getpid())")
         let created = Self.missingFolders(to: staging)
-        // This removes only empty folders, so a new export stays.
+        // `rmdir` removes only empty folders, so a successful export is kept.
         defer { for folder in created { rmdir(folder) } }
         defer { try? FileManager.default.removeItem(atPath: staging) }
         for folder in created.reversed() where mkdir(folder, 0o777) != 0 && errno != EEXIST {
@@ -58,7 +58,7 @@ package struct HandoutFolder {
         return names
     }
 
-    /// A page names its own file, so that a copy under another name is left alone.
+    /// Whether an export wrote this file. A page records its own file name, so a renamed copy is left alone.
     private func isExported(_ name: String) -> Bool {
         guard name.hasSuffix(".html"), FileFacts(file(name), isLink: true)?.kind == .file,
             let handle = FileHandle(forReadingAtPath: file(name))
@@ -68,7 +68,7 @@ package struct HandoutFolder {
         return String(decoding: head, as: UTF8.self).contains(PageFrame.mark(ofPage: name))
     }
 
-    /// The innermost first.
+    /// The folders of `path` that do not exist yet, innermost first.
     private static func missingFolders(to path: String) -> [String] {
         var parts = path.split(separator: "/", omittingEmptySubsequences: false)
         var missing: [String] = []

@@ -48,7 +48,7 @@ struct FuzzCommand: ParsableCommand {
 
     @OptionGroup var seeds: SeedOptions
 
-    /// Runs a batch for the process that has started this one.
+    /// Runs a batch of seeds as a child of the process that started this one.
     @Flag(help: .hidden)
     var inProcess = false
 

@@ -37,7 +37,7 @@ struct RunBenchmarks: ParsableCommand {
             valueName: "url"))
     var store: String?
 
-    /// Divides the sizes in `serve`, for tests.
+    /// Divides the workload sizes of the `serve` benchmark, for tests.
     @Option(help: .hidden)
     var divisor = 1
 

@@ -31,6 +31,9 @@ struct SandboxCommand: ParsableCommand {
     @Option(help: ArgumentHelp("The port of that page. Implies --web.", valueName: "port"))
     var webPort: Int?
 
+    @Flag(help: "Read admin commands from standard input, one line of JSON each, and exit at its end.")
+    var control = false
+
     @Flag(help: "Print the connection string and the ports as one line of JSON.")
     var json = false
 
@@ -42,7 +45,7 @@ struct SandboxCommand: ParsableCommand {
     }
 
     func run() throws {
-        // The web server handles signals itself.
+        // With a page, the web server handles the signals itself.
         let stop: TerminationSignals? = web || webPort != nil ? nil : TerminationSignals()
         var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
         try access.createUser(in: &sandbox)
@@ -53,15 +56,19 @@ struct SandboxCommand: ParsableCommand {
         let listener: WireListener = try listen(owner)
         guard let stop else { return try servePage(of: owner, listener) }
         try Console.print(greeting(listener, page: nil))
+        if control { SandboxControl.start(for: owner) }
         stop.wait()
     }
 
     private func servePage(of owner: SandboxOwner, _ listener: WireListener) throws {
-        let site = LiveSite(connectionString: listener.connectionString) { owner.snapshot() }
+        let site = LiveSite(connectionString: listener.connectionString, isPrivate: access.user != nil) {
+            owner.snapshot()
+        }
         let server = SiteServer(router: site.router(), address: ServerAddress.loopback)
         do throws(SiteServer.Failure) {
             try server.run(port: webPort ?? 0, orAnyFree: false) { port in
-                try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)/"))
+                try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)\(site.path)"))
+                if control { SandboxControl.start(for: owner) }
             }
         } catch {
             throw PlainError(error.description(portOption: "--web-port"))

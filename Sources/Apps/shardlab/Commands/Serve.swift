@@ -19,6 +19,9 @@ struct Serve: ParsableCommand {
 
     @OptionGroup var port: PortOption
 
+    @Flag(name: .customLong("open"), help: "Open the labs in your browser, if this is a desktop session.")
+    var opensBrowser = false
+
     @Option(
         help: ArgumentHelp(
             "The address to listen on, so that others can join. Use 0.0.0.0 for all addresses.", valueName: "address"))
@@ -56,6 +59,9 @@ struct Serve: ParsableCommand {
             throw ValidationError(
                 "--driver-port is for a single user. It cannot be used with --host, --name or --public-url.")
         }
+        if opensBrowser, host != nil || !names.isEmpty || publicURL != nil {
+            throw ValidationError("--open is for a single user. It cannot be used with --host, --name or --public-url.")
+        }
         if let name = names.first(where: { HostName($0) == nil }) {
             throw ValidationError(
                 "\"\(name)\" is not a host name such as labs.example.org. For a full address, use --public-url.")
@@ -74,7 +80,7 @@ struct Serve: ParsableCommand {
         let metricsToken = try operation.metricsToken()
         try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
-        let store = try data.store()
+        let store = try data.store(report: ServerLog.warning)
         try store.checkWritable()
         store.onReopening { ServerLog.warning($0) }
         let address = ServerAddress(
@@ -99,7 +105,10 @@ struct Serve: ParsableCommand {
         let connectionString: String? = drivers?.connectionString
         do {
             defer { site.jobs.stop() }
-            try port.run(server) { address.greeting(port: $0, store: store, drivers: connectionString) }
+            try port.run(server) { [opensBrowser] port in
+                if opensBrowser { DesktopBrowser.open("http://\(address.host):\(port)/") }
+                return address.greeting(port: port, store: store, drivers: connectionString)
+            }
         }
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.

@@ -66,6 +66,7 @@ struct ShellCommand: ParsableCommand {
             throw PlainError(error.message)
         }
         defer { cluster.close() }
+        for name in cluster.ignoredOptions { Console.printError("Ignoring the unsupported URI option \"\(name)\".") }
         let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)
         try player.play(on: cluster).check()
     }

@@ -56,7 +56,7 @@ struct Submit: ParsableCommand {
     }
 
     func run() throws {
-        let store = try data.storeToRead()
+        let store = try claim ? data.storeToChange() : data.storeToRead()
         if all { return try submitAll(in: store) }
         let name = try learner.choice.submitter(in: store)
         let work = try LearnerWork(
@@ -77,7 +77,7 @@ struct Submit: ParsableCommand {
         let target = SubmissionTarget(output: output, isForCourse: true)
         if case .file(let path) = target { throw PlainError("\(path) is a file. With --all, pass a folder to -o.") }
         let everyone = try EveryonesWork.find(
-            in: store, library: labs.searchPath(data), lab: lab, course: course, mode: mode)
+            in: store, library: labs.searchPath(data).withUploads(in: store), lab: lab, course: course, mode: mode)
         guard !everyone.isEmpty else {
             let choice = lab == nil && course.isEmpty && mode == nil ? "" : " that matches these options"
             let location: StoreLocation = try data.location()

@@ -76,7 +76,7 @@ struct Verify: ParsableCommand {
         if csv == nil, let option = others.first(where: \.1)?.0 { throw ValidationError("\(option) requires --csv.") }
     }
 
-    /// One of the given options that only apply to an import into a platform.
+    /// The first given option that only applies to an import into a platform; nil if there is none.
     private var importOption: String? {
         [("--overwrite-grades", overwriteGrades), ("--column", !column.isEmpty), ("--match", !match.isEmpty)]
             .first(where: \.1)?.0

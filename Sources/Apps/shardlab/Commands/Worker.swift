@@ -36,7 +36,7 @@ struct Worker: ParsableCommand {
     private func work() throws {
         let library = try LabSearchPath(labs: onlyLabs ?? labs, dataPath: dataDir)
         let store = try store.map { try StoreArgument.location($0, option: "--store") }.map {
-            try ProgressStore(existing: $0)
+            try role == .replay ? ProgressStore(reading: $0) : ProgressStore(existing: $0)
         }
         switch role {
         case .classes, .singleUser:
@@ -48,7 +48,15 @@ struct Worker: ParsableCommand {
                 try store.map { try ClassStore($0).library(library, withPacksOf: classID.map(ClassID.init(number:))) }
                 ?? library
             let editions = try GradingEditions(folder: onlyLabs, library: all)
-            try role == .replay ? ReplayWorker.run(editions: editions) : RegradeWorker.run(editions: editions)
+            if role == .replay { return try ReplayWorker.run(editions: editions) }
+            guard let store else { throw PlainError("--store is required.") }
+            try RegradeWorker.run(editions: editions, store: store)
+        case .queue, .unpack:
+            guard let store else { throw PlainError("--store is required.") }
+            let classes = ClassStore(store)
+            if role == .unpack { return try UnpackWorker.run(classes: classes) }
+            let all = try classes.library(library, withPacksOf: classID.map(ClassID.init(number:)))
+            try QueueWorker(classes: classes, editions: GradingEditions(folder: onlyLabs, library: all)).run()
         case .packCheck:
             try PackCheckWorker.run(library: library)
         }

@@ -2,7 +2,7 @@ import ArgumentParser
 import LabLibrary
 
 extension CompletionKind {
-    /// A shell completes the names of labs, such as `scale-out/overview`.
+    /// Shell completion for lab names, such as `scale-out/overview`.
     static let labs = custom { words, _, _ in searchPath(words).ids().sorted() }
 
     static let courses = custom { words, _, _ in searchPath(words).courseNames().sorted() }

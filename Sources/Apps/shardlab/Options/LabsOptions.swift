@@ -2,7 +2,7 @@ import ArgumentParser
 import LabLibrary
 import SystemIO
 
-/// The option `--labs`, which takes the place of the nearest folder `labs`.
+/// The option `--labs`, which overrides the nearest `labs` folder.
 struct LabsOptions: ParsableArguments {
     @Option(
         name: .customLong("labs"),
@@ -16,7 +16,7 @@ struct LabsOptions: ParsableArguments {
         if path == "" { throw ValidationError("--labs must not be empty.") }
     }
 
-    /// With the packs of `--data-dir`, for a command that has this option.
+    /// The search path, including the packs of `--data-dir` for a command that has this option.
     func searchPath(_ data: (any DataOptions)? = nil) throws -> LabSearchPath {
         try LabSearchPath(labs: path, dataPath: data?.path)
     }

@@ -51,7 +51,7 @@ struct WorkOptions: ParsableArguments {
         }
     }
 
-    /// For messages.
+    /// The input paths or the database, for messages.
     var paths: String { (try? databaseToRead())?.description ?? files.joined(separator: ", ") }
 
     private func namedDatabase() throws -> PostgresURL? {
@@ -67,7 +67,7 @@ struct WorkOptions: ParsableArguments {
     func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs, dataPath: dataPath) }
 
     func source(in library: LabSearchPath) throws -> any WorkSource {
-        // A wrong folder of labs is reported once, and not by every worker.
+        // Report an invalid labs folder once here, and not from every worker.
         _ = try GradingEditions(folder: labs, library: library)
         if let url = try databaseToRead() {
             return try WorkSources.open(.postgres(url), className: className, library: library)
@@ -103,7 +103,7 @@ struct WorkOptions: ParsableArguments {
         let command = WorkerCommand(labs: labs, library: library)
         guard !files.isEmpty, let url = try namedDatabase() else { return command }
         let store = StoreLocation.postgres(url)
-        // An unusable database is reported once, and not by every worker.
+        // Report an unusable database once here, and not from every worker.
         guard try store.hasStore() else { throw PlainError(store.missingStoreMessage) }
         return command.includingPacks(of: nil, in: store)
     }

@@ -17,7 +17,8 @@ struct WorkerOptions: ParsableArguments {
 
     @Option(
         name: .customLong("workers"),
-        help: ArgumentHelp("The number of processes that run labs. (default: one per core)", valueName: "count"))
+        help: ArgumentHelp(
+            "The number of processes that run labs. (default: one per core, at most 8)", valueName: "count"))
     var count: Int?
 
     func validate() throws {

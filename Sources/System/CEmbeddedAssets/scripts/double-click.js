@@ -8,7 +8,7 @@ const scrolled = () => scrollY + document.getElementById('text').scrollTop
 
 // On touch screens `detail` is unreliable: it can miss a second tap, and it counts a quick tap on a neighbouring button.
 document.addEventListener('click', (event) => {
-  const button = event.target.closest?.('form[method=post] button, #main-button')
+  const button = event.target.closest?.('form[method=post] button, #main-button, .card-actions button')
   if (!button || event.detail === 0) return
   const isSameSpot = Math.hypot(event.clientX - last.x, event.clientY - last.y) < maxPixels
     && (button.id === 'main-button' || scrolled() === last.scrolled)

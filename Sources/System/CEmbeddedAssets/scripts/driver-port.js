@@ -1,5 +1,6 @@
 // Updates the page when commands have arrived on the driver port.
 import { show } from './page.js'
+import { fetchScenes } from './scene-layout.js'
 
 const content = document.getElementById('content')
 const note = () => document.getElementById('driver-port')
@@ -11,7 +12,7 @@ async function poll() {
   note().classList.toggle('elsewhere', !isConnected)
   if (!isConnected || `${status.batches}` === note().dataset.batches || isBusy()) return
   const version = content.dataset.version
-  const response = await fetch(location.href)
+  const response = await fetchScenes(location.href)
   const text = await response.text()
   // The response to an input that was sent meanwhile is more recent.
   if (response.ok && !isBusy() && content.dataset.version === version) show(text)

@@ -2,6 +2,7 @@
 import { addToHistory, putBack, saveDraft, setUnanswered, shownCommand } from './command-field.js'
 import { closeMenu } from './menu.js'
 import { show } from './page.js'
+import { fetchScenes } from './scene-layout.js'
 import { appendStatus, setStatus } from './status.js'
 
 const field = document.getElementById('command')
@@ -62,7 +63,7 @@ async function send({ action, data, typed }) {
   }, 700)
   const body = new URLSearchParams([...data, ['n', content.dataset.version]])
   try {
-    const response = await fetch(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })
+    const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })
     if (!show(await response.text())) return false
     // A reload must not return to an earlier step or fill the command field again.
     if (location.href !== action) history.replaceState(null, '', action)
@@ -86,7 +87,7 @@ async function stop(action) {
   setStatus('Stopping…')
   field.focus({ preventScroll: true })
   try {
-    const text = await (await fetch(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })).text()
+    const text = await (await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })).text()
     if (!isOwnInput && queue.length === 0) show(text)
   } catch {
     setStatus('The server is not responding. Try again when it is back.')

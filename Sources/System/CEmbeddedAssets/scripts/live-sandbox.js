@@ -1,5 +1,6 @@
 // Keeps the page of `shardlab sandbox --web` up to date by fetching it again and patching the differences.
 import { morph } from './morph.js'
+import { fetchScenes } from './scene-layout.js'
 import { showScene } from './tween.js'
 
 const intervalMs = 500
@@ -40,7 +41,7 @@ function report(problem) {
 async function update() {
   clearTimeout(timer)
   const started = ++generation
-  const response = await fetch(location.href, { signal: AbortSignal.timeout(timeoutMs) }).catch(() => null)
+  const response = await fetchScenes(location.href, { signal: AbortSignal.timeout(timeoutMs) }).catch(() => null)
   const text = response?.ok ? await response.text().catch(() => null) : null
   if (started !== generation) return
   if (text) show(new DOMParser().parseFromString(text, 'text/html'))

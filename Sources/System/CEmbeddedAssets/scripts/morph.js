@@ -1,7 +1,7 @@
 // Changes elements in place, so that focus, scroll positions, typed text and transitions survive.
 
 // Attributes that only scripts and the learner change.
-const clientAttributes = ['open', 'tabindex', 'aria-autocomplete', 'aria-controls', 'aria-activedescendant']
+const clientAttributes = ['open', 'tabindex', 'data-view', 'data-all', 'aria-autocomplete', 'aria-controls', 'aria-activedescendant']
 
 // The markup from which each element was last updated. A browser's translation changes the element, but not this.
 const sources = new WeakMap()

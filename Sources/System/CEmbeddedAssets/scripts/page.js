@@ -1,5 +1,6 @@
 // Shows the server's responses, and keeps focus, scroll positions and typed text.
 import { copyAttributes, morphChanged, track } from './morph.js'
+import { fetchScenes } from './scene-layout.js'
 import { setStatus } from './status.js'
 
 const byId = (id) => document.getElementById(id)
@@ -7,8 +8,11 @@ const content = byId('content')
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
 // The stage updates itself on the event `page:update`.
-const parts = ['bar', 'reading', 'shell', 'inputs', 'places'].map(byId).filter(Boolean)
+const parts = ['bar', 'reading', 'tries', 'shell', 'inputs', 'places'].map(byId).filter(Boolean)
 for (const part of parts) track(part)
+
+// The shell grows with its longest entry, until a new step or playback needs the room. layout.css limits it.
+let shellHeight = 0
 
 // Returns false if the text is not a lab's page.
 export function show(text) {
@@ -24,9 +28,11 @@ export function show(text) {
   const isStepping = byId('inputs') !== null
   const feedback = new Set(feedbackParts().map((part) => part.id))
   const lastEntry = byId('entries').lastElementChild
+  document.dispatchEvent(new Event('page:before-update'))
   copyAttributes(content, fresh)
   copyAttributes(byId('side'), page.getElementById('side'))
   if (isNewStep) byId('text').remove()
+  if (isNewStep || page.querySelector('#player[data-new]')) shellHeight = 0
   for (const part of parts) morphChanged(part, page.getElementById(part.id))
   const status = page.getElementById('status')
   setStatus(status.textContent, status.classList.contains('shown'))
@@ -72,13 +78,15 @@ function focusFirst(ids) {
 function showLastEntry() {
   const log = byId('log')
   const entry = byId('entries').lastElementChild
+  shellHeight = Math.max(shellHeight, byId('shell').offsetHeight - log.offsetHeight + Math.max(entry?.offsetHeight ?? 0, 44) + 10)
+  document.documentElement.style.setProperty('--shell-height', `${shellHeight}px`)
   if (!entry) return
   log.scrollTop = 0
   const top = (entry.querySelector('.chart') ?? entry).getBoundingClientRect().top
   log.scrollTop = Math.min(top - log.getBoundingClientRect().top - 2, 0)
 }
 
-const fetchPage = async () => (await fetch(location.href)).text()
+const fetchPage = async () => (await fetchScenes(location.href)).text()
 
 // After a reload, the page may show the state before an input that is still running.
 function pollRunningInput() {

@@ -1,22 +1,29 @@
 // Plays the frames of a wait or a fork.
 
+import { fetchScenes } from './scene-layout.js'
 import { reducedMotion } from './tween.js'
 
 const PLAIN_TOTAL_MS = 6000
 const PLAIN_MS = { min: 110, max: 400 }
 const REPEATED_EVENT_MS = 450
 const STILL_MS = 1200
+const MIN_CAPTION_MS = 2000
+const MS_PER_WORD = 240
 
 /** Loads a playback; null if there is none any more. */
 export async function loadPlayback(address, signal) {
-  const response = await fetch(address, { signal })
+  const response = await fetchScenes(address, { signal })
   if (!response.ok) return null
   const parsed = new DOMParser().parseFromString(await response.text(), 'text/html')
-  const frames = Array.from(parsed.querySelectorAll('.frame'), ({ dataset, firstElementChild }) => ({
-    time: Number(dataset.time), clock: dataset.clock, caption: dataset.caption, event: dataset.event, svg: firstElementChild,
+  const frames = Array.from(parsed.querySelectorAll('.frame'), ({ dataset, children: [svg, ...quantities] }) => ({
+    time: Number(dataset.time), clock: dataset.clock, caption: dataset.caption, event: dataset.event, svg, quantities,
+    decided: dataset.decided.split(' ').filter(Boolean),
   }))
   return { frames, chart: document.importNode(parsed.querySelector('.time-chart'), true) }
 }
+
+/** The start of a caption without its names and figures. */
+const pattern = caption => caption.split(' ').filter(word => /^[a-z]{3,}[.,]?$/i.test(word)).slice(0, 4).join(' ')
 
 /** How long each frame stays. An event stays long enough to be read, unless a similar one came before. */
 function durations(frames) {
@@ -24,10 +31,9 @@ function durations(frames) {
   const seen = new Set()
   return frames.map(({ event, caption }, index) => {
     if (!event) return index === 0 ? 500 : plain
-    const pattern = caption.split(' ').filter(word => /^[a-z]{3,}[.,]?$/i.test(word)).slice(0, 4).join(' ')
-    if (seen.has(pattern)) return REPEATED_EVENT_MS
-    seen.add(pattern)
-    return Math.min(900 + 22 * caption.length, 3000)
+    if (seen.has(pattern(caption))) return REPEATED_EVENT_MS
+    seen.add(pattern(caption))
+    return 600 + MS_PER_WORD * caption.split(' ').length
   })
 }
 
@@ -55,7 +61,7 @@ export class Player {
     this.isPlaying = true
     if (this.index >= this.last) this.index = 0
     this.#view.changed()
-    this.#advance(this.index, 0)
+    this.#advance(this.index, 0, true)
   }
 
   pause() {
@@ -68,6 +74,9 @@ export class Player {
     this.pause()
     this.#show(Math.min(Math.max(index, 0), this.last), milliseconds)
   }
+
+  /** Shows the last frame that is not after `time`. */
+  seekTime(time) { this.seek(this.frames.findLastIndex(frame => frame.time <= time), 0) }
 
   nextEvent() {
     const index = this.frames.findIndex((frame, place) => place > this.index && frame.event)
@@ -83,8 +92,12 @@ export class Player {
     this.#moveSlider()
   }
 
-  #advance(index, milliseconds) {
+  /** Whether a frame is the first to show the result of a prediction. */
+  #decides(index) { return index > 0 && this.frames[index].decided.length > this.frames[index - 1].decided.length }
+
+  #advance(index, milliseconds, isResuming = false) {
     this.#show(index, milliseconds)
+    if (!isResuming && index < this.last && this.#decides(index)) return this.pause()
     const isStills = reducedMotion.matches
     const stay = isStills ? Math.max(this.#durations[index], STILL_MS) : this.#durations[index]
     if (index === this.last) {
@@ -93,14 +106,18 @@ export class Player {
     }
     let next = index + 1
     // Stills show every event, but only a few of the frames between them.
-    while (isStills && next < this.last && next < index + 8 && !this.frames[next].event) next += 1
+    while (isStills && next < this.last && next < index + 8 && !this.frames[next].event && !this.#decides(next)) next += 1
     this.#timer = setTimeout(() => this.#advance(next, Math.min(this.#durations[next], PLAIN_MS.max)), stay)
   }
 
   #show(index, milliseconds) {
     this.index = index
     this.#moveSlider()
-    this.#view.show(this.frames[index], milliseconds)
+    // The caption of a short event stays for the next frames.
+    const frame = this.frames[index]
+    const told = this.isPlaying && index < this.last ? this.frames.findLast(({ event }, place) => place <= index && event) : null
+    const isRecent = told && this.#durations.slice(this.frames.indexOf(told), index).reduce((sum, ms) => sum + ms, 0) < MIN_CAPTION_MS
+    this.#view.show(isRecent ? { ...frame, caption: told.caption, event: told.event } : frame, milliseconds)
   }
 
   #moveSlider() {

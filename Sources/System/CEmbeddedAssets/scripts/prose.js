@@ -20,7 +20,7 @@ function unfold(fragment) {
 
 document.addEventListener('click', async ({ target }) => {
   const link = target.closest?.('a[href^="#"]')
-  if (link) unfold(link.hash)
+  if (link) unfold(link.getAttribute('href'))
   const button = target.closest?.('.copy-code')
   if (!button) return
   button.textContent = await copy(button.parentElement.querySelector('code')) ? 'Copied' : 'Selected'

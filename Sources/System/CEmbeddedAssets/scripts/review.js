@@ -1,8 +1,9 @@
 // The entry point of the read-only page. It steps through a learner's inputs without a reload, and follows new ones.
 import { show } from './page.js'
 import './panes.js'
-import './more-text.js'
+import './tasks.js'
 import './stage.js'
+import { fetchScenes } from './scene-layout.js'
 import { setStatus } from './status.js'
 
 const followMs = 3000
@@ -32,7 +33,7 @@ async function go(address) {
     let shown = null
     while (shown !== wanted) {
       shown = wanted
-      if (!show(await (await fetch(shown)).text())) break
+      if (!show(await (await fetchScenes(shown)).text())) break
       history.replaceState(null, '', shown)
     }
   } catch {
@@ -83,7 +84,7 @@ const state = (page) => `${page.getElementById('inputs')?.dataset.count} ${page.
 async function follow() {
   const { source } = inputs.dataset
   if (source && !wanted && !document.hidden) {
-    const response = await fetch(source).catch(() => null)
+    const response = await fetchScenes(source).catch(() => null)
     const text = response?.ok && await response.text().catch(() => null)
     const isStillFollowing = inputs.dataset.source === source && !wanted
     if (text && isStillFollowing && state(new DOMParser().parseFromString(text, 'text/html')) !== state(document)) show(text)

@@ -3,3 +3,5 @@ import './images.js'
 import './menu.js'
 import './personal-link.js'
 import './prose.js'
+
+document.getElementById('print')?.addEventListener('click', () => print())

@@ -1,13 +1,14 @@
 // Keeps the stage up to date, and connects its controls to the playback.
-// `data-state` of the stage is 'now', 'loading', 'playing' or 'paused'.
+// `data-state` of the stage is 'now', 'loading', 'playing' or 'paused'. Each change is announced as `stage:change`.
 
 import { morph } from './morph.js'
 import { closeMenu } from './part-menus.js'
 import { loadPlayback, Player } from './player.js'
+import { fetchScenes, fitsWindow, narrowWindow } from './scene-layout.js'
 import { reducedMotion, showScene } from './tween.js'
 
 const CHANGE_MS = 350
-/** How long the old scene stays while a playback loads, so that its end is not shown before its beginning. */
+/** How long the old scene stays while a playback loads. Before a first viewing it stays, so as not to show the end. */
 const HOLD_MS = 1500
 const ICONS = { play: 'M3.5 2v10L12 7z', pause: 'M3 2h2.5v10H3zM8.5 2H11v10H8.5z' }
 
@@ -22,8 +23,13 @@ let loading = null
 /** Whether the stage shows `present` and not a frame of the playback. */
 let isPresent = true
 
+/** `frame` is what the stage shows of the learner's own sandbox; null for the present and for a fork.
+    Until a new playback has reached its end, `isUnfinished` is true and `decided` lists the predictions that it has settled. */
+export const viewing = { frame: null, isUnfinished: false, decided: [] }
+
 const runLink = () => byId('player').querySelector(`[data-run="${run}"]`)
 const isFork = () => runLink()?.hasAttribute('data-fork') ?? false
+const hasNextRun = () => isFork() && stage.querySelector(`[data-run="${run + 1}"]`) && !reducedMotion.matches
 
 function readFrame(section) {
   const text = id => section.querySelector(id).textContent
@@ -33,6 +39,9 @@ function readFrame(section) {
 function show(frame, milliseconds) {
   closeMenu()
   isPresent = frame === present
+  viewing.frame = isPresent || isFork() || player.index === player.last ? null : frame
+  if (frame.decided?.length > viewing.decided.length) viewing.decided = frame.decided
+  if (!loading && (isPresent || player.index === player.last && !hasNextRun())) viewing.isUnfinished = false
   showScene(byId('scene'), frame.svg, milliseconds)
   byId('clock').textContent = frame.clock
   const caption = byId('caption')
@@ -50,6 +59,8 @@ function updateControls() {
   const isPlaying = player?.isPlaying ?? false
   stage.dataset.state = loading ? 'loading' : isPlaying ? 'playing' : isPresent ? 'now' : 'paused'
   byId('on-fork').hidden = isPresent || !isFork()
+  stage.toggleAttribute('data-unfinished', viewing.isUnfinished)
+  document.dispatchEvent(new Event('stage:change'))
   if (!byId('play')) return
   byId('play').querySelector('span').textContent = isPlaying ? 'Pause' : 'Play'
   byId('play').querySelector('path').setAttribute('d', isPlaying ? ICONS.pause : ICONS.play)
@@ -73,10 +84,12 @@ async function load(number) {
   updateControls()
   const address = new URL(byId('player').dataset.source, location.href)
   address.searchParams.set('run', number)
-  const hold = setTimeout(() => loading === request && show(present, 0), HOLD_MS)
+  const hold = setTimeout(() => loading === request && !viewing.isUnfinished && show(present, 0), HOLD_MS)
+  const isNarrow = narrowWindow.matches
   const playback = await loadPlayback(address, request.signal).catch(() => null)
   clearTimeout(hold)
   if (loading !== request) return false
+  if (isNarrow !== narrowWindow.matches) return load(number)
   loading = null
   if (!playback) {
     byId('timeline').replaceChildren(Object.assign(document.createElement('p'), {
@@ -85,6 +98,7 @@ async function load(number) {
     showPresent()
     return false
   }
+  if (byId('side')?.classList.contains('copy')) for (const frame of playback.frames) frame.decided = []
   player = new Player(playback, { show, changed: updateControls, ended })
   player.rest()
   byId('timeline').replaceChildren(player.chart)
@@ -94,7 +108,7 @@ async function load(number) {
 /** The end of a fork stays on the stage, since the sandbox itself shows nothing of it. */
 function ended() {
   if (!isFork()) showPresent()
-  else if (stage.querySelector(`[data-run="${run + 1}"]`) && !reducedMotion.matches) start(run + 1)
+  else if (hasNextRun()) start(run + 1)
 }
 
 async function start(number) {
@@ -121,9 +135,12 @@ function update(section) {
   const [input, earlierInput] = [controls.dataset.input, byId('player').dataset.input]
   if (input === earlierInput) {
     // An input that changes nothing, such as a query, does not interrupt the playback.
+    viewing.isUnfinished &&= controls.hasAttribute('data-new')
     if (!wasPlaying || !present.svg.isEqualNode(earlier.svg)) showPresent()
+    else updateControls()
     return
   }
+  Object.assign(viewing, { frame: null, decided: [], isUnfinished: controls.hasAttribute('data-new') && !reducedMotion.matches })
   stop()
   run = 0
   byId('player').replaceWith(document.importNode(controls, true))
@@ -139,16 +156,70 @@ const actions = {
   now: showPresent,
 }
 
+export function resume() {
+  if (player && !player.isPlaying && player.index < player.last) player.play()
+}
+
+export async function watchAgain() {
+  if (await load(run)) player.play()
+}
+
+export function skipToEnd() {
+  viewing.isUnfinished = false
+  if (loading) stop()
+  if (player && isFork()) player.seek(player.last)
+  else showPresent()
+}
+
 async function press(link) {
   if (link.dataset.run) return start(Number(link.dataset.run))
   if (player || await load(run)) actions[link.id]()
 }
 
+async function fetchPage(address) {
+  const response = await fetchScenes(address).catch(() => null)
+  const text = response?.ok && await response.text().catch(() => null)
+  return text ? new DOMParser().parseFromString(text, 'text/html') : null
+}
+
 async function toggleGoal(link) {
-  const response = await fetch(link.href).catch(() => null)
-  const section = response?.ok && new DOMParser().parseFromString(await response.text(), 'text/html').getElementById('sandbox')
+  const section = (await fetchPage(link.href))?.getElementById('sandbox')
   if (section) update(section)
   else location.assign(link.href)
+}
+
+/** Loads the scene again if it has the wrong layout for the window. */
+async function fitPresent() {
+  if (fitsWindow(present.svg)) return
+  const address = new URL(location.href)
+  if (stage.querySelector('#goal-link.on')) address.searchParams.set('show', 'goal')
+  else address.searchParams.delete('show')
+  const earlier = present
+  const page = await fetchPage(address)
+  const section = page?.getElementById('sandbox')
+  // An input may have overtaken this request, and the window may have changed again.
+  if (!section || present !== earlier || page.getElementById('content').dataset.version !== byId('content').dataset.version) return
+  const frame = readFrame(section)
+  if (!fitsWindow(frame.svg)) return
+  present = frame
+  morph(byId('part-menus'), section.querySelector('#part-menus'))
+  if (isPresent && !loading) show(present, 0)
+}
+
+/** Loads the playback again in the window's layout, and continues where it was. */
+async function fitPlayback() {
+  if (loading || !player || fitsWindow(player.frames[0].svg)) return
+  const { isPlaying, frames, index } = player
+  if (!await load(run)) return
+  if (isPresent) return show(present, 0)
+  player.seekTime(frames[index].time)
+  if (isPlaying && player.index < player.last) player.play()
+  else if (isPlaying) ended()
+}
+
+function fitWindow() {
+  fitPresent()
+  fitPlayback()
 }
 
 // A page that shows a frame was made for a browser without scripts, and keeps its plain links.
@@ -174,7 +245,11 @@ if (stage && !stage.querySelector('#timeline form')) {
   document.addEventListener('page:update', event => {
     const section = event.detail.document.getElementById('sandbox')
     if (section) update(section)
+    // The page's address is updated after this event.
+    setTimeout(fitWindow)
   })
+  narrowWindow.addEventListener('change', fitWindow)
+  fitWindow()
 } else if (stage) {
   document.addEventListener('page:update', () => location.assign(byId('now').href))
 }

@@ -12,7 +12,7 @@ const animations = new WeakMap()
 export function showScene(container, target, duration = 0) {
   cancelAnimationFrame(animations.get(container))
   const current = container.firstElementChild
-  if (current?.dataset.scene !== target.dataset.scene) {
+  if (['data-scene', 'viewBox'].some(name => current?.getAttribute(name) !== target.getAttribute(name))) {
     container.replaceChildren(document.importNode(target, true))
     return
   }

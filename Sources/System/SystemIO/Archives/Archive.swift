@@ -18,18 +18,18 @@ package final class Archive {
         package let name: String
         package let isFile: Bool
         package let isFolder: Bool
-        /// As the archive states it; 0 where it does not.
+        /// The size stated in the archive; 0 if it states none.
         package let sizeBytes: Int
     }
 
-    /// What an archive may unpack to. More can only be a mistake, or made to fill a disk.
+    /// The maximum unpacked size. Anything larger is a mistake or a zip bomb.
     static let maxBytes = 4 << 30
 
-    /// Set once an entry has been skipped.
+    /// The error for the first entry that was skipped because its header is damaged.
     package private(set) var damage: ReadError?
     private let library: shardlab_archive_library
     private let reader: OpaquePointer
-    /// Keeps the bytes that the reader reads.
+    /// Owns the buffer of an in-memory archive while the reader uses it.
     private let content: UnsafeMutableRawBufferPointer?
 
     package convenience init(path: String) throws(ReadError) {
@@ -99,7 +99,7 @@ package final class Archive {
         }
     }
 
-    /// The next bytes of the present entry, at most `count`; fewer at its end.
+    /// Reads up to `count` bytes of the current entry; fewer only at its end.
     package func read(_ count: Int) throws(ReadError) -> [UInt8] {
         var bytes: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: min(count, 1 << 16))
@@ -136,10 +136,10 @@ package final class Archive {
 }
 
 extension Archive {
-    /// How many bytes `isArchive` has to see.
+    /// The number of leading bytes that `isArchive` needs.
     package static let headBytes = 262
 
-    /// Whether a file with this beginning is an archive or a compressed file; office documents are, too.
+    /// Whether a file that starts with these bytes is an archive or is compressed. Office documents count as archives.
     package static func isArchive(_ head: [UInt8]) -> Bool {
         let starts: [[UInt8]] = [
             Array("PK\u{3}\u{4}".utf8), Array("PK\u{5}\u{6}".utf8), [0x1F, 0x8B], Array("BZh".utf8),

@@ -4,8 +4,8 @@ import SimKernel
 import SystemIO
 
 extension Benchmark {
-    /// One round of the balancer over a big cluster that needs it: as many migrations as shards allow are chosen, started
-    /// and, when their time has come, committed.
+    /// One balancer round on a large, unbalanced cluster: it chooses, starts and commits as many migrations as the
+    /// shards allow.
     static let balancerRound = Benchmark(name: "balancer-round") {
         let shards = 100
         let chunks = 100_000
@@ -34,7 +34,7 @@ extension Benchmark {
                     + "of 5; choosing and starting alone \(Int((choosing.max() ?? 0) * 1e6)) µs"))
     }
 
-    /// All chunks hold data; every second shard has too much of it.
+    /// A cluster in which every second shard has too much data.
     private static func unbalanced(shards: Int, chunks: Int) throws -> Cluster {
         let names = (1...shards).map { "shard-\($0)" }
         let namespace = Namespace("bench", "keys")
@@ -47,7 +47,7 @@ extension Benchmark {
         return cluster
     }
 
-    /// Documents of 64 KiB whose keys belong to every second shard.
+    /// Inserts documents of 64 KiB whose keys belong to every second shard.
     private static func fill(_ cluster: inout Cluster, _ namespace: Namespace) throws {
         guard let table = cluster.placement(of: namespace)?.table else { return }
         let pad = BSONValue.string(String(repeating: "x", count: 64 << 10))

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// Documents of 150 bytes as BSON: an ObjectId, a shard key of 64 bits, text.
+/// Generates BSON documents of 150 bytes: an ObjectId, a 64-bit shard key and padding.
 struct BenchDocuments {
     static let bytes = 150
 
@@ -9,7 +9,7 @@ struct BenchDocuments {
     private var number: UInt64 = 0
     private let padding = BSONValue.string(String(repeating: "x", count: bytes - overhead))
 
-    /// Length and terminator 5, `_id` 17, `key` 13, `pad` 10 with the length and terminator of its text.
+    /// In bytes: 5 for the length and terminator, 17 for `_id`, 13 for `key`, and 10 for `pad` without its text.
     private static let overhead = 5 + 17 + 13 + 10
 
     init(seed: UInt64) {
@@ -27,7 +27,7 @@ struct BenchDocuments {
         ])
     }
 
-    /// An insert command with `count` of them.
+    /// An insert command with `count` new documents.
     mutating func insert(_ count: Int) -> BSONDocument {
         let documents = (0..<count).map { _ in BSONValue.document(next()) }
         return ["insert": "docs", "documents": .array(documents)]

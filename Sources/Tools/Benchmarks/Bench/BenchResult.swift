@@ -14,10 +14,10 @@ package struct BenchResult: Encodable {
     /// `s` for times, `1/s` for rates, `B/s` for amounts of text, `B` for sizes, `x` for ratios, or what is counted.
     let unit: String
     let better: Better
-    /// The budget: at most or at least so much, as `better` says.
+    /// The budget: a maximum or a minimum, depending on `better`.
     var wanted: Double?
     let conditions: String
-    /// Measured in this run only: a figure from another machine says nothing here.
+    /// Other software's results, measured in the same run, since figures from another machine are not comparable.
     var peers: [Peer] = []
 
     static func time(

@@ -4,7 +4,7 @@ import QueryLanguage
 import ShardCluster
 import SystemIO
 
-/// A sandbox for measuring: what goes wrong in it ends the bench instead of being counted.
+/// A sandbox for benchmarks. Any failed command throws, so that failures are never measured as work.
 struct BenchSandbox {
     private(set) var sandbox: Sandbox
 
@@ -39,7 +39,7 @@ struct BenchSandbox {
         }
     }
 
-    /// A collection sharded by `key` over all shards from the start.
+    /// Shards `bench.docs` by `key`, and pre-splits it over all shards.
     mutating func shardCollection() throws {
         try run(["shardCollection": "bench.docs", "key": ["key": 1]], database: "admin")
         let list = try run(["listShards": 1], database: "admin")["shards"]?.array ?? []

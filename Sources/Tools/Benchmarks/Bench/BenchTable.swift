@@ -1,6 +1,6 @@
 package import LabViews
 
-/// Results as a table, peers below what they are compared with.
+/// Formats results as a table, with each result's peers below it.
 package enum BenchTable {
     package static func lines(_ results: [BenchResult], on surface: Surface) -> [String] {
         var table = TextTable([

@@ -5,7 +5,7 @@ import SimKernel
 import SystemIO
 
 extension Benchmark {
-    /// From a file on disk to a session whose sandbox holds its documents.
+    /// The time to load a data file from disk into a new session's sandbox.
     static let dataFile = Benchmark(name: "data-file") { () throws -> [BenchResult] in
         let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

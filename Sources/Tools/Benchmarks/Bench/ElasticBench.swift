@@ -3,7 +3,8 @@ import SimKernel
 import SystemIO
 
 extension Benchmark {
-    /// A day of the elastic manager: the load as rates a tick upon partitions, heartbeats, monitor, scaler, moves, metrics.
+    /// One simulated day of the elastic manager: load as per-tick rates on partitions, with heartbeats, monitoring,
+    /// scaling, moves and metrics.
     static let elasticDay = Benchmark(name: "elastic-day") {
         var bench = BenchSandbox(shards: 0)
         try bench.call("rebalancer.configure", ["strategy": "LOAD_BASED"])

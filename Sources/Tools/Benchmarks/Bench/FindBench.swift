@@ -8,7 +8,7 @@ extension Benchmark {
             "find", perSecond: try Finds.perSecond(concern: nil), wanted: 300_000, conditions: Finds.conditions(""))
     }
 
-    /// The same with `{level: "majority"}`, for which a member is chosen and its commit point looked at.
+    /// The same with `{level: "majority"}`, which selects a member and checks its commit point.
     static let findMajority = Benchmark(name: "find-majority") {
         .rate(
             "find-majority", perSecond: try Finds.perSecond(concern: ["level": "majority"]),

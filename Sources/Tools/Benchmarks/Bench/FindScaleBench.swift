@@ -2,7 +2,7 @@ import BSON
 import SimKernel
 
 extension Benchmark {
-    /// Finds by a secondary index among many documents, against the same among few.
+    /// Compares the time of finds by a secondary index in a large and a small collection.
     static let findScale = Benchmark(name: "find-scale") {
         let few = try FindScale.seconds(documents: 10_000)
         let many = try FindScale.seconds(documents: 1_000_000)
@@ -18,7 +18,7 @@ extension Benchmark {
 private enum FindScale {
     static let finds = 20_000
 
-    /// What the finds take; the best of three runs.
+    /// The time that the finds take, best of three runs.
     static func seconds(documents count: Int) throws -> Double {
         var sandbox = BenchSandbox(shards: 1)
         let index: BSONValue = ["key": ["v": 1], "name": "v_1"]

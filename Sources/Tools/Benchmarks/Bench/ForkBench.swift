@@ -10,7 +10,7 @@ extension Benchmark {
         let writes = (0..<1_000).map { _ in documents.insert(1) }
         var times: [Double] = []
         for _ in 0..<5 {
-            // What it held is given back when the time has been taken.
+            // Declared outside the timed closure, so that deallocation is not measured.
             var fork: BenchSandbox?
             times.append(
                 try Stopwatch.seconds {

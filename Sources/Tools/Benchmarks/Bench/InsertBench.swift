@@ -1,14 +1,14 @@
 import BSON
 
 extension Benchmark {
-    /// Real documents in process: commands as a driver would send them, made before the clock starts.
+    /// In-process inserts of real documents. The commands are built as a driver would send them, before timing starts.
     static let insert = Benchmark(name: "insert") {
         .rate(
             "insert", perSecond: try Inserts.perSecond(concern: nil), wanted: 500_000,
             conditions: Inserts.conditions(""), peers: [PythonPeer.mongomockInserts.measured()].compactMap(\.self))
     }
 
-    /// The same with `{w: "majority"}` said by each command, which then waits for its members.
+    /// The same with `{w: "majority"}` on each command, which then waits for replication.
     static let insertMajority = Benchmark(name: "insert-majority") {
         .rate(
             "insert-majority", perSecond: try Inserts.perSecond(concern: ["w": "majority"]),

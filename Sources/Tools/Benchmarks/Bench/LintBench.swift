@@ -5,7 +5,7 @@ import LabShell
 import SystemIO
 
 extension Benchmark {
-    /// All labs, repeated until they are 3 MB.
+    /// Lints all labs repeatedly, for a total of 3 MB.
     static let lint = Benchmark(name: "lint") { (labs: LabSearchPath) in
         let library = try labs.ownOrBundled.library()
         let files = texts(of: library, in: labs.ownOrBundled)
@@ -36,7 +36,7 @@ extension Benchmark {
         }
     }
 
-    /// Seconds that the cmark program takes; nil where there is none.
+    /// The seconds that `cmark` takes; nil if it is not installed.
     private static func cmark(_ texts: [[UInt8]], rounds: Int) throws -> Double? {
         let folders = ProcessInfo.processInfo.environment["PATH", default: ""].split(separator: ":")
         guard

@@ -6,7 +6,7 @@ import Swarms
 import SystemIO
 
 extension Benchmark {
-    /// The case that CockroachDB's allocator simulator is asserted on, here as a cluster of 32 shards.
+    /// The test scenario of CockroachDB's allocator simulator, run as a cluster of 32 shards.
     static let nodes32 = Benchmark(name: "nodes32") {
         let nodes = 32
         let ranges = 10_667

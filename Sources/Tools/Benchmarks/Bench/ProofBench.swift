@@ -7,12 +7,12 @@ import SystemIO
 extension Benchmark {
     static let proof07 = Benchmark(name: "proof07") { try proof("proof07", rounds: 10, batches: 100, wanted: 0.1) }
 
-    /// The size that the proof's own README names.
+    /// The size that the proof's README specifies.
     static let proof07Billion = Benchmark(name: "proof07-billion") {
         try proof("proof07-billion", rounds: 10, batches: 1_000, wanted: 1)
     }
 
-    /// From the start of the script on its host to the end of its last round.
+    /// Measures from the start of the script on its host to the end of its last round.
     private static func proof(
         _ name: String, rounds: Int64, batches: Int64, wanted: Double
     ) throws -> BenchResult {
@@ -33,7 +33,7 @@ extension Benchmark {
                 })
             last = run
         }
-        // A count without a filter would have the orphans, too.
+        // A `count` command without a filter would include orphans.
         let counted = try last.run(
             ["aggregate": "test_coll", "pipeline": [["$count": "n"]], "cursor": [:]], database: "shard_test")
         let documents = counted.value(at: ["cursor", "firstBatch"])?.array?.first?.document?["n"]?.int64 ?? 0
@@ -48,7 +48,7 @@ extension Benchmark {
             ))
     }
 
-    /// Waits in steps of ten virtual minutes, so that the wait itself is no part of what is measured.
+    /// Waits in steps of ten virtual minutes, so that polling adds almost nothing to the measured time.
     private static func finish(_ run: inout BenchSandbox) throws {
         for _ in 0..<10_000 {
             try run.wait(.minutes(10))
@@ -57,7 +57,7 @@ extension Benchmark {
         throw PlainError("The proof did not finish.", kind: .bug)
     }
 
-    /// The load host, the project and the key as the set-up lab leaves them.
+    /// Creates the load host, the project and the API key, as the setup lab does.
     private static func preparedProof() throws -> BenchSandbox {
         var run = BenchSandbox(shards: 0)
         try run.call(

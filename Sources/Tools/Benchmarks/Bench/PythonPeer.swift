@@ -1,4 +1,4 @@
-/// The same work in a Python library, measured where a python3 can import it.
+/// The same workload in a Python library, measured if Python can import that library.
 struct PythonPeer {
     let library: String
     let work: String

@@ -1,7 +1,7 @@
 import BSON
 
 extension Benchmark {
-    /// From nothing to a cluster that answers.
+    /// The time to create a cluster and get its first reply.
     static let clusterReady = Benchmark(name: "cluster-ready") {
         let seconds = try Stopwatch.median(rounds: 51) {
             var sandbox = BenchSandbox(shards: 3)

@@ -44,7 +44,7 @@ extension Benchmark {
             ))
     }
 
-    /// That edition's first check has one more assertion.
+    /// Stores solved attempts in an edition whose first check has one more assertion.
     private static func addAttempts(
         _ count: Int, inEarlierEditionOf current: LogicTexts, to labClass: LabClass, _ classes: ClassStore
     ) throws {

@@ -8,7 +8,7 @@ extension Benchmark {
     static let replaySetup = replay("replay-setup", "scale-out/setup", wanted: 0.02)
     static let replayExecute = replay("replay-execute", "scale-out/execute", wanted: 0.25)
 
-    /// A solved lab's journal, played again as verify does.
+    /// Replays a solved lab's journal, as `verify` does.
     private static func replay(_ name: String, _ lab: String, wanted: Double) -> Benchmark {
         Benchmark(name: name) { (library: LabSearchPath) in
             let edition = try PlayableLab.edition(try library.texts(of: lab))

@@ -9,7 +9,7 @@ enum Stopwatch {
         return Double(parts.seconds) + Double(parts.attoseconds) / 1e18
     }
 
-    /// The middle one of `rounds` runs, after one that warms up.
+    /// The median time of `rounds` runs, after one warm-up run.
     static func median(rounds: Int, _ body: () throws -> Void) rethrows -> Double {
         try body()
         let times = try (0..<max(rounds, 1)).map { _ in try seconds(body) }

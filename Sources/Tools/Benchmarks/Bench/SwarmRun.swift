@@ -5,22 +5,22 @@ import Swarms
 import Synchronization
 import SystemIO
 
-/// What became of one seed of a swarm.
+/// The result of one seed of a swarm.
 package protocol SeedReport: Sendable {
     var seed: UInt64 { get }
-    /// What was done, in a line.
+    /// A one-line summary of the run.
     var text: String { get }
-    /// What is wrong, in words; nothing if all is well.
+    /// The invariant violations; empty if the seed passed.
     var violations: [String] { get }
-    /// The command that shows a failure again.
+    /// The command that reproduces the run.
     var replay: String { get }
-    /// What is added up over all seeds.
+    /// The counters that are summed over all seeds.
     var counts: [(name: String, count: Int)] { get }
 }
 
-/// Seeds of a swarm, on all processors; what is printed comes in the order of the seeds.
+/// Runs a swarm's seeds on all processors, and prints the results in seed order.
 package struct SwarmRun<Report: SeedReport> {
-    /// Behind a seed that fails.
+    /// Whether to continue after a seed fails.
     let keepsGoing: Bool
     package let run: @Sendable (UInt64) -> Report
 
@@ -36,7 +36,7 @@ package struct SwarmRun<Report: SeedReport> {
         if !report.violations.isEmpty { throw report.failure }
     }
 
-    /// - Parameter count: how many seeds, the first of them `first`.
+    /// Runs `count` seeds, starting at `first`.
     package func many(_ count: UInt64, from first: UInt64) throws {
         let tally = Mutex(SwarmTally<Report>(first: first, count: max(1, count), keepsGoing: keepsGoing))
         let seconds = Stopwatch.seconds {
@@ -55,7 +55,7 @@ package struct SwarmRun<Report: SeedReport> {
 }
 
 extension SeedReport {
-    /// Prints what is wrong, if anything is.
+    /// Prints the violations, if there are any.
     fileprivate func show() throws {
         guard !violations.isEmpty else { return }
         try Console.print("seed \(seed) failed; replay: \(replay)")
@@ -67,18 +67,18 @@ extension SeedReport {
     }
 }
 
-/// Which seeds are under way, and what came of those that are done.
+/// Hands out seeds to threads, and collects their reports in order.
 private struct SwarmTally<Report: SeedReport>: Sendable {
     let first: UInt64
     let last: UInt64
     let keepsGoing: Bool
     private var next: UInt64
-    /// The next whose report is to be shown.
+    /// The next seed whose report is to be printed.
     private var due: UInt64
     private var waiting: [UInt64: Report] = [:]
     private var sums: [(name: String, count: Int)] = []
     private(set) var failed: [Report] = []
-    /// The output could not be written.
+    /// Set if the output could not be written.
     private(set) var problem: (any Error)?
 
     init(first: UInt64, count: UInt64, keepsGoing: Bool) {

@@ -3,7 +3,7 @@ import SimKernel
 import SystemIO
 
 extension Benchmark {
-    /// Requests one by one through a balancer to ten servers: arrival, queue, departure and time-out of each.
+    /// Individual requests through a balancer to ten servers, each with its arrival, queueing, departure and timeout.
     static let traffic = Benchmark(name: "traffic") {
         let seconds = Int64(500)
         let run = try TrafficRun(servers: 10, rate: 9_000, meanMicros: 1_000, algorithm: .leastConnections)
@@ -15,7 +15,7 @@ extension Benchmark {
                     + "time-out, latency histogram, utilisation and trace hash on, best of 3"))
     }
 
-    /// Customers of one server, beside SimPy's in the same run.
+    /// An M/M/1 queue, compared with SimPy in the same run.
     static let mm1 = Benchmark(name: "mm1") {
         let seconds = Int64(2_000)
         let run = try TrafficRun(servers: 1, rate: 900, meanMicros: 1_000, algorithm: .roundRobin)
@@ -33,7 +33,7 @@ extension Benchmark {
     }
 }
 
-/// A service behind a balancer and an open load.
+/// A service behind a balancer, under open-loop load.
 private struct TrafficRun {
     private let world: TrafficWorld
 
@@ -50,7 +50,7 @@ private struct TrafficRun {
         self.world = world
     }
 
-    /// The shortest wall time of runs from the same state, and the requests that ended in it.
+    /// The best wall time of several runs from the same state, and the number of requests that one run completes.
     func best(of runs: Int, seconds: Int64) throws -> (wall: Double, requests: Int64) {
         var best = Double.infinity
         var requests: Int64 = 0

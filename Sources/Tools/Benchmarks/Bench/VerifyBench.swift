@@ -6,7 +6,7 @@ import LabLibrary
 import SystemIO
 
 extension Benchmark {
-    /// A large course's submissions, in a process for each core.
+    /// Verifies a large course's submissions, with one worker process per core.
     static let verify = Benchmark(name: "verify") { (library: LabSearchPath) in
         let (count, learners) = (1_000, 50)
         let texts = try library.texts(of: "scale-out/overview")

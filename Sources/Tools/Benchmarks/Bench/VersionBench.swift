@@ -2,7 +2,7 @@ import Glibc
 import SystemIO
 
 extension Benchmark {
-    /// From the start of the process to its end.
+    /// The run time of `shardlab --version`, from process start to exit.
     static let version = Benchmark(name: "version") {
         let seconds = try Stopwatch.median(rounds: 21) { try ownProgram(["--version"]) }
         return .time(
@@ -10,7 +10,7 @@ extension Benchmark {
             conditions: Conditions.with("shardlab --version, whole process, median of 21"))
     }
 
-    /// Runs this program, its output thrown away; waits in the kernel, so that nothing but the child is measured.
+    /// Runs this program and discards its output. Blocks in `waitpid`, so that only the child is measured.
     private static func ownProgram(_ arguments: [String]) throws {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)

@@ -8,8 +8,8 @@ import LabTerminal
 import SimKernel
 import Storage
 
-/// A seeded input of one kind. Any answer is right, as long as the program gives it, in bounded time and memory, and gives
-/// it again.
+/// A seeded random input of one kind. Any result is accepted, as long as the program does not crash, stays within its
+/// time and memory limits, and is deterministic.
 struct FuzzCase {
     enum Kind: String {
         case script, lab, submission
@@ -39,7 +39,7 @@ struct FuzzCase {
             }
     }
 
-    /// What was tried, and what is wrong, if anything is.
+    /// Returns the generated input, and the problem that it revealed, if any.
     func run() throws -> (input: String, problem: String?) {
         var input = FuzzInput(seed: seed)
         switch kind {
@@ -102,7 +102,7 @@ struct FuzzCase {
 
     private static let inputs: [Input] = [
         .runShown(1), .answer(1, "1"), .check, .hint, .reveal(1), .fill(1, "1"), .command("db.t.insertOne({})"),
-        .undo(1),
+        .undo(1), .runTry(""), .restart,
         .solution(run: true), .check, .next, .runShown(1), .check,
     ]
 
@@ -118,7 +118,7 @@ struct FuzzCase {
                 let text = try Submission.text(of: session)
                 result = input.mutated(text, words: ["0", "-1", "9e99", "\\u0000", "null", "[]", "\"", "}\n{"])
                 _ = Grading(Array(result.utf8)) { _ in [GradingEdition(edition, source: "labs")] }
-                // Behind the digest, too.
+                // Also replay mutated lines directly, since the digest rejects a mutated file before its replay.
                 let lines = session.journal.lines.compactMap { line in
                     (try? JSONLine.encode(line)).flatMap { json in
                         try? JSONLine.decode(
@@ -157,7 +157,7 @@ struct FuzzCase {
             changes.append("\(place): \(bytes[place])")
         }
         try Data(bytes).write(to: file)
-        // Damage is refused with an error, or does no harm.
+        // A damaged file must either cause an error or be harmless.
         _ = try? ProgressStore(folder: folder).learners()
         _ = try? ProgressStore(folder: folder).summaries()
         _ = try? ProgressStore(folder: folder).export(learner: "me")

@@ -14,7 +14,7 @@ extension FuzzInput {
         """
 
     mutating func growthScript() -> GrowthScript {
-        // Only memory ends a collector quickly, so it gets the steps that a learner has.
+        // Only the memory limit stops a collecting call quickly, so it gets a learner's full step limit.
         let (text, steps) =
             switch generator.below(6) {
             case 0: ("db.one.aggregate([{ $project: { a: \(growingExpression()) } }])", 50_000)

@@ -1,7 +1,7 @@
 import ShellSyntax
 import SimKernel
 
-/// Draws random inputs: values at the ends of their ranges more often than between them.
+/// Draws random inputs, with a bias towards boundary values.
 struct FuzzInput {
     var generator: Generator
 

@@ -1,4 +1,4 @@
-// The compiler takes `timeval` for a part of this module if that was built with its header first.
+// The compiler treats `timeval` as part of whichever C module was built with its header first.
 import CDispatch
 import Foundation
 import LabEngine
@@ -6,7 +6,7 @@ package import LabLibrary
 import Synchronization
 import SystemIO
 
-/// Runs random inputs in batches, each in a process of its own, so that a crash ends one batch and is found.
+/// Runs random inputs in batches, each in its own process, so that a crash is detected and ends only that batch.
 package struct FuzzRun {
     package let first: UInt64
     let count: UInt64
@@ -47,7 +47,7 @@ package struct FuzzRun {
         if !found.isEmpty { throw PlainError("\(found.count) of the random inputs failed.", kind: .failedCheck) }
     }
 
-    /// Continues behind a seed that ends the process.
+    /// Runs a range of seeds. If one crashes the process, continues with the next seed.
     private static func failures(from start: UInt64, to end: UInt64) -> [String] {
         var failures: [String] = []
         var next = start
@@ -86,7 +86,7 @@ package struct FuzzRun {
         return (String(decoding: data, as: UTF8.self), isSignal ? process.terminationStatus : nil)
     }
 
-    /// Runs the seeds here: prints each before it begins, and what is wrong with it.
+    /// Runs the seeds in this process. Prints each seed before it starts, and then any problem that it finds.
     package func runInProcess() throws {
         var limit = rlimit(rlim_cur: Self.addressBytes, rlim_max: Self.addressBytes)
         setrlimit(__rlimit_resource_t(RLIMIT_AS.rawValue), &limit)

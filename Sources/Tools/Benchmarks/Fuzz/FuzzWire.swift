@@ -35,7 +35,7 @@ extension FuzzInput {
         .timestamp(BSONTimestamp(raw: .max)), .binary(BSONBinary(subtype: 4, bytes: [])),
     ]
 
-    /// Sends them to a sandbox from three clients, and returns the commands that could be decoded.
+    /// Sends random messages to a sandbox from three clients, and returns the commands that could be decoded.
     mutating func sendWireMessages(seed: UInt64) throws -> String {
         let templates: [BSONValue] = try Self.commands.map { try ExtendedJSON.parse($0) }
         var sandbox = Sandbox(SandboxConfiguration(shards: 2), seed: seed)

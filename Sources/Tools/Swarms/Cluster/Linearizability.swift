@@ -13,7 +13,7 @@ struct RegisterOperation: Sendable, Hashable {
     var end: Micros
 }
 
-/// Whether a register's history could have come from a register that clients used one after the other.
+/// Checks whether a register's history is linearizable.
 ///
 /// The algorithm of J. Wing and C. Gong ("Testing and Verifying Concurrent Objects", 1993) with the memoisation of
 /// G. Lowe ("Testing for linearizability", 2017): a search for an order, in which each operation lies between its call and
@@ -22,7 +22,7 @@ struct RegisterOperation: Sendable, Hashable {
 struct LinearizabilityCheck {
     enum Verdict: Sendable, Hashable {
         case linearizable, notLinearizable
-        /// Given up after `maximumSteps`.
+        /// The search exceeded `maximumSteps`.
         case undecided
     }
 

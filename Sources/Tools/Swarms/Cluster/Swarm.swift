@@ -10,7 +10,7 @@ package struct Swarm: Sendable {
     /// At least this many operations are sent.
     package static let operations = 5_000
     package static let span: Micros = .minutes(10)
-    /// The run ends then, even if faults kept the clients from sending all operations.
+    /// The run ends at this time, even if faults kept the clients from sending all operations.
     static let maximumSpan: Micros = .minutes(20)
     static let checkInterval: Micros = .seconds(10)
 

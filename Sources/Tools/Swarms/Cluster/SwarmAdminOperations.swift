@@ -23,7 +23,7 @@ extension Swarm {
         }
     }
 
-    /// Each as often as it is drawn.
+    /// A weighted list: an operation appears more often if it is to be drawn more often.
     private static let adminOperations: [SwarmAdminOperation] = [
         .split, .split, .split, .split, .split, .move, .move, .move, .move, .move, .move, .move, .move, .addShard,
         .addShard, .removeShard, .balancer, .stepDown, .stepDown, .stepDown,

@@ -111,7 +111,7 @@ private struct HeldCollection {
         return stores[place].record(withID: .integer(id)) != nil
     }
 
-    /// Violations by an acknowledged write to the document of a key.
+    /// Checks that an acknowledged write appears exactly once in a key's document, and returns any violation.
     func faults(_ token: Int, at key: Int) -> [String] {
         var count = 0
         if let place = owner(of: key), let record = stores[place].record(withID: .integer(key)) {

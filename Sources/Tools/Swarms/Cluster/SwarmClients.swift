@@ -83,7 +83,7 @@ extension Swarm {
         clients[client].readyAt = cluster.now + (next.attempts > 1 ? Self.retryPause : 0)
     }
 
-    /// What a client does next, drawn by the plan's shares; nil once the swarm heals.
+    /// A client's next job, drawn with the plan's percentages; nil once the faults have stopped.
     private mutating func newJob(for client: Int) -> SwarmJob? {
         guard !monitor.isHealing else { return nil }
         let roll = chance.below(100)
@@ -130,7 +130,7 @@ extension Swarm {
         return SwarmJob.RegisterValue(key: key, value: model.nextValue)
     }
 
-    /// How many statements a write has: from 1 to `2 * mean - 1`, each as likely.
+    /// The number of statements in a write: uniform from 1 to `2 * mean - 1`.
     private mutating func batch(_ mean: UInt64) -> Int {
         parts.contains(.variation(.batches)) ? Int(chance.below(2 * mean - 1)) + 1 : 1
     }
@@ -138,7 +138,7 @@ extension Swarm {
     /// Mean pause between two jobs of a client; longer for jobs with more operations.
     private var thinkTime: Double { parts.contains(.variation(.batches)) ? plan.thinkTime : 1_300_000 }
 
-    /// Each as often as it is drawn.
+    /// A weighted list: a kind appears more often if it is to be drawn more often.
     private static let kinds: [SwarmWrite] = [
         .registers, .registers, .registers, .counters, .counters, .counters, .items, .items, .items, .removals,
     ]

@@ -108,7 +108,7 @@ extension Swarm {
         if mode != .primary { command.nest("$readPreference") { $0.append("mode", mode.rawValue) } }
     }
 
-    /// An update that adds to numbers and leaves tokens.
+    /// Builds an update that adds an amount to each document's `n`, and appends a token to its log.
     private static func change(
         _ name: String, _ changes: [(key: Int, amount: Int32, token: Int)], in command: inout BSONBuilder
     ) {

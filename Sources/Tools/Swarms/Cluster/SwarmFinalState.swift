@@ -12,7 +12,7 @@ extension Swarm {
         checkItems()
     }
 
-    /// The last read of each register is what is stored; all reads and writes of one are linearizable.
+    /// Appends each register's stored value as a final read, and checks that its history is linearizable.
     private mutating func checkRegisters() {
         var last = Array(repeating: SwarmModel.absent, count: SwarmModel.registerCount)
         for document in owned(Self.registers) {

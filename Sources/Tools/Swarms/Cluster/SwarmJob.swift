@@ -15,7 +15,7 @@ struct SwarmJob: Sendable {
         case remove([Removal])
         /// A transaction over two accounts.
         case transfer(token: Int, stage: TransferStage)
-        /// Reads all accounts at one time.
+        /// Reads all accounts from one snapshot.
         case audit
     }
 
@@ -31,7 +31,8 @@ struct SwarmJob: Sendable {
 
     struct Removal: Sendable {
         let item: Int
-        /// Whether a majority had it before; then it is gone afterwards, whatever the delete finds.
+        /// Whether its insert had been acknowledged by a majority. If so, it must be gone afterwards, whatever the
+        /// delete reports.
         let wasInserted: Bool
     }
 
@@ -52,7 +53,7 @@ struct SwarmJob: Sendable {
     var concern = Concern.implicit
     /// Whether a batch ends at its first error.
     var isOrdered = true
-    /// Of a retryable write or a transaction.
+    /// The `txnNumber` of a retryable write or a transaction.
     var number: Int64?
     /// When it was first sent.
     let startedAt: Micros
@@ -60,7 +61,7 @@ struct SwarmJob: Sendable {
 
     static let maximumAttempts = 4
 
-    /// Statements and documents, as a server's opcounters count them.
+    /// The number of statements or documents, as a server's opcounters count them.
     var operations: Int {
         switch kind {
         case .write(let values): values.count

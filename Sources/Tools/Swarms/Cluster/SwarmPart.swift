@@ -33,7 +33,7 @@ package enum SwarmVariation: String, Sendable, Hashable, CaseIterable {
     case transfers, audits, weakWrites, weakReads
 }
 
-/// The words of the command line.
+/// The raw values are the names used on the command line.
 extension SwarmPart: RawRepresentable, CaseIterable {
     package static let allCases: [SwarmPart] =
         SwarmFault.allCases.map(fault) + SwarmAdminOperation.allCases.map(administration)

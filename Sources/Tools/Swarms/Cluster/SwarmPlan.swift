@@ -1,14 +1,14 @@
 import ShardCluster
 import SimKernel
 
-/// What a seed decides at the start: the cluster, and how often what happens to it.
+/// The parameters that a seed decides at the start: the topology, and the rates of faults and operations.
 struct SwarmPlan: Sendable {
     let topology: Topology
     let clients: Int
-    /// Mean spans between two faults, and between two administrators' commands.
+    /// The mean intervals between faults and between admin commands, in microseconds.
     let faultGap: Double
     let adminOperationGap: Double
-    /// Percent of all operations.
+    /// The percentages of jobs that are reads and transfers.
     let reads: UInt64
     let transfers: UInt64
     /// Mean pause of a client whose writes are batches, in microseconds.

@@ -20,12 +20,12 @@ package struct SwarmReport: Sendable {
     package var migrations = 0
     /// Events of the cluster.
     package var events = 0
-    /// Histories whose check was given up after too many steps.
+    /// The number of histories whose linearizability check hit its step limit.
     package var undecided = 0
     package var time: Micros = 0
     /// Digest of all events, commands, outcomes and the state at the end.
     package var traceHash: UInt64 = 0
-    /// Messages; empty if all is well.
+    /// The invariant violations; empty if the seed passed.
     package var violations: [String] = []
 
     /// The command that runs the seed again.

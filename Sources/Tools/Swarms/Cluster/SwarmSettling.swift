@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// What a reply means for the model, and what the client does next.
+/// Applies replies to the model, and decides what the client does next.
 extension Swarm {
     /// The job's next command; nil if the job is finished.
     mutating func settle(_ job: SwarmJob, _ outcome: SwarmOutcome, _ reply: BSONDocument) -> SwarmJob? {
@@ -101,7 +101,7 @@ extension Swarm {
         if value >= model.nextValue { note(["register \(key) shows \(value), which was never written"]) }
     }
 
-    /// In a snapshot the accounts' sum is what it was at the beginning.
+    /// In any snapshot, the accounts must add up to their initial total.
     private mutating func checkAudit(_ reply: BSONDocument) {
         let accounts = (reply.value(at: ["cursor", "firstBatch"])?.array ?? []).compactMap(\.document)
         let sum = accounts.reduce(0) { $0 + ($1["n"]?.int64 ?? 0) }

@@ -19,7 +19,7 @@ package struct ElasticReport: Sendable {
     package var time: Micros = 0
     /// Digest of all events and of the state at the end.
     package var traceHash: UInt64 = 0
-    /// Messages; empty if all is well.
+    /// The invariant violations; empty if the seed passed.
     package var violations: [String] = []
 
     init(seed: UInt64, injectedBugs: Set<InjectedElasticBug>) {

@@ -22,25 +22,25 @@ package struct ElasticSwarm {
     var services: [Service] = []
     var clients: [String] = []
     var scalers: [String] = []
-    /// Numbers the nodes' names.
+    /// The counter for node names.
     var addedNodes = 0
     /// Keys stored so far.
     var keys: Int64 = 0
     var owners = OwnerLedger()
     var hasInjected = false
-    /// For pools and databases, so that a seed's services and nodes are what they are without them.
+    /// A separate generator for pools and databases, so that they do not change a seed's services and nodes.
     var chance: Generator
     var pools: [String] = []
-    /// Numbers the names of the loads on pools.
+    /// The counter for the names of pool workloads.
     var poolRuns = 0
     var hasDatabase: Bool
-    /// Whether its commits wait for all standbys.
+    /// Whether the database's commits wait for all standbys.
     var keepsAcknowledged = false
-    /// Numbers of writes that have been acknowledged.
+    /// The sequence numbers of the writes that have been acknowledged.
     var acknowledgedWrites: Set<Int> = []
     var fence: FencedPrimary?
 
-    /// A service and its names.
+    /// The names of a service, its balancer and its servers.
     struct Service: Sendable {
         let name: String
         let balancer: String
@@ -88,7 +88,7 @@ package struct ElasticSwarm {
         check()
     }
 
-    /// A command as a learner gives it.
+    /// Calls a platform method, as a learner's command does.
     ///
     /// - Returns: Nil if the call was refused; then it must not have changed anything.
     @discardableResult

@@ -66,7 +66,7 @@ extension ElasticSwarm {
 
     private mutating func randomNode() -> BSONValue { randomName(of: platform.nodes.nodes.map(\.name)) }
 
-    /// Adds a node that finds the others by its seeds. Without a seed that exists the call is refused.
+    /// Occasionally adds a node that joins through seed nodes. The call is refused if none of them exists.
     mutating func joinBySeed() {
         guard chance.below(20) == 0 else { return }
         addedNodes += 1
@@ -74,7 +74,7 @@ extension ElasticSwarm {
         call("nodes.add", .string("n\(addedNodes)"), .document(["cpus": 2, "seeds": .array(seeds)]))
     }
 
-    /// Drawn from `chance`.
+    /// The name of a random seed node, drawn from `chance`.
     private mutating func randomSeed() -> BSONValue {
         let nodes = platform.nodes.nodes
         return nodes.isEmpty ? "nobody" : .string(nodes[Int(chance.below(UInt64(nodes.count)))].name)

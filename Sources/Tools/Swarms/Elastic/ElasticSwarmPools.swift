@@ -34,7 +34,7 @@ extension ElasticSwarm {
         }
     }
 
-    /// A short load, by a number of clients or by a rate.
+    /// Starts a short workload, with either a fixed number of clients or a fixed rate.
     private mutating func runOnPool() {
         poolRuns += 1
         var options: BSONDocument = [

@@ -1,4 +1,4 @@
-/// A bug that tests switch on to show that the elastic swarm finds its kind.
+/// A bug that tests inject, to show that the elastic swarm detects bugs of that kind.
 package enum InjectedElasticBug: String, Sendable, Hashable, CaseIterable {
     /// A draining server still receives requests.
     case drainedServes

@@ -6,9 +6,9 @@ package import SimKernel
 
 /// Sends single keys to the shards that own them; each is an event and waits in its shard's queue.
 ///
-/// The case that CockroachDB's allocator simulator states as its test: 32 nodes, 32,000 replicas, 16,000 keys a second,
-/// five simulated minutes. A key is looked up in the router's table, waits for its shard, and its answer is an event
-/// again. The cluster's own events (balancer, migrations, merges) run at the same time.
+/// This is the test scenario of CockroachDB's allocator simulator: 32 nodes, 32,000 replicas, 16,000 keys/s, five
+/// simulated minutes. A key is looked up in the router's table and queues at its shard, and its response is another
+/// event. The cluster's own events (balancer, migrations, merges) run at the same time.
 package struct KeyTraffic: Sendable {
     enum Event: Sendable {
         case key

@@ -37,9 +37,12 @@ struct JSONOutput: Sendable {
                 "`points` has the `step`, its `points` and their maximum in `of`, and the lab's `total` and `totalOf`",
             "finished": "the lab's `points`, and the maximum in `of`",
             "passed, gaveUp, entered": "the number of the `step`; when it is passed, the explanation in `why`",
+            "settled":
+                "the number of the `quiz`, what was `predicted` unless it was skipped, what happened in `text`, `right` and `why`",
             "answered": "`quiz`, whether the answer is `right`, and `why`",
             "hint, solution": "a hint's `text`, `number`, `of` and `cost`; the `solutions`",
             "filled, revealed": "the `blank` and its `text`, with its `file` or `cost`",
+            "tried": "the `number` of the try, its settings as `text`, and `verdicts`, which award nothing",
             "undone": "the number of `inputs` that were undone, and their `text`",
             "driverPort": "a `text` with the connection string of `--driver-port`",
         ])

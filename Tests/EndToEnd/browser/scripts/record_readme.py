@@ -13,7 +13,7 @@ from ..samples import serve
 from .session import IMAGES, session
 
 LAB = "/labs/scale-out/overview?seed=1"
-SECONDS = 22
+PLAYBACK_SECONDS = 9
 FRAME_SECONDS = 0.12
 MAX_BYTES = 2_000_000
 
@@ -24,13 +24,10 @@ def prepare(person: Person) -> None:
     person.type(":solution run")
     person.press("Check")
     person.press("Next")
-    person.page.get_by_label("has moved a range of keys to it").check()
-    person.press("Answer")
     person.press("Run line 1")
     person.press("Run line 2")
-    person.page.get_by_role("slider", name="Time").wait_for()
-    person.button("Now").click()
-    person.page.locator("#text").evaluate("text => text.scrollTo(0, 0)")
+    person.wait_for_scene()
+    person.press("Skip the playback")
     person.page.wait_for_timeout(600)  # The scene's transition ends before the first frame.
 
 
@@ -50,13 +47,19 @@ def capture(person: Person) -> list[tuple[float, bytes]]:
         devtools.send("Page.screencastFrameAck", {"sessionId": frame["sessionId"]})
 
     devtools.on("Page.screencastFrame", keep)
-    shard = re.search(r"shard called (\S+)", person.text)[1]
+    shard = re.search(r"shard called (\S+)", person.page.text_content("#text"))[1]
     devtools.send("Page.startScreencast", {"format": "png"})
+    person.page.wait_for_timeout(1800)
+    person.page.get_by_label("At once").check()
     person.page.wait_for_timeout(700)
+    person.press("Answer")
     type_slowly(person, f'sh.addShard("{shard}")')
     person.page.wait_for_timeout(900)
     type_slowly(person, 'wait("35m")')
-    person.page.wait_for_timeout((SECONDS - 4) * 1000)
+    person.button("Continue").wait_for()
+    person.page.wait_for_timeout(4000)
+    person.press("Continue")
+    person.page.wait_for_timeout(PLAYBACK_SECONDS * 1000)
     devtools.send("Page.stopScreencast")
     return frames
 
@@ -76,7 +79,7 @@ def write_gif(frames: list[tuple[float, bytes]], path: Path) -> None:
 
 def main() -> None:
     with session(__doc__, preferred_fonts=True) as (program, browser), serve(program) as site:
-        person = browser.person(site.address, LEARNER, width=1240, height=700, reduced_motion="no-preference")
+        person = browser.person(site.address, LEARNER, width=1240, height=700, cards=True)
         prepare(person)
         frames = capture(person)
     path = IMAGES / "page.gif"

@@ -91,7 +91,7 @@ def scenes(program: Program, browser: Browser) -> None:
 
 def first_lab(program: Program, browser: Browser) -> None:
     with serve(program) as site:
-        person = browser.person(site.address, LEARNER, **WINDOW)
+        person = browser.person(site.address, LEARNER, cards=True, **WINDOW)
         person.open("/")
         save_page("first-lab-1", person, ".lab-cards li")
         person.open(PATH)
@@ -104,7 +104,6 @@ def first_lab(program: Program, browser: Browser) -> None:
         player.finish(1)
         shard = player.add_shard()
         person.wait_for_present()
-        person.page.locator("#text").evaluate("text => text.scrollTo(0, 0)")
         save_page("lab", person)
         player.finish(2)
         player.measure(shard)
@@ -152,7 +151,7 @@ def class_pages(program: Program, browser: Browser) -> None:
 def preview(program: Program, browser: Browser) -> None:
     shutil.copytree(ROOT / "labs/scale-out", program.folder / "labs/scale-out")
     with Server(program, "preview", "labs/scale-out/overview.md") as server:
-        author = browser.person(server.address, **WINDOW)
+        author = browser.person(server.address, cards=True, **WINDOW)
         author.open("/")
         author.page.get_by_role("link", name="tests passed").wait_for()
         author.press("Wrong: too little to balance")

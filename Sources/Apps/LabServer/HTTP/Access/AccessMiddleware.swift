@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import Storage
 
-/// Finds out who has sent a request, and refuses it unless the route table allows it.
+/// Authenticates a request, and refuses it unless the route table allows it.
 struct AccessMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 

@@ -53,6 +53,6 @@ extension ScheduledClass {
 }
 
 extension [ScheduledClass] {
-    /// Those of the newest class first.
+    /// The packs of these classes, newest class first.
     var packs: [ClassPacks] { reversed().compactMap(\.schedule.packs) }
 }

@@ -14,10 +14,10 @@ struct Account: Sendable {
     var link: String?
 }
 
-/// Finds out whose request it is, and which classes they are in.
+/// Authenticates requests, and looks up the sender's classes.
 ///
-/// A single-user site takes the name that was entered at a terminal, or asks for it once. Other sites identify people by
-/// the token of a session, which the browser stores in a cookie.
+/// A single-user site takes the name that was entered at a terminal, or asks for it once. Other sites identify people
+/// by a session token, which the browser stores in a cookie.
 ///
 /// Its functions use untyped throws, because typed ones crash the optimiser of Swift 6.3 in their callers.
 final class Authenticator: Sendable {
@@ -75,6 +75,7 @@ final class Authenticator: Sendable {
     }
 
     private static func account(_ token: String, in classes: ClassStore) throws -> Account? {
+        if LinkCookie.matches(token) { return try LinkCookie.account(with: token, in: classes) }
         let clock = WallTime.now()
         guard let session = try classes.progress.session(withCookie: token, clock: clock) else { return nil }
         if let expires = session.expires, expires + renewalSeconds < clock + ProgressStore.sessionSeconds {

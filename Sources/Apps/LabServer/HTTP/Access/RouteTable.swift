@@ -4,9 +4,9 @@ import HTTPTypes
 /// Who may call which route. A route that is not listed is refused.
 enum RouteTable {
     enum Audience: Sendable, Hashable {
-        /// Also a visitor who is not signed in.
+        /// Includes visitors who are not signed in.
         case anyone
-        /// As `anyone`, and the handler does not ask who it is.
+        /// Like `anyone`, but the handler does not need the visitor's identity.
         case anonymous
         case signedIn
         /// At least this role in the class that the path names.
@@ -64,6 +64,7 @@ enum RouteTable {
             GET /classes
             GET /courses/:id
             GET /courses/:id/images/:image
+            GET /courses/:id/sheet
             GET /courses/:id/submissions
             GET /driver-port
             GET /labs/:topic/:name

@@ -13,10 +13,10 @@ enum SessionCookie {
         return (cookies[name(context.siteURL.authority)] ?? cookies[name(request.head.authority ?? "")])?.value
     }
 
-    /// Nil deletes the cookie.
+    /// The cookie for a token. A nil token deletes the cookie.
     static func holding(_ token: String?, _ request: Request, _ context: SiteContext) -> Cookie {
-        context.siteURL.cookie(
-            name(context.siteURL.authority), value: token ?? "", maxAge: token == nil ? 0 : lifetimeSeconds)
+        let seconds: Int = token.map { LinkCookie.matches($0) ? LinkCookie.lifetimeSeconds : lifetimeSeconds } ?? 0
+        return context.siteURL.cookie(name(context.siteURL.authority), value: token ?? "", maxAge: seconds)
     }
 
     /// Browsers send a cookie to all ports of a host, so its name includes the port. That is the port of the public

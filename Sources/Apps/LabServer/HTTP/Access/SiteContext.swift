@@ -9,11 +9,11 @@ struct Visitor: Sendable, Codable {
     let person: Person
     /// Whether the server has only this one user, and no classes.
     let isOwner: Bool
-    /// Only for the routes of a lab.
+    /// Only set on the routes of a lab.
     var access = LabAccess()
-    /// Only when a learner loads a lab's page as a whole.
+    /// Only set when a learner does a full load of a lab's page.
     var help: HelpRequest?
-    /// Only for the staff.
+    /// Only set for staff.
     var learnerView: LearnerView?
     /// Whether they have just joined, and have not seen their personal link.
     var needsLinkReminder = false
@@ -33,17 +33,17 @@ package struct SiteContext: RequestContext {
     var trustedProxies: [AddressRange] = []
     /// Nil if nobody is signed in.
     var knownVisitor: Visitor?
-    /// As `knownVisitor`, but not known in a worker.
+    /// Nil if nobody is signed in, and always nil in a worker.
     var knownAccount: Account?
-    /// For the routes of a class.
+    /// Only set on the routes of a class.
     var knownMembership: Membership?
-    /// The uploaded packs that the visitor has for this request. Of two with the same lab, the first one counts.
+    /// The uploaded packs that the visitor has for this request. If two have the same lab, the first one wins.
     var packs: [ClassPacks] = []
     /// The classes to choose from, if the URL of a lab names none and several have it. Not known in a worker.
     var classChoices: [LabClass] = []
-    /// Only a worker sees other values.
+    /// Always `.first` outside of a worker.
     var delivery = Delivery.first
-    /// For a lab's page, if the server has a driver port.
+    /// Only set for a lab's page, if the server has a driver port.
     var driverPort: DriverPortStatus?
 
     package init(source: ApplicationRequestContextSource) {

@@ -7,7 +7,7 @@ import NIOCore
 struct CompressionMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 
-    /// Smaller responses fit into one packet anyway.
+    /// Smaller responses are not compressed, because they fit into one packet anyway.
     private static let minBytes = 1_000
     /// Larger responses take milliseconds, so they are compressed on a pool.
     private static let maxInlineBytes = 64 << 10

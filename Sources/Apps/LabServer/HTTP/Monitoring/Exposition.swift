@@ -1,6 +1,6 @@
 /// A page in Prometheus's text format, version 0.0.4.
 struct Exposition {
-    /// Values come from the program, never from a request, and need no escaping.
+    /// Label values come from the program, never from a request, and need no escaping.
     typealias Label = (name: String, value: String)
 
     static let contentType = "text/plain; version=0.0.4; charset=utf-8"

@@ -71,7 +71,7 @@ struct LogLine {
         return bytes + [UInt8(ascii: "\"")]
     }
 
-    /// Terminals and log viewers act on some characters instead of showing them.
+    /// Escapes control and format characters, which terminals and log viewers interpret instead of showing.
     private static func escaped(_ scalar: Unicode.Scalar) -> String {
         switch scalar.properties.generalCategory {
         case .control, .format, .lineSeparator, .paragraphSeparator:

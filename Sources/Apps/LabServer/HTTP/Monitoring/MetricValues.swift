@@ -30,6 +30,7 @@ extension MetricValues {
             .inputs: Double(hosted.handledInputs), .replayedInputs: Double(hosted.replayedInputs),
             .openAttempts: Double(hosted.openAttempts),
         ]
+        values[.fullDiskProcesses] = host.store.wasDiskFull ? 1 : 0
         guard let pool = host.store.statistics else { return }
         values[.connections] = Double(pool.open)
         values[.connectionsInUse] = Double(pool.inUse)

@@ -1,8 +1,9 @@
+import Classroom
 import HTTPTypes
 import Hummingbird
 import Storage
 
-/// The secret with which a scraper reads `/metrics`, and nothing else. It is not stored, so it works without a database.
+/// The bearer token that lets a scraper read `/metrics` only. It is not stored, so it works without a database.
 package struct MetricsToken: Sendable {
     package static let variable = "SHARDLAB_METRICS_TOKEN"
     package static let minLength = 16
@@ -38,7 +39,16 @@ struct MonitoringRoutes: Sendable {
         router.add(middleware: ScraperMiddleware(routes: self))
     }
 
-    /// For an administrator's session.
+    /// Adds `/health` for external monitoring. It reads the store the way a page does, so it fails when pages fail.
+    func addHealth(to router: Router<SiteContext>, services: SiteServices) {
+        router.get("/health") { _, _ -> Response in
+            _ = try await services.query { try $0.progress.serverAddress() }
+            guard let fault = await monitor.store.fault() else { return .text("ok\n") }
+            return .text("not healthy: \(fault.text)\n", status: .serviceUnavailable)
+        }
+    }
+
+    /// Adds `/metrics` for signed-in administrators.
     func addMetrics(to router: Router<SiteContext>) {
         router.get("\(Self.metricsPath)") { _, _ -> Response in await metrics() }
     }

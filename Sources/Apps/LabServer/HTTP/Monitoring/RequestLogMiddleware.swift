@@ -2,7 +2,7 @@ import HTTPTypes
 import Hummingbird
 import Logging
 
-/// Gives each request an id, and logs and counts it by the pattern of its route. Its path may contain a secret.
+/// Gives each request an id, and logs and counts it by route pattern, because its path may contain a secret.
 struct RequestLogMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 

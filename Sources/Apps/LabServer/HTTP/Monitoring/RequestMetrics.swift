@@ -9,7 +9,7 @@ final class RequestMetrics: Sendable {
 
     private struct Totals {
         var statuses: [Int: Int] = [:]
-        /// Not cumulative. The last one is for durations beyond all bounds.
+        /// The counts are not cumulative. The last bucket is for durations above the highest bound.
         var buckets = [Int](repeating: 0, count: RequestMetrics.boundsSeconds.count + 1)
         var seconds: Double = 0
     }

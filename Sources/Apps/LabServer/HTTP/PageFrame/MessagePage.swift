@@ -13,7 +13,7 @@ enum MessagePage {
             """)
     }
 
-    /// A link would drop what was entered into a form, but reloading sends it again.
+    /// A form gets no retry link, which would lose the entered data. Reloading the page resubmits it.
     static func unavailable(_ text: String, isForm: Bool) -> String {
         let retry: Markup =
             isForm
@@ -53,7 +53,7 @@ enum MessagePage {
     static let crashes = "The simulator crashes on the saved inputs of this attempt. Please tell your instructor."
     static let tooLarge = "This attempt is too large for the server to open right now. Try again later."
 
-    /// For an attempt that cannot be opened. Its form has no version, which would need the attempt.
+    /// For an attempt that cannot be opened. The form has no page version, because that comes from the attempt.
     static func startOver(_ problem: String, at address: LabAddress) -> String {
         let isKept = !address.isSandbox && address.mode != .demo
         return page(

@@ -1,6 +1,6 @@
 import LabViews
 
-/// What all pages have around their content.
+/// The HTML skeleton that all pages share.
 enum PageFrame {
     /// - Parameters:
     ///   - style: The class of the page's body.

@@ -23,7 +23,7 @@ struct FormFields: Sendable {
     /// All values of a field, such as the ticked options.
     func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
 
-    /// A text without surrounding space, and without control characters other than line breaks and tabs.
+    /// A field's text, trimmed, and without control characters other than line breaks and tabs.
     func message(_ name: String) -> String {
         let scalars = (self[name] ?? "").unicodeScalars.filter {
             $0.properties.generalCategory != .control || $0 == "\n" || $0 == "\t"
@@ -31,7 +31,7 @@ struct FormFields: Sendable {
         return String(scalars).trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    /// For sending the form again.
+    /// All fields in order, such as for resubmitting the form.
     var pairs: [(name: String, value: String)] { fields }
 
     func number(_ name: String) -> Int? { self[name].flatMap { Int($0) } }

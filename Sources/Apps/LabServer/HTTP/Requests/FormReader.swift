@@ -6,11 +6,13 @@ import NIOCore
 struct FormReader: Sendable {
     var timeoutSeconds = 30.0
 
-    /// The longest input with every byte escaped, and the other fields.
+    /// Enough for the longest input with every byte percent-encoded, plus the other fields.
     private static let maxFormBytes = 3 * Journal.inputLimitBytes + 4_096
 
     func fields(of request: Request) async throws -> FormFields {
-        FormFields(try await text(of: request))
+        let fields = FormFields(try await text(of: request))
+        try TextLimitMiddleware.check(fields)
+        return fields
     }
 
     /// The form as it was sent.
@@ -33,7 +35,7 @@ struct FormReader: Sendable {
         return text
     }
 
-    /// Nil if it is too long. It is still read to the end, because browsers show no response until they have sent it.
+    /// Nil if the body is too long. It is still read to the end, because browsers show no response before that.
     private static func text(of body: RequestBody) async throws -> String? {
         var text = ByteBuffer()
         var isTooLong = false

@@ -16,7 +16,7 @@ struct SecurityHeadersMiddleware: RouterMiddleware {
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
     ) async throws -> Response {
         var response = try await next(request, context)
-        // An error page has nothing to click on, and a platform's frame would otherwise stay blank.
+        // Error pages may be framed: they have nothing to click on, and a platform's frame would otherwise stay blank.
         if context.isLTI, response.status.code >= 400 { response = response.allowing(frames: .any) }
         for field in Self.headers where !response.headers.contains(field.name) { response.headers.append(field) }
         if response.headers[.cacheControl] == nil { response.headers[.cacheControl] = "no-store" }

@@ -38,7 +38,7 @@ struct SecurityMiddleware: RouterMiddleware {
         return try await next(request, context)
     }
 
-    /// A proxy that adds no header of its own still shows: the browser calls a page of another host the same origin.
+    /// Also detects a proxy that adds no headers: the browser then reports a page of another host as same-origin.
     private func isProxied(_ request: Request) -> Bool {
         if Self.proxyHeaders.contains(where: request.headers.contains) { return true }
         guard request.headers[Self.fetchSite] == "same-origin",

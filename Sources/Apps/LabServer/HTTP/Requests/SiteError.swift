@@ -8,7 +8,7 @@ import Storage
 struct SiteError: Error {
     let status: HTTPResponse.Status
     let message: String
-    /// For the log. It may name paths on the server. Nil if the request itself was at fault.
+    /// The detail for the log, which may name paths on the server. Nil for a client error.
     let cause: String?
 
     static let notSignedIn = SiteError(

@@ -7,7 +7,7 @@ package struct ServerAddress: Sendable {
 
     package let host: String
     package let publicURL: SiteURL?
-    /// A server that has another name is reached by others, even if it only listens on loopback.
+    /// A server with another name is multi-user, even if it only listens on loopback.
     package let access: LabSite.Access
     private let names: [HostName]
 

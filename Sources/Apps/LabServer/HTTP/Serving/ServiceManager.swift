@@ -7,7 +7,7 @@ enum ServiceManager {
         var address = sockaddr_un()
         address.sun_family = sa_family_t(AF_UNIX)
         guard (1...MemoryLayout.size(ofValue: address.sun_path)).contains(path.count) else { return }
-        // A name in the abstract namespace.
+        // A leading `@` denotes the abstract socket namespace.
         if path[0] == UInt8(ascii: "@") { path[0] = 0 }
         withUnsafeMutableBytes(of: &address.sun_path) { $0.copyBytes(from: path) }
         let descriptor: Int32 = socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)

@@ -22,7 +22,12 @@ struct SiteChannel: ServerChildChannel {
     let http: HTTP1Channel
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Connection> {
-        http.setup(channel: channel, logger: logger).map { Connection($0) }
+        do {
+            try channel.pipeline.syncOperations.addHandler(FlushBeforeClose())
+        } catch {
+            return channel.eventLoop.makeFailedFuture(error)
+        }
+        return http.setup(channel: channel, logger: logger).map { Connection($0) }
     }
 
     func handle(value connection: Connection, logger: Logger) async {

@@ -2,14 +2,14 @@ import HTTPTypes
 import Hummingbird
 import Logging
 
-/// Tells each request the site's address, and takes the path prefix off before it is routed.
+/// Sets the site's URL in each request's context, and strips the path prefix before routing.
 struct SiteResponder: HTTPResponder {
     typealias Context = SiteContext
 
     private let router: RouterResponder<SiteContext>
     private let publicURL: SiteURL?
     private let logger: Logger?
-    /// The first parts of all routes, such as `labs`.
+    /// The first path segments of all routes, such as `labs`.
     private let roots: Set<Substring>
 
     private static let forwardedScheme = HTTPField.Name("X-Forwarded-Proto")!
@@ -33,15 +33,15 @@ struct SiteResponder: HTTPResponder {
         guard let prefix = publicURL?.prefix, !prefix.isEmpty, let rest = path(of: request, below: prefix) else {
             return try await router.respond(to: request, context: context)
         }
-        // Cookies are only sent to addresses with the final slash.
+        // Browsers only send the cookies to URLs with the trailing slash.
         guard rest.hasPrefix("/") else { return Response(status: .seeOther, headers: [.location: "\(prefix)/\(rest)"]) }
         var head = request.head
         head.path = rest
         return try await router.respond(to: Request(head: head, body: request.body), context: context)
     }
 
-    /// Nil if the proxy has already removed the prefix. With the prefix `/labs`, only the part after it tells
-    /// `/labs/account` from a lab's own path.
+    /// The path without the prefix; nil if the proxy has already removed it. With the prefix `/labs`, only the next
+    /// segment distinguishes `/labs/account` from a lab's own path.
     private func path(of request: Request, below prefix: String) -> String? {
         guard let path = request.head.path, path.hasPrefix(prefix) else { return nil }
         let rest = path.dropFirst(prefix.count)

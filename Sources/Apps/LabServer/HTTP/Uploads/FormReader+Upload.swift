@@ -6,7 +6,7 @@ import NIOCore
 extension FormReader {
     /// Room for boundaries, headers and fields, so that a file of exactly the limit is accepted.
     private static let envelopeBytes = 16 << 10
-    /// An upload gets the time of one form for each of these, which is about 1 Mbit/s.
+    /// The upload timeout grows by one form timeout for each this many bytes, which allows about 1 Mbit/s.
     private static let bytesPerTimeout = 4 << 20
     private static let discardSeconds = 2.0
 
@@ -35,6 +35,7 @@ extension FormReader {
         guard let bytes else { throw tooLarge }
         let form = try bytes.withUnsafeReadableBytes { try MultipartForm($0, boundary: boundary) }
         guard form.files.reduce(0, { $0 + $1.bytes.count }) <= maxBytes else { throw tooLarge }
+        try TextLimitMiddleware.check(form.fields)
         return form
     }
 
@@ -46,7 +47,7 @@ extension FormReader {
         try? await Deadline.within(seconds: discardSeconds) { for try await _ in body {} }
     }
 
-    /// Nil as soon as there is too much.
+    /// Returns nil as soon as the body exceeds `limit`.
     private static func bytes(of body: RequestBody, limit: Int) async throws -> ByteBuffer? {
         var bytes = ByteBuffer()
         for try await part in body {
@@ -61,11 +62,11 @@ extension FormReader {
 struct UploadLimit: CustomStringConvertible {
     let bytes: Int
 
-    /// "2 MiB"
+    /// Such as "2 MiB".
     var description: String { bytes.isMultiple(of: 1 << 20) ? "\(bytes >> 20) MiB" : "\(bytes >> 10) KiB" }
 
     var refusal: String { "The upload is too large. The limit is \(description)." }
 
-    /// For a file input. With them, the page's script refuses files before they are sent.
+    /// The attributes for a file input, which let the page's script reject large files before they are sent.
     var attributes: Markup { " data-max-bytes=\"\(bytes)\" data-refusal=\"\(refusal)\"" }
 }

@@ -42,7 +42,7 @@ struct DeepLinkRoutes: Sendable {
         if fields["do"] == "cancel" { return try returning([], for: selection, classes) }
         let picker: LabPickerPage = try page(for: selection, classes)
         let ticked = Set(fields.all("lab"))
-        let chosen: [String] = picker.catalogue.orderedLabs.filter(ticked.contains)
+        let chosen: [String] = picker.catalogue.ordered(ticked)
         let problem: String? =
             if chosen.count < ticked.count {
                 "A lab that you chose is no longer available. Choose again."

@@ -87,7 +87,7 @@ struct LabPickerPage {
 }
 
 extension ListedLab {
-    /// With the points of the mode in which a link opens the lab.
+    /// Uses the points of the mode in which a link opens the lab.
     init(linking lab: Lab) {
         self.init(lab, address: LabAddress(lab, in: nil))
         if !address.mode.counts { points = 0 }

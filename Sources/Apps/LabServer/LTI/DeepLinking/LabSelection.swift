@@ -26,7 +26,7 @@ struct LabSelection: Sendable {
         ticket = platform.tickets.issue(claims, for: Self.purpose, expires: clock + Self.lifetimeSeconds)
     }
 
-    /// From the picker's form. The instructor may have lost their role since it was shown.
+    /// Restores the selection from the picker's form. The instructor may have lost their role since it was shown.
     init(_ fields: FormFields, classes: ClassStore, clock: Int64) throws {
         guard let id = fields["platform"].flatMap({ Int64($0) }), let platform = try classes.platform(id: id) else {
             throw LTIError("The platform is not registered.")

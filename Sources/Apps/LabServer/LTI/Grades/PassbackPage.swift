@@ -18,7 +18,7 @@ struct PassbackPage {
     /// The labs that have been chosen for the class, or that somebody has opened.
     let labs: Set<String>
     let schedule: Schedule
-    /// One more than a page, if there are older entries.
+    /// Has one entry more than `logPageSize` if there are older entries.
     let log: [ScoreLogEntry]
     let isFirstLogPage: Bool
 

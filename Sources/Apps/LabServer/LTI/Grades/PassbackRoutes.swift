@@ -21,7 +21,7 @@ struct PassbackRoutes: Sendable {
         }
     }
 
-    /// For scripts and monitoring.
+    /// The JSON status for scripts and monitoring.
     private struct Status: Encodable {
         struct Roster: Encodable {
             let members: Int?

@@ -31,7 +31,7 @@ enum PlatformField: String, CaseIterable {
         }
     }
 
-    /// Only optional fields have one.
+    /// Only optional fields have a hint.
     private var hint: String? {
         switch self {
         case .deployments: "One per line, or \(LearningPlatform.allDeployments) for all. You can add them later."
@@ -55,7 +55,7 @@ enum PlatformField: String, CaseIterable {
         }
     }
 
-    /// Pasted values often have spaces around them.
+    /// Trims the value, because pasted values often have spaces around them.
     func read(from fields: FormFields, into platform: inout LearningPlatform) {
         let lines: [String] = (fields[rawValue] ?? "").split(whereSeparator: \.isNewline)
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }

@@ -55,7 +55,7 @@ struct PlatformsForm {
         return .seeOther(PlatformsPage.path, notice: Change.platformRemoved)
     }
 
-    /// It answers the form directly, because the code is not stored.
+    /// Responds with the page instead of a redirect, because the code is not stored.
     private func invite() throws -> Response {
         let url: String = request.context.toolURLs.registration(
             code: try classes.addRegistrationCode(clock: request.now))

@@ -59,10 +59,11 @@ struct AccountRoutes: Sendable {
         if request.isReadOnly, let other = context.knownAccount?.person, other.id != person.id {
             return .secretPage(try AccountPage(context).askToSwitch(to: person))
         }
-        // People use their link as a bookmark.
+        // Reuse the current session, because people use their link as a bookmark.
         let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request, context) : nil
         let (token, taught) = try await services.query { classes -> (String, [Membership]) in
-            let token = try current ?? classes.progress.startSession(for: person.id, clock: WallTime.now())
+            let session: String? = current.flatMap { LinkCookie.matches($0) ? nil : $0 }
+            let token: String = try session ?? LinkCookie.signIn(person, link: link, in: classes)
             return (token, try classes.memberships(of: person).filter { $0.role > .learner })
         }
         let start = taught.last.map { ClassAddress($0.labClass).path() }
@@ -73,7 +74,9 @@ struct AccountRoutes: Sendable {
 
     private func signOut(_ request: Request, _ context: SiteContext) async throws -> Response {
         let next = ReturnPath(in: try await services.forms.fields(of: request))
-        if context.knownAccount != nil, let token = SessionCookie.token(in: request, context) {
+        if context.knownAccount != nil, let token = SessionCookie.token(in: request, context),
+            !LinkCookie.matches(token)
+        {
             try await services.query { try $0.progress.endSession(token) }
         }
         return .seeOther(next.pathOrHome, setting: SessionCookie.holding(nil, request, context))
@@ -114,7 +117,7 @@ struct AccountRoutes: Sendable {
             let problem =
                 isValid
                 ? "That name is already taken. Add your last name or an initial."
-                : "Enter a name of 1 to \(LearnerName.maxLength) characters."
+                : "Enter a name of \(LearnerName.limits)."
             var response = Response.secretPage(try AccountPage(context).markup(notice: Notice(problem: problem)))
             response.status = isValid ? .conflict : .badRequest
             return response

@@ -3,15 +3,15 @@ import Grading
 import Storage
 
 extension ClassStore {
-    /// Renames somebody at their own request. A learner keeps their roster entries, and cannot take the name of another
+    /// Renames a person at their own request. A learner keeps their roster entries, and cannot take the name of another
     /// entry, even if that person has not joined. A learner without an entry can correct their name to match one.
     func changeOwnName(of person: Person, to name: String) throws {
         var matchedByName: [ClassID: Roster.Entry] = [:]
         for classID in try memberships(of: person).filter({ $0.role == .learner }).map(\.labClass.id) {
-            guard let file = try roster(of: classID), let roster = try? Roster(file) else { continue }
+            guard let index = try IndexedRoster.of(classID, in: self) else { continue }
             let key: String? = try member(person.id, of: classID)?.rosterKey
-            let own: RosterMatch = roster.match(.init(name: person.name, rosterKey: key))
-            let new: RosterMatch = roster.withoutIdentifiers.match(.init(name: LearnerName.normalized(name) ?? ""))
+            let own: RosterMatch = index.matcher.match(.init(name: person.name, rosterKey: key))
+            let new: RosterMatch = index.nameMatcher.match(.init(name: LearnerName.normalized(name) ?? ""))
             let named: [Roster.Entry] = if case .ambiguous(let all) = new { all } else { new.entry.map { [$0] } ?? [] }
             if !named.isEmpty, own.entry.map({ !named.contains($0) }) ?? (own == .excluded) {
                 throw ProgressError.rejected("The roster has somebody else with this name.")
@@ -20,11 +20,5 @@ extension ClassStore {
         }
         for (classID, entry) in matchedByName { try setRosterKey(entry.key, of: person.id, in: classID) }
         try progress.rename(person: person.id, to: name)
-    }
-}
-
-extension Roster {
-    fileprivate func match(_ person: RosterMatching.Person) -> RosterMatch {
-        RosterMatching(self, people: [person]).matches[0]
     }
 }

@@ -12,7 +12,7 @@ struct AssignmentMiddleware: RouterMiddleware {
     let routes: AssignmentRoutes
 
     private static let labPage: String = RouterPath(LabAddress.route).description
-    /// These reveal nothing of the lab.
+    /// These routes are always allowed, because they reveal nothing of the lab.
     private static let openParts: Set<Substring> = [
         "/\(AssignmentRoutes.part)", "/\(HelpRoutes.part)", "/\(SubmissionRoutes.labPart)",
     ]

@@ -3,7 +3,7 @@ import Grading
 import LabViews
 import Wording
 
-/// How a grade comes about. Learners and staff see the same.
+/// Shows how a grade is calculated. Learners and staff see the same breakdown.
 struct GradeBreakdown {
     let grade: LabGrade
     let dates: ClassDate

@@ -22,12 +22,12 @@ extension CatalogueOverview {
             // The page shows the current step instead of one that has not been reached.
             return listed.address.path("", [("step", String(index + 1))])
                 + (place.heading.map { "#" + ProseMarkup.id(ofHeading: $0) } ?? "")
-        case .enhancements, .web, .mail, .unsupported:
+        case .enhancements, .web, .mail, .scene, .unsupported:
             return nil
         }
     }
 
-    /// For the texts of a course.
+    /// The renderer for a course's prose, with its links and images.
     func prose(of course: Course) -> ProseMarkup {
         var prose = ProseMarkup(course)
         prose.address = { address(of: $0, course: course.id) }

@@ -31,6 +31,8 @@ struct CatalogueOverview {
     private let recent: [AttemptSummary]
     let catalogue: Catalogue
     let provider: LabProvider
+    /// All classes whose rules apply to the learner.
+    let scheduledClasses: [ScheduledClass]
 
     init(_ labs: LabProvider, visitor: Visitor) throws {
         let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)
@@ -46,18 +48,25 @@ struct CatalogueOverview {
             if let progress = courses.first(where: { $0.course.id == group.course?.id }) {
                 return CourseSection(progress, catalogue: catalogue, startedLabs: startedLabs)
             }
-            let labs: [ListedLab] = group.labs.compactMap { catalogue.labs[$0] }.map {
-                ListedLab($0, attempts: started)
+            let labs: [ListedLab] = group.labs.compactMap { catalogue.labs[$0] }.map { lab in
+                var listed = ListedLab(lab, attempts: started)
+                listed.buildsOn = catalogue.prerequisites(of: lab)
+                return listed
             }
             return CourseSection(name: group.title ?? (index == 0 ? "Labs" : "More labs"), labs: labs)
         }
         recent = started.sorted {
             ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
         }
-        (self.catalogue, provider) = (catalogue, labs)
-        let (listed, clock) = (sections.flatMap(\.labs), WallTime.now())
-        let classSections = try classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
-            try ClassSection($0, among: classes, person: person, listed: listed, provider: labs, now: clock)
+        (self.catalogue, provider, scheduledClasses) = (catalogue, labs, classes)
+        let clock: Int64 = WallTime.now()
+        let shown: [ScheduledClass] = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }
+        let classSections: [ClassSection] = try shown.map { scheduled in
+            let schedule: Schedule = scheduled.schedule
+            let chosen: Set<String> = schedule.hasAllLabs ? Set(schedule.deadlines.keys) : schedule.labs
+            let listed: [ListedLab] = catalogue.groupOrder(for: chosen).flatMap { sections[$0].labs }
+            return try ClassSection(
+                scheduled, among: classes, person: person, listed: listed, provider: labs, now: clock)
         }
         self.classes = classSections
         self.sections = sections.map { $0.showing(classSections) }

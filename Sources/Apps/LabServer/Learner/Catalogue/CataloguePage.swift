@@ -1,5 +1,6 @@
 import Classroom
 import LabFormat
+import LabHosting
 import LabMarkup
 import LabViews
 import Storage
@@ -10,7 +11,7 @@ struct CataloguePage {
     let overview: CatalogueOverview
     let visitor: Visitor
     let memberships: [Membership]
-    /// A newcomer has to save it before it is needed.
+    /// Shown to newcomers, who have to save it before they need it.
     let personalLink: PersonalLink?
 
     func markup() -> String {
@@ -72,7 +73,7 @@ struct CataloguePage {
             """
     }
 
-    /// Labs outside the learner's classes stay open, but out of the way.
+    /// Labs outside the learner's classes stay available, but in a collapsed section.
     private var courses: Markup {
         let sections: Markup = "\(overview.sections.map(section))"
         guard overview.isLimitedToClasses else { return sections }
@@ -91,8 +92,9 @@ struct CataloguePage {
             ?? "\(section.title)"
         let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
         let (subtitle, story) = (course?.subtitle ?? "", course?.description ?? course?.story ?? "")
+        let isPath: Bool = course != nil && course?.id == overview.catalogue.introductoryCourse
         return """
-            <section class="course">
+            <section class="course\(if: isPath, " path")">
               <div class="course-head">
                 <h2>\(title)</h2>
                 \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(prose.inline(subtitle))</p>")

@@ -8,7 +8,7 @@ import Storage
 /// The assignments of a class, with one learner's progress and grades in them.
 struct ClassSection {
     let labClass: LabClass
-    /// Those that the class has chosen or given a due date. The earliest due date first.
+    /// The labs that the class has chosen or given a due date, earliest due date first.
     let labs: [ListedLab]
     /// All labs of the class, by id.
     fileprivate let all: [String: ListedLab]
@@ -68,7 +68,7 @@ struct ClassSection {
 }
 
 extension [ClassSection] {
-    /// A lab as the first of the classes has it. Those that have ended are ignored.
+    /// The lab as assigned by the first class that has it. Classes that have ended are ignored.
     func assigned(_ id: String) -> ListedLab? {
         lazy.filter { $0.labClass.ended == nil }.compactMap { $0.all[id] }.first
     }
@@ -88,7 +88,7 @@ extension CourseSection {
 }
 
 extension ListedLab {
-    /// The instructor's choice outranks a course's prerequisites, which may not even be in the class.
+    /// The instructor's choice overrides a course's prerequisites, which may not even be in the class.
     fileprivate var unlockedIfChosen: ListedLab {
         var lab = self
         if assigned?.isChosen == true, !requires.isEmpty { (lab.requires, lab.address.course) = ([], "") }

@@ -1,4 +1,5 @@
 import LabFormat
+import LabHosting
 import LabMarkup
 import LabViews
 import Wording
@@ -17,7 +18,7 @@ struct CoursePage {
             course.title, visitor: visitor, banner: visitor.learnerView?.banner,
             """
             \(summary)
-            <section class="course">
+            <section class="course\(if: course.id == overview.catalogue.introductoryCourse, " path")">
               <div class="course-head"><h2>Labs</h2>\(LabCards.progress(in: section))</div>
               \(LabCards.grid(section.labs))
             </section>
@@ -39,8 +40,8 @@ struct CoursePage {
                 \(course.author.map { "<p class=\"dim byline\">By <bdi>\($0)</bdi></p>" })
                 \(course.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
                 \(if: !course.story.isEmpty, "<p class=\"lead\">\(prose.inline(course.story))</p>")
-                <p class="buttons">\(nextLab)\(if: section.hasWork, download)</p>
-                \(if: section.hasWork, "<p class=\"note\">A zip file with one submission for each lab that you have started\(if: labs.contains { $0.assigned?.isExam == true }, ", except for exams that have not closed").</p>")
+                <p class="buttons">\(nextLab)\(cheatSheet)\(if: section.hasWork, download)</p>
+                \(if: section.hasWork, "<p class=\"note\">The download is a zip file with one submission for each lab that you have started\(if: labs.contains { $0.assigned?.isExam == true }, ", except for exams that have not closed").</p>")
               </div>
               \(if: section.hasWork, score.markup())
             </section>
@@ -52,6 +53,12 @@ struct CoursePage {
             let action = lab.best == nil ? "Start" : "Continue"
             return "<a class=\"button main\" href=\"\(lab.address.path())\">\(action): \(lab.markedTitle)</a>"
         }
+    }
+
+    private var cheatSheet: Markup? {
+        let hasSummaries: Bool = section.labs.contains { overview.catalogue.labs[$0.id]?.summary.isEmpty == false }
+        guard hasSummaries else { return nil }
+        return "<a class=\"button\" href=\"\(course.pagePath(CheatSheetPage.part))\">Cheat sheet</a>"
     }
 
     private var download: Markup {
@@ -82,7 +89,7 @@ struct CoursePage {
         return SiteFrame.panel("About this course", "\(audience)\(parts)\(prose.footnotes)")
     }
 
-    /// Only after the labs, because the answers would give some of their solutions away.
+    /// Shown only when all labs are done, because the answers would give away some of their solutions.
     private var questions: Markup? {
         let rows: [Markup] = course.questions.map {
             "<details><summary>\(prose.inline($0.ask))</summary><p>\(prose.inline($0.answer))</p></details>"

@@ -6,7 +6,7 @@ import LabLibrary
 struct CourseSection {
     /// Nil for the labs that are in no course.
     var course: Course?
-    /// The title of labs that are not a course.
+    /// The title that is used if `course` is nil.
     var name = ""
     let labs: [ListedLab]
 
@@ -30,6 +30,7 @@ extension CourseSection {
         labs = progress.labs.compactMap { state -> ListedLab? in
             guard let lab = catalogue.labs[state.lab] else { return nil }
             var listed = ListedLab(lab, address: LabAddress(lab, in: progress.course))
+            listed.buildsOn = catalogue.prerequisites(of: lab)
             if let steps = state.steps, let points = state.of, startedLabs.contains(lab.id) {
                 (listed.steps, listed.points) = (steps, points)
                 listed.best = ListedLab.Result(endedSteps: state.passed, points: state.points, isDone: state.isDone)

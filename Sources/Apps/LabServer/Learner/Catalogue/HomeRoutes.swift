@@ -13,11 +13,8 @@ struct HomeRoutes: Sendable {
 
     func add(to router: Router<SiteContext>) {
         router.get("/") { try await catalogue($0, $1) }
+        router.get("/courses/:id/\(CheatSheetPage.part)") { _, context in try await course(context, isSheet: true) }
         router.get("/courses/:id") { _, context in try await course(context) }
-        router.get("/health") { _, _ -> Response in
-            _ = try await authenticator.services.query { try $0.progress.serverAddress() }
-            return .text("ok\n")
-        }
         JoinRoutes(authenticator).add(to: router)
         AccountRoutes(authenticator: authenticator).add(to: router)
     }
@@ -36,11 +33,15 @@ struct HomeRoutes: Sendable {
         }
     }
 
-    private func course(_ context: SiteContext) async throws -> Response {
+    private func course(_ context: SiteContext, isSheet: Bool = false) async throws -> Response {
         let (id, visitor) = (context.courseID, try context.visitor)
         return try await respond(to: context) { overview in
             guard let section = overview.sections.first(where: { $0.course?.id == id }), let course = section.course
             else { throw SiteError.unknownCourse(id) }
+            if isSheet {
+                let sheet = CheatSheetPage(course: course, section: section, overview: overview, visitor: visitor)
+                return .page(sheet.markup())
+            }
             return .page(CoursePage(course: course, section: section, overview: overview, visitor: visitor).markup())
         }
     }

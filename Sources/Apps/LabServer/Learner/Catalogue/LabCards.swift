@@ -44,12 +44,13 @@ enum LabCards {
     private static func card(_ lab: ListedLab) -> Markup {
         let isLocked = !lab.requires.isEmpty
         let title: Markup = isLocked ? "\(lab.markedTitle)" : "<a href=\"\(lab.address.path())\">\(lab.markedTitle)</a>"
-        let prerequisites = listed(lab.requires.map { "\u{201C}\($0)\u{201D}" })
+        let prerequisites = listed((isLocked ? lab.requires : lab.buildsOn).map { "\u{201C}\($0)\u{201D}" })
         return """
             <li class="card\(if: isLocked, " locked")">
               <img src="\(lab.thumbnailPath)" alt="" loading="lazy">
               <h3>\(title)</h3>
               \(if: !lab.description.isEmpty, "<p>\(lab.description)</p>")
+              \(if: !isLocked && !lab.isDone && !lab.buildsOn.isEmpty, "<p class=\"builds-on\">Builds on \(prerequisites)</p>")
               \(deadline(lab))
               <p class="lab-facts">
                 \(if: isLocked, "<span class=\"requires\">Finish \(prerequisites) first.</span>")

@@ -11,7 +11,7 @@ extension ListedLab {
         let grade: String?
         /// Whether the learner has a grade that an instructor has set, and so nothing left to do.
         let isSettled: Bool
-        /// Whether work on it can be suggested.
+        /// Whether the lab can be suggested as the next one to work on.
         var isOpen: Bool
         /// False if the class only has the lab because it has all labs.
         var isChosen = true

@@ -13,19 +13,21 @@ struct ListedLab {
     }
 
     let title: String
-    /// In the lab's language.
+    /// The title as markup, marked with the lab's language.
     let markedTitle: Markup
-    /// Without links: the whole card is one.
+    /// Has no links, because the whole card is a link.
     let description: Markup
     let minutes: Int
     let difficulty: Difficulty
     var address: LabAddress
     var steps: Int
     var points: Int
-    /// Of the best attempt that counts; nil if the lab has not been started.
+    /// The result of the best attempt that counts; nil if the lab has not been started.
     var best: Result?
     /// The titles of unfinished prerequisites. The lab is locked while there are any.
     var requires: [String] = []
+    /// The titles of the labs that its author recommends taking first.
+    var buildsOn: [String] = []
     var assigned: Assigned?
 
     var id: String { address.lab }
@@ -51,7 +53,7 @@ struct ListedLab {
         setProgress(in: lab, attempts: attempts.filter { $0.attempt.header.lab == lab.id })
     }
 
-    /// Steps and points become those of the best attempt's mode.
+    /// Sets the progress from the best attempt. `steps` and `points` follow that attempt's mode.
     mutating func setProgress(in lab: Lab, attempts: [AttemptSummary]) {
         let summary: AttemptSummary? = attempts.best(by: AttemptScore.init)
         let played = lab.steps(in: summary?.mode ?? address.mode)

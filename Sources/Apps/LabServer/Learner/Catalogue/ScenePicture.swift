@@ -10,7 +10,7 @@ struct ScenePicture: Sendable {
     let file: StaticFile
     private let policy: String
 
-    /// For a lab that cannot be played: the outlines of parts that are not built yet.
+    /// The placeholder for a lab that cannot be played: three dashed boxes.
     static let neutral: ScenePicture = {
         let boxes: [Markup] = [130, 300, 470].map {
             "<rect class=\"dashed k-dim\" x=\"\($0)\" y=\"105\" width=\"120\" height=\"90\" rx=\"12\"/>"

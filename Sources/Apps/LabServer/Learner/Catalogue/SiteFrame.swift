@@ -1,14 +1,17 @@
 import LabViews
 import Storage
 
-/// What the pages outside a lab have in common.
+/// The shared layout of the pages outside a lab.
 enum SiteFrame {
     /// - Parameter visitor: Nil for a header with nothing but the logo.
-    static func page(_ title: String, visitor: Visitor?, style: String = "", banner: Markup? = nil, _ content: Markup)
+    static func page(
+        _ title: String, visitor: Visitor?, style: String = "", banner: Markup? = nil, head: Markup = "",
+        _ content: Markup
+    )
         -> String
     {
         PageFrame.page(
-            title,
+            title, head: head,
             """
             \(banner)
             <header class="bar">

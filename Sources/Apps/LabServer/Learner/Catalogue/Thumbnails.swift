@@ -20,7 +20,7 @@ final class Thumbnails: Sendable {
     }
 
     static let fileName = "thumbnail.svg"
-    /// Playing a whole lab can take seconds.
+    /// Only this many steps are played, because a whole lab can take seconds.
     private static let maxSteps = 2
     private static let maxVersions = 4
 
@@ -43,7 +43,7 @@ final class Thumbnails: Sendable {
         return await task.value
     }
 
-    /// Nil if it is not ready in time. It is still computed.
+    /// Nil on timeout. The picture is still computed in the background.
     func picture(of lab: Lab, timeoutSeconds: Double) async -> ScenePicture? {
         // Unlike waiting for a task, waiting for a stream ends when it is cancelled.
         let (stream, continuation) = AsyncStream<ScenePicture>.makeStream()
@@ -58,7 +58,7 @@ final class Thumbnails: Sendable {
             return .neutral
         }
         var options = RenderOptions()
-        options.showsText = false
+        options.isThumbnail = true
         var best: (rank: (Int, Int), file: String)?
         for number in 1...min(session.plan.steps.count, maxSteps) {
             guard enter(step: number, in: &session) else { break }
@@ -73,7 +73,7 @@ final class Thumbnails: Sendable {
         return best.map { ScenePicture($0.file) } ?? .neutral
     }
 
-    /// False if the solution of the step before it does not pass.
+    /// Advances to the step. Returns false if the solution of the previous step does not pass.
     private static func enter(step number: Int, in session: inout Session) -> Bool {
         if session.stepNumber < number {
             _ = session.handle(.check)

@@ -21,6 +21,7 @@ struct FinishPage {
     let overview: CatalogueOverview?
     let images: PageImages
     var grade: LabGrade?
+    var sceneLayout: SceneLayout = .wide
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
@@ -28,6 +29,11 @@ struct FinishPage {
     private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
 
     private var canDownload: Bool { canSubmit && !visitor.access.hasExam(now: WallTime.now()) }
+
+    /// Giving up every step of an exam must not reveal its commands.
+    private var showsRules: Bool {
+        session.isFinished && !plan.lab.summary.isEmpty && !visitor.access.hasExam(now: WallTime.now())
+    }
 
     private var prose: ProseMarkup {
         var prose = ProseMarkup(plan)
@@ -41,12 +47,14 @@ struct FinishPage {
         let section = overview?.section(of: address.lab, course: address.course)
         return SiteFrame.page(
             title, visitor: overview == nil ? nil : visitor, banner: visitor.learnerView?.banner,
+            head: CheatSheetPage.styleSheet,
             """
             \(summary(title, in: section))
             \(gradePanel)
+            \(showsRules ? rules(in: section) : nil)
             <div class="panels">\(scene)\(steps)</div>
             \(session.isFinished ? whatComesNext(in: section) : nil)
-            \(session.isFinished ? concepts : nil)
+            \(session.isFinished && !showsRules ? concepts : nil)
             """)
     }
 
@@ -118,7 +126,7 @@ struct FinishPage {
         return "To hand in your work, give this file to your instructor. It carries your name."
     }
 
-    /// Only if the grade differs from the lab's points.
+    /// Nil unless the grade differs from the lab's points.
     private var gradePanel: Markup? {
         guard canSubmit, let grade, grade.remark != nil, let enrolment else { return nil }
         return SiteFrame.panel("Your grade", GradeBreakdown(grade: grade, dates: enrolment.dates).markup)
@@ -126,9 +134,10 @@ struct FinishPage {
 
     private var scene: Markup? {
         let stage = Stage(session, verdicts: live.currentVerdicts)
+        let picture: Markup = stage.rendered(RenderOptions(layout: sceneLayout)).markup
         return SiteFrame.panel(
             session.isFinished ? "Your sandbox at the end" : "Your sandbox",
-            "<figure>\(stage.rendered(RenderOptions()).markup)<figcaption>\(stage.scene.caption)</figcaption></figure>")
+            "<figure>\(picture)<figcaption>\(stage.scene.caption)</figcaption></figure>")
     }
 
     private var steps: Markup? {
@@ -149,6 +158,13 @@ struct FinishPage {
               \(if: plan.mode.counts && step.points > 0, points)
             </li>
             """
+    }
+
+    private func rules(in section: CourseSection?) -> Markup? {
+        let link: Markup? = section?.course.map {
+            "<p class=\"note\"><a href=\"\($0.pagePath(CheatSheetPage.part))\">Cheat sheet for the whole course</a></p>"
+        }
+        return SiteFrame.panel("What you learned", "\(prose.summary(plan.lab.summary))\(link)")
     }
 
     private var concepts: Markup? {

@@ -3,9 +3,9 @@ import HTTPTypes
 import Hummingbird
 import Storage
 
-/// Adds a learner's help request to the visitor when a lab's page is loaded as a whole.
+/// Adds a learner's help request to the visitor on a full load of a lab's page.
 ///
-/// The page's script keeps the request on the page, so its inputs cost no query.
+/// The page's script keeps the request on the page, so its inputs need no query.
 struct HelpMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 
@@ -30,6 +30,6 @@ struct HelpMiddleware: RouterMiddleware {
 extension Request {
     private static let fetched = HTTPField.Name("X-Fetched")!
 
-    /// Whether a page's script has sent it.
+    /// Whether a page's script sent the request.
     var isFetched: Bool { headers.contains(Self.fetched) }
 }

@@ -8,9 +8,9 @@ struct HelpPanel {
     /// Nil while names are hidden.
     let name: String?
     let address: ClassAddress
-    /// Where the form leads afterwards. It must be a page of the class.
+    /// The redirect target after a reply. It must be a page of the class.
     let returnPath: String
-    /// For a page that is about another lab.
+    /// Set if the panel is shown on a page about another lab.
     var labTitle: String?
     /// The learner's own page has the inputs already, and needs no link to itself.
     var isOnLearnersPage = false

@@ -15,7 +15,7 @@ struct HelpRoutes: Sendable {
         case ask, withdraw, dismiss
     }
 
-    /// A learner at a lab of their class.
+    /// A learner who is working on a lab of their class.
     private struct Asker {
         let person: Person
         let classID: ClassID
@@ -114,7 +114,7 @@ struct HelpRoutes: Sendable {
         }
     }
 
-    /// The dashboard, unless `path` is a page of the class.
+    /// Returns `path` if it is a page of the class, and otherwise the dashboard's path.
     private static func returnPath(_ path: String, in address: ClassAddress) -> String {
         let dashboard = address.path()
         let isInClass = path.hasPrefix(dashboard + "/") || path.hasPrefix(dashboard + "?")

@@ -9,7 +9,7 @@ import Storage
 struct ImageRoutes: Sendable {
     let host: LabHost
     let source: ImageSource
-    /// By name, which contains the hash of the content. The capacity is in bytes.
+    /// Keyed by the image's name, which contains the hash of its content. The capacity is in bytes.
     private let cache = BoundedCache<String, StaticFile>(capacity: 64 << 20)
 
     static let folder = "images"

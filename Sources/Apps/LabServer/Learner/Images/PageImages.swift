@@ -11,7 +11,7 @@ final class PageImages {
     private let load: () -> LabImages
     private lazy var images = load()
 
-    /// For a page that shows only descriptions.
+    /// An empty set of images, for a page that shows only their descriptions.
     init() {
         (folder, load) = ("", LabImages.init)
     }

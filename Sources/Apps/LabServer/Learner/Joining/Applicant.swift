@@ -2,9 +2,10 @@ import Classroom
 import Foundation
 import Grading
 import Hummingbird
+import LabShell
 import Storage
 
-/// Somebody who wants to join a class.
+/// A person who wants to join a class.
 struct Applicant: Sendable {
     /// Their answer when asked who they are on the roster.
     enum Choice: Sendable, Equatable {
@@ -29,7 +30,7 @@ struct Applicant: Sendable {
     }
 
     enum Outcome: Sendable {
-        /// With the token of a newcomer's session.
+        /// `session` is the token of a newcomer's session; nil for a person who was already signed in.
         case joined(session: String?)
         case undecided(Question)
     }
@@ -37,7 +38,7 @@ struct Applicant: Sendable {
     /// Nil for a newcomer.
     let person: Person?
     let name: String
-    /// Only then is the roster consulted, so that it reveals nothing to anybody else.
+    /// Whether they entered the join code. Only then is the roster consulted, so that it leaks nothing to others.
     let hasCode: Bool
     let choice: Choice?
 
@@ -46,44 +47,45 @@ struct Applicant: Sendable {
     /// - Throws: `SiteError` if the name is not valid or is taken.
     func join(_ labClass: LabClass, in classes: ClassStore) throws -> Outcome {
         let name = try Self.validName(name)
-        guard hasCode, let file = try classes.roster(of: labClass.id), let roster = try? Roster(file) else {
+        guard hasCode, let index = try IndexedRoster.of(labClass.id, in: classes) else {
             return try add(names: [name], rosterKey: nil, to: labClass, in: classes)
         }
         let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
         let people = learners.map { RosterMatching.Person(name: $0.person.name, rosterKey: $0.rosterKey) }
         let applicant = RosterMatching.Person(name: name)
-        var matches = RosterMatching(roster.withoutIdentifiers, people: people + [applicant]).matches
+        var matches = index.nameMatcher.matches(of: people + [applicant])
         let match = matches.removeLast()
         let taken = Set(matches.compactMap(\.entry))
         if let entry = match.entry, taken.contains(entry) { throw Self.nameTaken(name, advice: "") }
         let offered: [Roster.Entry] = (match.entry.map { [$0] } ?? match.candidates)
-            .filter { !taken.contains($0) }.compactMap { roster.entry(key: $0.key) }
-        if let entry = entry(for: match, among: offered, in: roster) {
+            .filter { !taken.contains($0) }.compactMap { index.roster.entry(key: $0.key) }
+        if let entry = entry(for: match, among: offered, in: index) {
             let base = entry.hasName(name) ? LearnerName.normalized(entry.displayName) ?? name : name
             let numbered = (2...Self.maxCandidates).compactMap { LearnerName.normalized("\(base) \($0)") }
             return try add(names: [base] + numbered, rosterKey: entry.key, to: labClass, in: classes)
         }
-        guard choice == .notListed else { return .undecided(Self.question(about: offered, in: roster)) }
+        guard choice == .notListed else { return .undecided(Self.question(about: offered, in: index)) }
         return try add(names: [name], rosterKey: match.entry == nil ? nil : Roster.declined, to: labClass, in: classes)
     }
 
     /// Only an exact match needs no confirmation.
-    private func entry(for match: RosterMatch, among offered: [Roster.Entry], in roster: Roster) -> Roster.Entry? {
+    private func entry(for match: RosterMatch, among offered: [Roster.Entry], in index: IndexedRoster) -> Roster.Entry?
+    {
         if case .exact(let entry) = match { return entry }
         switch choice {
         case .entry(let position):
-            return offered.first { roster.entries.indices.contains(position) && roster.entries[position] == $0 }
-        case .identifier(let text): return offered.first { $0.hasIdentifier(text) && roster.hasNamesake(of: $0) }
+            return offered.first { index.roster.position(ofKey: $0.key) == position }
+        case .identifier(let text): return offered.first { $0.hasIdentifier(text) && index.hasNamesake(of: $0) }
         case .notListed, nil: return nil
         }
     }
 
-    private static func question(about entries: [Roster.Entry], in roster: Roster) -> Question {
+    private static func question(about entries: [Roster.Entry], in index: IndexedRoster) -> Question {
         var question = Question()
         for entry in entries.prefix(maxCandidates) {
-            if roster.hasNamesake(of: entry) {
+            if index.hasNamesake(of: entry) {
                 question.hasNamesakes = true
-            } else if let position = roster.entries.firstIndex(of: entry) {
+            } else if let position = index.roster.position(ofKey: entry.key) {
                 question.candidates.append(Candidate(position: position, name: entry.displayName))
             }
         }
@@ -92,12 +94,12 @@ struct Applicant: Sendable {
 
     static func validName(_ text: String) throws -> String {
         guard let name = LearnerName.normalized(text) else {
-            throw SiteError(.badRequest, "Enter a name of 1 to \(LearnerName.maxLength) characters.")
+            throw SiteError(.badRequest, "Enter a name of \(LearnerName.limits).")
         }
         return name
     }
 
-    /// A newcomer gets the first of the names that is free. Anybody else keeps their name.
+    /// A newcomer gets the first of `names` that is free. An existing person keeps their name.
     private func add(
         names: [String], rosterKey: String?, to labClass: LabClass, in classes: ClassStore
     ) throws -> Outcome {
@@ -127,13 +129,6 @@ struct Applicant: Sendable {
     }
 }
 
-extension Roster {
-    fileprivate func hasNamesake(of entry: Entry) -> Bool {
-        let name: String = entry.displayName.lowercased()
-        return entries.contains { $0 != entry && $0.displayName.lowercased() == name }
-    }
-}
-
 extension Applicant.Choice {
     static let field = "listed"
     static let identifierField = "identifier"
@@ -145,7 +140,7 @@ extension Applicant.Choice {
         } else if fields[Self.field] == Self.notListedValue {
             self = .notListed
         } else if let text = fields[Self.identifierField] {
-            self = .identifier(text.trimmingCharacters(in: .whitespaces))
+            self = .identifier(text.abridged(maxBytes: LearnerName.maxBytes).trimmingCharacters(in: .whitespaces))
         } else {
             return nil
         }

@@ -8,10 +8,11 @@ import Storage
 /// While a limit is reached the right code is refused too, or guessing could continue. But a classroom often shares
 /// one address, so one learner must not be able to use up the allowance of all: a browser that is over its own limit is
 /// not counted against its address, and a code that is already in use at an address has a far higher limit there.
+/// Clients without a cookie cannot be told apart, so they have their own allowances at each address.
 ///
 /// The counts are in the store, so the limits hold for all servers together.
 final class JoinLimiter: Sendable {
-    /// Each is an allowance that refills within a minute.
+    /// Each limit is a token bucket that refills within a minute.
     static let maxPerBrowser = 10
     static let maxPerAddress = 60
     static let maxInTotal = 600
@@ -22,7 +23,7 @@ final class JoinLimiter: Sendable {
     /// A code that stays in use is recorded again only this often, because that needs a write.
     private static let renewalMs: Int64 = 5 * 60_000
 
-    /// Its entry in the store is the time at which it is full again.
+    /// A token bucket. Its entry in the store is the time at which it is full again.
     private struct Allowance {
         let name: String
         let stepMs: Int64
@@ -37,7 +38,7 @@ final class JoinLimiter: Sendable {
         self.store = store
     }
 
-    /// Notes that people at an address know a code, such as an instructor who shows it on the projector.
+    /// Records that a code is in use at an address, such as when an instructor shows it on the projector.
     func expect(_ code: JoinCode, from address: String, using services: SiteServices) async {
         let name: String = Self.inUse(code, at: address)
         // If the store cannot be written, the page must still be shown.
@@ -52,12 +53,15 @@ final class JoinLimiter: Sendable {
     /// Counts an attempt, and returns whether its sender may learn the result. This blocks.
     ///
     /// - Parameter rightCode: Nil if the code was wrong.
-    func admits(_ rightCode: JoinCode?, browser: String, address: String, atMs now: Int64 = nowMs) throws -> Bool {
-        // The second also counts the codes that an address sends while it is over its limit.
+    func admits(
+        _ rightCode: JoinCode?, browser: String, address: String, hasCookie: Bool = true, atMs now: Int64 = nowMs
+    ) throws -> Bool {
+        let group: String = hasCookie ? address : "\(address) without cookie"
+        // The flood allowance also counts the codes that an address sends while it is over its limit.
         let own = [
-            Allowance("browser \(browser)", Self.maxPerBrowser), Allowance("flood \(address)", Self.maxWithCodeInUse),
+            Allowance("browser \(browser)", Self.maxPerBrowser), Allowance("flood \(group)", Self.maxWithCodeInUse),
         ]
-        let shared = [Allowance("address \(address)", Self.maxPerAddress), Allowance("total", Self.maxInTotal)]
+        let shared = [Allowance("address \(group)", Self.maxPerAddress), Allowance("total", Self.maxInTotal)]
         let inUse: String? = rightCode.map { Self.inUse($0, at: address) }
         let names: [String] = (own + shared).map(\.name) + [inUse].compactMap(\.self)
         return try store.updateRateLimits(names, clockMs: now) { times -> Bool in

@@ -92,13 +92,18 @@ struct JoinRoutes: Sendable {
         let knownBrowser = request.cookies[Self.browserCookie].map { String($0.value.prefix(32)) }
         let browser = knownBrowser ?? Token.random()
         let (limiter, address) = (authenticator.joinLimiter, context.clientAddress(of: request))
-        let (found, isAdmitted) = try await services.query { classes -> (LabClass?, Bool) in
+        let (found, isAdmitted) = try await services.query(for: context.anonymousOwner(of: request)) {
+            classes -> (LabClass?, Bool) in
             let found: LabClass? = try classes.labClass(code: code)
-            return (found, try limiter.admits(found?.code, browser: browser, address: address))
+            return (
+                found,
+                try limiter.admits(found?.code, browser: browser, address: address, hasCookie: knownBrowser != nil)
+            )
         }
         guard isAdmitted, let labClass = found else {
             page.text = text
             var response = await refuseCode(page, isOverLimit: !isAdmitted)
+            if !isAdmitted, knownBrowser == nil, let retry = Self.retryWithCookie(request) { response = retry }
             if knownBrowser == nil { response.setCookie(context.siteURL.cookie(Self.browserCookie, value: browser)) }
             return response
         }
@@ -121,6 +126,16 @@ struct JoinRoutes: Sendable {
         }
     }
 
+    /// A redirect that makes a browser retry its request once, so that it sends the new cookie.
+    private static func retryWithCookie(_ request: Request) -> Response? {
+        guard request.headers[.accept]?.hasPrefix("text/html") == true, request.query["retry"] == nil,
+            request.uri.path.hasPrefix(path)
+        else { return nil }
+        var response = Response.seeOther("\(request.uri.path)?retry=1&\(request.uri.query ?? "")")
+        response.status = .temporaryRedirect
+        return response
+    }
+
     private func refuseCode(_ page: JoinPage, isOverLimit: Bool) async -> Response {
         var page = page
         page.problem =
@@ -137,7 +152,9 @@ struct JoinRoutes: Sendable {
     private func join(
         _ applicant: Applicant, _ labClass: LabClass, _ page: JoinPage, _ request: Request, _ context: SiteContext
     ) async throws -> Response {
-        switch try await services.query({ try applicant.join(labClass, in: $0) }) {
+        switch try await services.query(
+            for: context.anonymousOwner(of: request), { try applicant.join(labClass, in: $0) })
+        {
         case .joined(let session):
             var response = Response.seeOther(page.next.pathOrHome)
             guard let session else { return response }
@@ -160,7 +177,7 @@ struct JoinRoutes: Sendable {
             guard case .library(let labs) = host.source else { return page.markup(Catalogue()) }
             return page.markup(labs.catalogue())
         }
-        // The page can hold a join code next to text from its address.
+        // The page can contain a join code next to text reflected from its URL.
         var response = Response.secretPage(markup)
         response.status = status
         return response

@@ -1,6 +1,6 @@
 import LabViews
 
-/// The page that somebody wanted to open before they joined.
+/// The page that a visitor wanted to open before they joined.
 struct ReturnPath: Sendable {
     let path: String
 
@@ -28,7 +28,7 @@ struct ReturnPath: Sendable {
 
 extension ReturnPath? {
     var pathOrHome: String { self?.path ?? "/" }
-    /// To append to the path of a link.
+    /// The query string to append to a link's path; empty for nil.
     var query: String { map { "?\(ReturnPath.field)=\(LabAddress.encoded($0.path))" } ?? "" }
     var hiddenField: Markup? { map { .hidden(ReturnPath.field, $0.path) } }
 }

@@ -12,7 +12,7 @@ struct ExerciseBox {
     let prose: ProseMarkup
     /// Distinguishes it from the exercises of other enhancements on the page.
     let idPrefix: String
-    /// Among the enhancement's nodes.
+    /// The exercise's index among the enhancement's nodes.
     let index: Int
     /// The submitted form; nil if it has not been sent.
     let fields: FormFields?
@@ -27,7 +27,7 @@ struct ExerciseBox {
         let exercise: Exercise
         let name: String
         let text: String
-        /// Nil while it is empty.
+        /// Nil while the text is empty.
         let isCorrect: Bool?
     }
 

@@ -9,7 +9,7 @@ struct FieldRefusal {
         case blank(Int)
     }
 
-    /// The field keeps it, so that the learner can correct it.
+    /// The rejected text. The field keeps it, so that the learner can correct it.
     let typed: String
     private let id: String
     private let message: String

@@ -20,7 +20,7 @@ struct FurtherReading {
     /// "range size" for `sharding.range-size`.
     private var subject: String { String(enhancement.id.drop { $0 != "." }.dropFirst()).replacing("-", with: " ") }
 
-    /// Links point into the folded part, so that browsers unfold it.
+    /// Links point into the collapsed part, so that browsers expand it.
     static func contentID(of enhancement: Enhancement) -> String { "reading-\(enhancement.id)" }
 
     func markup(id: String) -> Markup {

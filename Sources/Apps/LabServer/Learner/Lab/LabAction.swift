@@ -14,7 +14,8 @@ struct LabAction: Sendable {
         case start, again, resume, replay
         case newEdition = "new-edition"
         case giveUp = "give-up"
-        case exercise, stop
+        case exercise, stop, restart
+        case runTry = "try"
     }
 
     struct Outcome {
@@ -30,14 +31,14 @@ struct LabAction: Sendable {
     let fields: FormFields
     let attempt: HostedAttempt
     let views: ViewCommands
-    /// Whether a worker that has ended may have carried out this form already.
+    /// Whether a worker that has since exited may already have handled this form.
     var isRepeated = false
 
     var isStop: Bool { kind == .stop }
 
     private var kind: Kind? { fields["do"].flatMap(Kind.init) }
     private var number: Int { fields.number("number") ?? 1 }
-    /// What the form's page showed; nil if the form does not say.
+    /// The version of the page that sent the form; nil if the form has none.
     private var version: PageVersion? { fields["n"].map { PageVersion(number: Int($0) ?? 0) } }
 
     /// The number of inputs that the form's page showed, if `live` continues from there.
@@ -55,6 +56,8 @@ struct LabAction: Sendable {
         case .check: try await submit([TypedInput(.check)])
         case .hint: try await submit([TypedInput(.hint)])
         case .undo: try await submit([TypedInput(.undo(1))])
+        case .restart: try await submit([TypedInput(.restart)])
+        case .runTry: try await submit([TypedInput(ControlsForm.input(from: fields))])
         case .next: try await submit([TypedInput(.next)])
         case .solution: try await submit([TypedInput(.solution(run: false))])
         case .demonstrate: try await demonstrate()
@@ -79,7 +82,8 @@ struct LabAction: Sendable {
         case .answer: "#question-\(number)"
         case .fill, .reveal: "#text"
         case .check, .hint, .solution: "#feedback"
-        case .undo: "#tasks"
+        case .undo, .restart: "#tasks"
+        case .runTry: "#controls"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
         case .next, .start, .again, .resume, .replay, .newEdition, .giveUp, .exercise, nil: ""

@@ -24,6 +24,7 @@ struct LabAddress: Sendable, Hashable {
     static let sandboxPath = "/sandbox"
 
     private static let maxCourseLength = 200
+    private static let maxCourseBytes = 800
 
     init(lab: String) {
         self.lab = lab
@@ -48,8 +49,10 @@ struct LabAddress: Sendable, Hashable {
         start = PracticeStart(step: query["from"], answer: query["play"])
         scene = query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
         (course, classID) = (query["course"] ?? "", Self.classID(in: request))
-        guard course.count <= Self.maxCourseLength else {
-            throw SiteError(.badRequest, "The course name is longer than \(Self.maxCourseLength) characters.")
+        guard course.utf8.count <= Self.maxCourseBytes, course.count <= Self.maxCourseLength else {
+            throw SiteError(
+                .badRequest,
+                "The course name is longer than \(Self.maxCourseLength) characters or \(Self.maxCourseBytes) bytes.")
         }
     }
 

@@ -38,7 +38,7 @@ struct LabHeader {
             """
     }
 
-    /// It leads to the rules and the grade.
+    /// A tag with the due date or time left, which links to the rules and the grade.
     private var deadline: Markup? {
         guard session.journal.header.isGraded, let enrolment = page.visitor.enrolment,
             let (text, style) = status(in: enrolment, now: WallTime.now())

@@ -49,7 +49,7 @@ struct LabMenu {
             """
     }
 
-    /// The personal link itself is a secret. On a compressed page that reflects input, the length would reveal it.
+    /// Omits the personal link, a secret: the length of a compressed page that reflects input would reveal it.
     private var accountLinks: Markup? {
         guard !page.visitor.isOwner else { return nil }
         return """
@@ -67,7 +67,7 @@ struct LabMenu {
         """
     }
 
-    /// Expands to a question, which needs no script.
+    /// Expands to a confirmation, which needs no script.
     private var restart: Markup {
         let consequence =
             session.plan.mode.counts

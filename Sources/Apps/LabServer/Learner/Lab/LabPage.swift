@@ -42,6 +42,7 @@ final class LabPage {
     /// Set if a member of staff looks at a learner's attempt. The page is then read-only.
     var review: Review?
     var images = PageImages()
+    var sceneLayout: SceneLayout = .wide
     var driverPort: DriverPortStatus?
 
     private let path: String
@@ -77,11 +78,11 @@ final class LabPage {
               <div id="reading">
                 \(help)
                 \(text)
-                <button id="more-text" tabindex="-1" aria-hidden="true" hidden data-keep>More</button>
                 \(tasks)
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(StageView(page: self).markup())
+                \(TryTable(page: self).markup())
                 \(shell)
               </div>
             </main>
@@ -100,7 +101,7 @@ final class LabPage {
         return "<div id=\"history\">\(shell)\(InputList(page: self, review: review).markup())</div>"
     }
 
-    /// The page's script updates it, and screen readers announce what appears in it.
+    /// The help request area. The page's script updates it, and screen readers announce what appears in it.
     private var help: Markup? {
         if let review { return "<div id=\"help\">\(review.work.helpPanel)</div>" }
         guard visitor.enrolment?.role == .learner else { return nil }
@@ -108,9 +109,9 @@ final class LabPage {
         return "<div id=\"help\" aria-live=\"polite\" data-keep>\(card)</div>"
     }
 
-    /// For phones, where the page scrolls as a whole.
+    /// Section navigation for phones, where the page scrolls as a whole.
     private var places: Markup {
-        let verdicts = live.currentVerdicts
+        let verdicts = shownVerdicts.tasks
         let count: Markup = #" <span class="tag">\#(verdicts.count(where: \.holds))/\#(verdicts.count)</span>"#
         return """
             <nav class="places" id="places" aria-label="Sections of this page">
@@ -123,12 +124,17 @@ final class LabPage {
 
     // MARK: For the parts of the page
 
-    private(set) lazy var stage: Stage = live.stage(kind: address.scene)
+    /// The verdicts of the sandbox copy if the learner is on one, otherwise those of the attempt.
+    private(set) lazy var shownVerdicts: [Verdict] = live.trial?.session.currentVerdicts ?? live.currentVerdicts
+
+    private(set) lazy var stage = Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene)
 
     private(set) lazy var renderedScene: RenderedScene =
         still.map { stage.rendered($0.frame, sceneOptions) } ?? stage.rendered(sceneOptions, solved: goal)
 
-    private var sceneOptions: RenderOptions { isReadOnly ? RenderOptions() : .interactive }
+    private var sceneOptions: RenderOptions {
+        isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)
+    }
 
     private(set) lazy var links = PageLinks(self)
 
@@ -136,6 +142,7 @@ final class LabPage {
     private(set) lazy var prose: ProseMarkup = {
         var prose = ProseMarkup(live.session.plan)
         prose.names = PartNames(renderedScene.parts)
+        prose.hasSpotlight = !isReadOnly
         prose.address = links.address(of:)
         prose.image = images.lookup()
         return prose

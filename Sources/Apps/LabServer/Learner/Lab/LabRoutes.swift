@@ -6,6 +6,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabScenes
+import Scenes
 import Storage
 
 /// A lab's page, its forms, and what its script loads.
@@ -14,7 +15,7 @@ struct LabRoutes: Sendable {
     let forms: FormReader
     let views: ViewCommands
     let images: ImageSource
-    /// Most inputs change no points, and need not compute the grade in the page's header again.
+    /// Caches the grade in the page's header, because most inputs change no points.
     let grades = BoundedCache<GradeKey, LabGrade>(lifetime: .seconds(30))
 
     struct GradeKey: Hashable {
@@ -29,6 +30,7 @@ struct LabRoutes: Sendable {
         let attempt: HostedAttempt
         let visitor: Visitor
         let driverPort: DriverPortStatus?
+        let sceneLayout: SceneLayout
     }
 
     private static let maxCompletions = 50
@@ -50,7 +52,7 @@ struct LabRoutes: Sendable {
         let address = try LabAddress(request, context)
         return Visit(
             address: address, attempt: host.attempt(try address.key(in: context)), visitor: visitor,
-            driverPort: context.driverPort)
+            driverPort: context.driverPort, sceneLayout: request.sceneLayout)
     }
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
@@ -81,7 +83,7 @@ struct LabRoutes: Sendable {
 
     private func act(_ visit: Visit, _ request: Request, _ context: SiteContext) async throws -> Response {
         let fields = try await forms.fields(of: request)
-        // The page's script keeps what was typed by itself.
+        // The page's script preserves the typed text itself.
         let draft = request.isFetched ? "" : fields["line"] ?? ""
         if case .failed(let failure) = context.delivery {
             return await page(try await visit.attempt.view().live, visit, problem: SiteError(failure), draft: draft)
@@ -150,6 +152,7 @@ struct LabRoutes: Sendable {
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
             page.driverPort = visit.driverPort
+            page.sceneLayout = visit.sceneLayout
             let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())
             page.modes = lab.modes(allowedBy: catalogue.course(address.course))
                 .filter(visit.visitor.access.modes(of: lab, now: now).contains)
@@ -194,7 +197,8 @@ struct LabRoutes: Sendable {
         }
         let frames = try await visit.attempt.rerun {
             let stage = live.stage(kind: visit.address.scene)
-            return PlaybackDocument(playback: playable.playback(of: run, on: stage), stage: stage).source()
+            let playback = playable.playback(of: run, on: stage)
+            return PlaybackDocument(playback: playback, stage: stage, options: .interactive(visit.sceneLayout)).source()
         }
         return .page(frames)
     }
@@ -214,10 +218,10 @@ struct LabRoutes: Sendable {
 }
 
 extension LiveAttempt {
-    /// An output that is too long for the page.
+    /// The full text of an output that is too long for the page.
     func output(ofInput number: Int?) throws -> Response {
         guard let exchange = shown.exchanges.last(where: { $0.number == number })
         else { throw SiteError(.notFound, "This output is no longer available. Run the command again.") }
-        return .text(exchange.outputs.joined(separator: "\n"))
+        return .text(exchange.fullOutputs.joined(separator: "\n"))
     }
 }

@@ -7,11 +7,11 @@ import LabMarkup
 final class PageLinks {
     /// Nil where other labs cannot be opened: in a preview, and on the read-only page.
     var loadOverview: () -> CatalogueOverview? = { nil }
-    /// Those that the page must contain, in the order of their first links.
+    /// The linked enhancements, which the page must include, in the order of their first links.
     private(set) var enhancements: [Enhancement] = []
 
     private unowned let page: LabPage
-    /// Most pages link to no other lab, and need not read the learner's progress.
+    /// Loaded lazily, because most pages link to no other lab and need not read the learner's progress.
     private lazy var overview = loadOverview()
 
     init(_ page: LabPage) {

@@ -11,9 +11,7 @@ struct QuestionBox {
     /// Questions of earlier steps are read-only.
     let isCurrent: Bool
 
-    func markup(_ quiz: QuizPlan) -> Markup {
-        let answers = isCurrent ? page.live.session.answers : []
-        let state = answers.indices.contains(quiz.number - 1) ? answers[quiz.number - 1] : .open
+    func markup(_ quiz: QuizPlan, state: QuizRecord.State) -> Markup {
         let (lead, body) = page.prose.question(quiz.text.markdown)
         let fieldset: Markup = """
             <fieldset class="question" id="question-\(quiz.number)">
@@ -42,6 +40,7 @@ struct QuestionBox {
               \(if: options == nil, field)
               <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
               \(if: cost > 0, "<span class=\"dim\">A wrong answer costs \(counted(cost, "point")).</span>")
+              \(if: quiz.isOptional, "<span class=\"dim\">A wrong guess costs nothing.</span>")
             </div>
             """
     }
@@ -61,13 +60,13 @@ struct QuestionBox {
     }
 
     private func result(_ quiz: QuizPlan, _ state: QuizRecord.State) -> Markup {
-        let pending: Markup = "<p class=\"dim\">Prediction saved. It will be compared with the result.</p>"
         switch (quiz.response, state) {
         case (.options(let options), .right): return "\(options.map(marked))"
-        case (.options(let options), _):
+        case (_, .waiting(let text)): return prediction(quiz.markdown(ofAnswer: text))
+        case (_, .settled(let result)): return prediction(result.predicted)
+        case (.options(let options), .open):
             let rows: [Markup] = options.map { "<p class=\"option other\">\(page.prose.inline($0.text))</p>" }
-            return "\(rows)\(if: state != .open, pending)"
-        case (_, .waiting(let text)): return "<p>You predicted \(text).</p>\(pending)"
+            return "\(rows)"
         case (_, .right):
             let text = lastAnswer(to: quiz.number).map { "Correct: \($0)" } ?? "Correct."
             return "<p class=\"option right\">\(Markup.tick)\(text)</p>"
@@ -75,8 +74,14 @@ struct QuestionBox {
         }
     }
 
-    /// Nil if the solution has answered the question.
+    private func prediction(_ markdown: String?) -> Markup {
+        guard let markdown else { return #"<p class="predicted">You skipped this prediction.</p>"# }
+        return "<p class=\"predicted\">Your prediction: \(page.prose.inline(markdown))</p>"
+    }
+
+    /// Nil in an earlier step, and if the solution has answered the question.
     private func lastAnswer(to question: Int) -> String? {
+        guard isCurrent else { return nil }
         let session = page.live.session
         for line in session.journal.lines.reversed().prefix(while: { $0.record.step == session.stepNumber }) {
             if line.input == .solution(run: true) { return nil }

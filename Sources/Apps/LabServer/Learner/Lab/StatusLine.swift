@@ -31,10 +31,18 @@ struct StatusLine {
     }
 
     static func tasksDone(_ verdicts: [Verdict]) -> String {
-        "\(verdicts.count(where: \.holds)) of \(counted(verdicts.count, "task")) done"
+        let tasks: [Verdict] = verdicts.tasks
+        let done = "\(tasks.count(where: \.holds)) of \(counted(tasks.count, "task")) done."
+        return [tasks.isEmpty ? nil : done, questionsLeft(verdicts), verdicts.missingExperiment].compactMap(\.self)
+            .joined(separator: " ")
     }
 
-    /// After a check that has not just passed the step.
+    private static func questionsLeft(_ verdicts: [Verdict]) -> String? {
+        let count: Int = verdicts.openQuestions.count
+        return count == 0 ? nil : "\(counted(count, "question")) left."
+    }
+
+    /// The status after a check that did not just pass the step.
     private var checkResult: String {
         let session = page.live.session
         guard session.hasPassed(step: session.stepNumber) else { return "This step has not passed yet." }
@@ -42,7 +50,7 @@ struct StatusLine {
         return "You have \(earned) of \(counted(session.step.points, "point")) for this step."
     }
 
-    /// How far the step is, and what to do when nothing is missing.
+    /// The step's progress, and what to do next once nothing is missing.
     private var progress: String {
         guard !page.address.isSandbox else { return "" }
         let (session, verdicts) = (page.live.session, page.live.currentVerdicts)
@@ -55,10 +63,12 @@ struct StatusLine {
         }
         guard !verdicts.isEmpty else { return isLast ? "This step has no tasks." : "Read this step, then press Next." }
         let isReady = page.live.isReadyToCheck && session.plan.mode != .demo
-        return "Tasks: \(verdicts.count(where: \.holds)) of \(verdicts.count) done.\(isReady ? " Press Check." : "")"
+        let tasks: [Verdict] = verdicts.tasks
+        let done: String? = tasks.isEmpty ? nil : "Tasks: \(tasks.count(where: \.holds)) of \(tasks.count) done."
+        return [done, isReady ? "Press Check." : Self.questionsLeft(verdicts)].compactMap(\.self).joined(separator: " ")
     }
 
-    /// Nil for effects that other effects of the same input say more about.
+    /// Nil for an effect that another effect of the same input describes better.
     private func summary(_ effect: Effect) -> String? {
         switch effect {
         case .error(let error, _): Self.short(error.text)
@@ -69,12 +79,13 @@ struct StatusLine {
         case .gaveUp(let step): "Step \(step) given up."
         case .entered(let step): "Started step \(step)."
         case .finished: "Lab complete."
-        case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction saved."
+        case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction recorded."
         case .undone(let inputs): Self.short("Undone: \(inputs.joined(separator: ", ")).")
+        case .tried(let result, _): result.sentences
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
         case .revealed(let blank, _, _): "Filled in blank \(blank)."
         case .solution: "The solution is shown below the step's text."
-        case .output, .echo, .verdicts, .points, .filled: nil
+        case .output, .echo, .verdicts, .points, .filled, .settled: nil
         }
     }
 

@@ -28,9 +28,15 @@ struct StepButtons {
         return """
             \(if: !session.step.isReading && page.limits.allowsHints && !session.hasGivenUp(step: session.stepNumber), hint)
             <button name="do" value="undo">Undo</button>
+            \(restart)
             \(if: hasEnded || !isCheckDue, onward)
             \(if: isCheckDue, button("Check", .check, isMain: true))
             """
+    }
+
+    /// A narrow pane shows only the first word.
+    private var restart: Markup {
+        #"<button name="do" value="restart" aria-label="Restart step">Restart<span> step</span></button>"#
     }
 
     /// The cost is the button's description, not a part of its name.

@@ -13,9 +13,10 @@ struct StepCode {
     let isCurrent: Bool
 
     func commands(_ shell: ShellPlan) -> Markup? {
+        let next: Int? = shell.commands.first { !page.live.shown.session.hasRun(line: $0.number) }?.number
         guard !shell.commands.isEmpty else { return nil }
         return """
-            <ol class="lines" role="list">\(shell.commands.map(line))</ol>
+            <ol class="lines" role="list">\(shell.commands.map { line($0, isNext: $0.number == next) })</ol>
             \(if: isCurrent, "\(shell.blanks.map(help))")\(shell.shownOutput.map(output))
             """
     }
@@ -24,7 +25,7 @@ struct StepCode {
         "<p class=\"dim\">\(ShellPlan.outputLabel)</p>\(ProseMarkup.code(text, language: "text"))"
     }
 
-    private func line(_ command: ShownCommand) -> Markup {
+    private func line(_ command: ShownCommand, isNext: Bool) -> Markup {
         let pieces = command.pieces.map { piece -> Markup in
             switch piece {
             case .text(let text): .code(text)
@@ -35,7 +36,7 @@ struct StepCode {
         let number = command.number
         let session = page.live.shown.session
         let hasRun = session.hasRun(line: number)
-        let isNext = !hasRun && (1..<number).allSatisfy { session.hasRun(line: $0) } && session.predictionToMake == nil
+        let isNext = isNext && session.predictionToMake == nil
         let edit: Markup = """
             <a class="button small edit" href="\(editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
             """

@@ -30,7 +30,7 @@ struct StepHelp {
         return "<div id=\"feedback\">\(hints)\(solutions)\(if: hasPassed, debrief)\(conflict)</div>"
     }
 
-    /// Folded, so that no stray click costs points.
+    /// Collapsed, so that a stray click cannot cost points.
     var stuckOptions: Markup? {
         guard session.plan.mode.counts, !session.hasEnded(step: session.stepNumber), !session.step.isReading else {
             return nil
@@ -58,7 +58,7 @@ struct StepHelp {
             "The next step cannot start", id: "conflict",
             """
             <p>One of your earlier inputs conflicts with its setup. Undo back to that input, or replace your sandbox with
-            this step's solved state. You keep your points either way.</p>\(giveUpButton("Continue from the solved state"))
+            this step's solved state. \(page.limits.capWarning)You keep your points either way.</p>\(giveUpButton("Continue from the solved state"))
             """)
     }
 

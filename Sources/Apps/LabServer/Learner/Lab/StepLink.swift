@@ -7,7 +7,7 @@ struct StepLink {
     let page: LabPage
     let step: StepPlan
 
-    /// Without a path, the step only has its number.
+    /// Without a path, the step is shown as a plain number.
     func markup(path: String?) -> Markup {
         let (number, session) = (step.number, page.live.session)
         guard let path else { return "<li><span>\(number)</span></li>" }

@@ -31,45 +31,73 @@ struct StepText {
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
         let position: Markup =
             page.address.isSandbox ? "Starting point" : "Step \(number) of \(plan.steps.count)\(minutes)"
+        let showsCards: Bool = help != nil && !page.isReadOnly
+        let hasEnded: Bool = page.live.session.hasEnded(step: number)
+        let marks: Markup = " data-cards=\"\(String(page.address.path().dropFirst()))\"\(if: hasEnded, " data-ended")"
         return """
-            <article id="text" tabindex="0" aria-labelledby="step">
+            <article id="text" tabindex="0" aria-labelledby="step"\(if: showsCards, marks)>
               \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
               \(if: page.visitor.needsLinkReminder && page.live.version == 0, LinkReminder.markup)
+              \(if: showsCards, #"<div id="card-switch" data-keep></div>"#)
               <h2 id="step" tabindex="-1">
                 <span class="dim">\(position)</span> \(page.prose.inline(step.heading))
               </h2>
-              \(if: number == 1, introduction(prose))
-              \(step.shownNodes.map { node($0, prose) })
-              \(if: !step.words.isEmpty, methods)
+              \(if: number == 1, "\(author)")
+              <div id="cards">\(cards(prose))</div>
               \(prose.footnotes)
               \(help?.markup())
+              \(if: showsCards, #"<div id="next-card" data-keep></div>"#)
               <div class="extras" id="extras">\(extras(help))</div>
             </article>
             """
     }
 
-    private func introduction(_ prose: ProseMarkup) -> Markup {
-        let parts = plan.lab.intro.map { node -> Markup in
+    private var author: Markup? { plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" } }
+
+    private var introduction: [PlannedNode] {
+        plan.lab.intro.compactMap { node in
             switch node {
-            case .prose(let text): prose.blocks(text.markdown)
-            case .code(let block): ProseMarkup.code(block.text, language: block.language)
-            case .view(let block): picture(block)
-            default: ""
+            case .prose(let text): .prose(text)
+            case .code(let block): .code(block)
+            case .view(let block): .picture(block)
+            default: nil
             }
         }
-        return "\(plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" })\(parts)"
     }
 
-    private func node(_ node: PlannedNode, _ prose: ProseMarkup) -> Markup {
+    private func cards(_ prose: ProseMarkup) -> Markup {
+        let step: StepPlan = step
+        let cards: [Card] =
+            CardCutter(introduction: number == 1 ? introduction : [], nodes: step.shownNodes, values: plan.values).cards
+        var contents = cards.map { card -> Markup in
+            let pieces = card.pieces.map { piece -> Markup in
+                switch piece {
+                case .prose(let blocks): prose.blocks(blocks)
+                case .node(let other): node(other)
+                }
+            }
+            return "\(pieces)"
+        }
+        // The methods belong to the task that the learner solves without shown lines.
+        let task: Int? = cards.firstIndex { if case .task = $0.action { true } else { false } }
+        if !step.words.isEmpty, let index = task ?? cards.lastIndex(where: \.isHandsOn) ?? cards.indices.last {
+            contents[index] += methods
+        }
+        return CardList(page: page, step: step, cards: cards).markup(contents)
+    }
+
+    private func node(_ node: PlannedNode) -> Markup {
         switch node {
-        case .prose(let text): prose.blocks(text.markdown)
         case .code(let block): ProseMarkup.code(block.text, language: block.language)
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
         case .given(let source, let summary): given(source, summary: summary)
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
-        case .quiz(let quiz): QuestionBox(page: page, isCurrent: isCurrent).markup(quiz)
+        case .quiz(let quiz):
+            QuestionBox(page: page, isCurrent: isCurrent).markup(
+                quiz, state: page.live.session.answers(ofStep: number)[quiz.number - 1])
+        case .controls(let block): ControlsForm(page: page, block: block, isCurrent: isCurrent).markup()
         case .picture(let block): picture(block)
-        case .check, .goal: ""
+        case .prose, .check, .goal: ""
         }
     }
 
@@ -105,7 +133,7 @@ struct StepText {
         return action.map { "<p class=\"guide\" id=\"guide\">\($0)</p>" }
     }
 
-    /// Other pictures than charts and tables are covered by the scene.
+    /// Only charts and tables are drawn, because the scene covers the other pictures.
     private func picture(_ block: ViewBlock) -> Markup {
         StepPicture(block, in: page.live.session).map { ChartFigure.markup($0, id: "chart-\(block.line)") } ?? ""
     }

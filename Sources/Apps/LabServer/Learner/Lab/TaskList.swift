@@ -10,11 +10,11 @@ struct TaskList {
     let page: LabPage
 
     private var session: Session { page.live.session }
-    private var verdicts: [Verdict] { page.live.currentVerdicts }
+    private var verdicts: [Verdict] { page.shownVerdicts.tasks }
 
     func markup() -> Markup {
         let buttons: Markup = page.isReadOnly ? "" : StepButtons(page: page).markup()
-        guard page.earlierStep == nil, !verdicts.isEmpty else { return "<div id=\"tasks\">\(buttons)</div>" }
+        guard page.earlierStep == nil, !page.shownVerdicts.isEmpty else { return "<div id=\"tasks\">\(buttons)</div>" }
         // There is room for one piece of advice. The shell lists all of it after a check.
         let advised = session.showsAdvice ? verdicts.first { $0.advice != nil }?.id : nil
         let tasks = verdicts.map { task($0, showsAdvice: $0.id == advised) }
@@ -22,16 +22,28 @@ struct TaskList {
             <section id="tasks" aria-labelledby="tasks-head">
               <header>
                 <h2 id="tasks-head">Tasks</h2>
-                <p class="dim">\(verdicts.count(where: \.holds)) of \(verdicts.count) done</p>
+                \(if: !verdicts.isEmpty, count)\(questions)
                 \(state)
               </header>
-              <ul id="task-list" role="list" aria-labelledby="tasks-head" tabindex="0">\(tasks)</ul>
+              <ul id="task-list" role="list" aria-labelledby="tasks-head" tabindex="0"\(if: tasks.isEmpty, " hidden")>\(tasks)</ul>
               \(buttons)
             </section>
             """
     }
 
+    private var count: Markup {
+        "<p class=\"dim\" id=\"task-count\">\(verdicts.count(where: \.holds)) of \(verdicts.count) done</p>"
+    }
+
+    /// A question is a card, so the list only mentions it when nothing else is missing.
+    private var questions: Markup? {
+        let open: [Int] = page.shownVerdicts.openQuestions
+        guard let first = open.first, verdicts.allSatisfy({ $0.holds || $0.part == .goal }) else { return nil }
+        return "<a id=\"questions-left\" href=\"#question-\(first)\">\(counted(open.count, "question")) left</a>"
+    }
+
     private var state: Markup? {
+        if page.isOnCopy { return #"<p class="tag warn">On the copy</p>"# }
         guard session.plan.mode.counts else { return nil }
         if session.hasPassed(step: session.stepNumber) {
             let earned = session.points(ofStep: session.stepNumber)
@@ -43,13 +55,8 @@ struct TaskList {
     }
 
     private func task(_ verdict: Verdict, showsAdvice: Bool) -> Markup {
-        let (style, word): (String, String) =
-            switch verdict.state {
-            case .holds: ("holds", "Done")
-            case .waiting: ("waiting", "Pending")
-            case .fails: verdict.part == .quiz ? ("asked", "Open question") : ("open", "To do")
-            }
-        let isPartial = verdict.points != verdict.of && (verdict.points > 0 || verdict.holds && verdict.part == .quiz)
+        let (style, word): (String, String) = verdict.holds ? ("holds", "Done") : ("open", "To do")
+        let isPartial = verdict.points != verdict.of && verdict.points > 0
         let points: Markup = """
             <span class="points">\(if: isPartial, "\(verdict.points)/")\(verdict.of)<span
               class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
@@ -59,8 +66,8 @@ struct TaskList {
         }
         return """
             <li class="task \(style)" id="task-\(verdict.id)">
-              <span class="mark" role="img" aria-label="\(word)">\(if: verdict.holds, .tick)</span>
-              \(title(of: verdict))
+              <span class="mark" role="img" aria-label="\(word)">\(Markup.tick)</span>
+              <span class="title">\(page.prose.title(verdict.markdown))</span>
               \(if: verdict.of > 0, points)
               \(verdict.quantity.map { quantity($0, of: verdict, showsAdvice: showsAdvice) } ?? note(on: verdict))
               \(advice)
@@ -68,31 +75,20 @@ struct TaskList {
             """
     }
 
-    private func question(of verdict: Verdict) -> Int? {
-        verdicts.filter { $0.part == .quiz }.firstIndex { $0.id == verdict.id }.map { $0 + 1 }
-    }
-
-    private func title(of verdict: Verdict) -> Markup {
-        let number = question(of: verdict)
-        let title = page.prose.title(verdict.markdown, allowsLinks: number == nil)
-        guard let number else { return "<span class=\"title\">\(title)</span>" }
-        return "<a class=\"title\" href=\"#question-\(number)\">\(title)</a>"
-    }
-
     private func quantity(_ quantity: Quantity, of verdict: Verdict, showsAdvice: Bool) -> Markup {
         let isDone = verdict.holds
         let meter = quantity.progress.map { progress -> Markup in
             """
-            <progress class="meter\(if: isDone, " met")" max="100" value="\(Int(progress * 100))"
+            <progress class="meter" max="100" value="\(Int(progress * 100))"
               aria-hidden="true"></progress>
             """
         }
         let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
         let rest = quantity.isMet && !isDone && !showsAdvice ? ". " + failedCondition(of: verdict) : ""
-        return "<div class=\"quantity\">\(sentence)\(rest)\(meter)</div>"
+        return "<div class=\"quantity\" data-label=\"\(quantity.label)\">\(sentence)\(rest)\(meter)</div>"
     }
 
-    /// The first sentence of the advice says what is wrong. The rest, which says what to do, waits for a check.
+    /// The first sentence of the advice, which says what is wrong. The remedy in the rest is shown only after a check.
     private func failedCondition(of verdict: Verdict) -> String {
         guard let advice = verdict.advice else { return "This limit is met, but the task is not done yet." }
         let words = page.prose.plain(advice).split(separator: " ")
@@ -103,8 +99,7 @@ struct TaskList {
     /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.
     private func note(on verdict: Verdict) -> Markup? {
         switch (verdict.part, verdict.state) {
-        case (_, .holds), (.check, _), (.keep, _), (.quiz, .fails): return nil
-        case (.quiz, .waiting): return #"<p>Check compares it with the result</p>"#
+        case (_, .holds), (.check, _), (.keep, _), (.quiz, _): return nil
         case (.fill, _), (.goal, _):
             guard let note = verdict.reasons.first?.details.first else { return nil }
             return "<p>\(verdict.part == .goal ? "Optional: " + note : capitalised(note))</p>"
@@ -120,7 +115,27 @@ extension Verdict {
     }
 }
 
+extension [Verdict] {
+    /// The verdicts without those of the questions.
+    var tasks: [Verdict] { filter { $0.part != .quiz } }
+
+    /// Why a check has failed, if only the result of a prediction is missing.
+    var missingExperiment: String? {
+        guard contains(where: { $0.state == .waiting }), allSatisfy({ $0.state != .fails || $0.part == .goal }) else {
+            return nil
+        }
+        return "A prediction has no result yet. Run the step's remaining commands."
+    }
+
+    /// The numbers of the questions that must still be answered.
+    var openQuestions: [Int] { zip(1..., filter { $0.part == .quiz }).filter { $0.1.state == .fails }.map(\.0) }
+}
+
 extension LiveAttempt {
-    /// Whether only a check is missing.
-    var isReadyToCheck: Bool { currentVerdicts.allSatisfy { $0.holds || $0.part == .goal } }
+    /// Whether the learner only has to press Check.
+    var isReadyToCheck: Bool {
+        // If a check has just left a prediction waiting, another check will not help.
+        let hasChecked: Bool = exchanges.last?.isCheck == true
+        return currentVerdicts.allSatisfy { $0.holds || $0.part == .goal || $0.state == .waiting && !hasChecked }
+    }
 }

@@ -9,6 +9,7 @@ struct LivePage {
     let sandbox: Sandbox
     let connectionString: String
     let events: [LiveEvents.Entry]
+    let sceneLayout: SceneLayout
     /// The subject that the visitor has chosen for a kind of scene.
     let choice: (String) -> String?
 
@@ -46,7 +47,7 @@ struct LivePage {
         let subjects: [String] = Self.choices(of: type, in: sandbox)
         let chosen: String? = choice(type.kind).flatMap { subjects.contains($0) ? $0 : nil }
         let scene: any Scene = type.init(sandbox, focus: chosen.map { Focus([$0]) } ?? .everything)
-        var options = RenderOptions()
+        var options = RenderOptions(layout: sceneLayout)
         options.idPrefix = type.kind
         return """
             <section id="scene-\(type.kind)" class="card">
@@ -61,7 +62,8 @@ struct LivePage {
             """
     }
 
-    /// Collections for the shards' scene, which always draws all shards, and replica sets for theirs.
+    /// The selectable subjects: collections for the shards scene, which always draws all shards, and replica sets for
+    /// the replicas scene.
     private static func choices(of type: any Scene.Type, in sandbox: Sandbox) -> [String] {
         switch type.kind {
         case ShardsScene.kind: type.subjects(in: sandbox).filter { $0.contains(".") }

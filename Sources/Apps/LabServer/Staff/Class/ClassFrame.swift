@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 import LabViews
 
-/// What the staff's pages of a class have in common: its name, the tabs and the join code.
+/// The shared layout of a class's staff pages: its name, the tabs and the join code.
 struct ClassFrame {
     /// The raw value is the part of the path.
     enum Tab: String, CaseIterable {
@@ -38,7 +38,7 @@ struct ClassFrame {
         return Self.page("\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, content)
     }
 
-    /// Also for a page that belongs to no single class.
+    /// The bare layout, which is also used for pages that belong to no single class.
     static func page(_ title: String, bar: Markup, script: String?, notice: Notice?, _ content: Markup) -> String {
         let modules: [Markup] = ["class.js", script].compactMap(\.self).map {
             "<script type=\"module\" src=\"\(PageFiles.address($0))\"></script>"

@@ -11,7 +11,7 @@ struct LearnerView: Sendable, Codable {
     static let part = "view"
     private static let cookieName = "learner-view"
 
-    /// The class that was chosen in this browser. Somebody who only teaches gets their newest class by default.
+    /// The class that was chosen in this browser. A person who only teaches gets their newest class by default.
     init?(_ request: Request, memberships: [Membership]) {
         let taught = memberships.filter { $0.role > .learner }
         guard !taught.isEmpty else { return nil }
@@ -47,6 +47,6 @@ struct LearnerView: Sendable, Codable {
 }
 
 extension Visitor {
-    /// Whether the catalogue and the labs follow one of the visitor's classes.
+    /// Whether this class determines the visitor's catalogue and labs.
     func follows(_ membership: Membership) -> Bool { learnerView.map { $0.classID == membership.labClass.id } ?? true }
 }

@@ -1,7 +1,7 @@
 import Hummingbird
 import LabViews
 
-/// What a page can say after a redirect. Addresses only carry the raw value, so a link cannot put words on a page.
+/// A message that a page shows after a redirect. URLs carry only the raw value, so a link cannot inject text.
 protocol FormOutcome: RawRepresentable<String>, Sendable {
     var text: String { get }
 }

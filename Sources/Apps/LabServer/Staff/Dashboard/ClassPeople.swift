@@ -6,7 +6,7 @@ import Storage
 
 /// The people of a class under the names that a dashboard shows. Nothing else on the page knows their real names.
 struct ClassPeople {
-    /// By the name that is shown.
+    /// Sorted by the name that is shown.
     let sorted: [(id: PersonID, name: String)]
     let names: [PersonID: String]
     /// The people on the roster whom no learner matches.
@@ -37,7 +37,7 @@ struct ClassPeople {
     }
 }
 
-/// Who on a roster has not joined.
+/// Finds the people on a roster who have not joined.
 struct Absentees: Sendable {
     private struct Entry {
         let file: RosterFile
@@ -45,7 +45,7 @@ struct Absentees: Sendable {
         let names: [String]
     }
 
-    /// By class. Matching names takes too long to do every second.
+    /// Cached by class, because matching names takes too long to do every second.
     private let cache = BoundedCache<ClassID, Entry>(capacity: 32)
 
     /// Empty if the class has no roster.
@@ -58,7 +58,8 @@ struct Absentees: Sendable {
             return known.names
         }
         let people = learners.map { RosterMatching.Person(name: $0.name, rosterKey: $0.rosterKey) }
-        let names = (try? Roster(file)).map { RosterMatching($0, people: people).absent.map(\.displayName) } ?? []
+        let matching = IndexedRoster.of(file).map { RosterMatching($0.roster, people: people, matcher: $0.matcher) }
+        let names: [String] = matching?.absent.map(\.displayName) ?? []
         cache.insert(Entry(file: file, learners: learners, names: names), for: classID)
         return names
     }

@@ -18,7 +18,7 @@ struct DashboardPage {
     private var lab: String { board.lab.id }
     private var needingHelp: Int { board.count(.asking, .stuck) }
 
-    /// The number shows in the browser's tab while the instructor is elsewhere.
+    /// Includes the number of learners who need help, so that it shows in a background tab.
     var title: String { (needingHelp > 0 ? "(\(needingHelp)) " : "") + chooser.title(of: lab) }
 
     func markup(_ live: LiveRegion) -> Markup {

@@ -35,7 +35,7 @@ struct DashboardRoutes: Sendable {
         }
     }
 
-    /// Each read locks the store by itself, so that inputs are saved in between.
+    /// Each read takes the store's lock separately, so that inputs can be saved in between.
     private func dashboard(
         at requested: DashboardAddress, _ joining: JoinInstructions, _ classes: ClassStore, now: Int64
     ) throws -> String {

@@ -53,7 +53,7 @@ struct JoinInstructions {
             "<main id=\"content\">\(live.markup(content))</main>")
     }
 
-    /// Browsers add `https://` by themselves, but may not fall back to `http://`.
+    /// Only `https://` is omitted: browsers add it themselves, but may not fall back to `http://`.
     private var steps: Markup {
         let shown = String(url.trimmingPrefix("https://"))
         return """

@@ -10,7 +10,7 @@ struct LabBoard {
     let lab: Lab
     /// The steps of all modes.
     let outline: LabOutline
-    /// Those who need help first.
+    /// Sorted with the learners who need help first.
     let rows: [LearnerRow]
 
     /// - Parameters:

@@ -56,7 +56,7 @@ struct LabChooser {
             """
     }
 
-    /// The dashboard never changes its lab by itself, but says when the class has moved on.
+    /// The dashboard never switches labs automatically, but says when the class has moved on.
     func hint(showing shown: String, _ address: DashboardAddress) -> Markup? {
         guard let busiest, let active = activity[busiest]?.active, active > activity[shown]?.active ?? 0 else {
             return nil

@@ -4,7 +4,7 @@ import LabEngine
 import LabLibrary
 import Storage
 
-/// Where one person stands in the lab that a dashboard shows.
+/// One person's progress in the lab that a dashboard shows.
 struct LearnerRow {
     /// In the order of the table.
     enum State: Comparable {
@@ -13,7 +13,7 @@ struct LearnerRow {
 
     struct Work {
         let stored: MemberAttempt
-        /// Of the edition and mode that it is played in.
+        /// The outline of the edition and mode that the attempt is played in.
         let outline: LabOutline
 
         var status: AttemptStatus { stored.status }
@@ -25,7 +25,7 @@ struct LearnerRow {
         var openTask: String? { status.openTasks?.first.flatMap { outline.currentStep(of: status)?.title(ofTask: $0) } }
     }
 
-    /// Nil for somebody on the roster who has not joined.
+    /// Nil for a person on the roster who has not joined.
     let person: PersonID?
     let name: String
     private(set) var state = State.notJoined
@@ -35,7 +35,7 @@ struct LearnerRow {
     private(set) var finished: Work?
     private(set) var isPresent = false
     private(set) var grade: LabGrade?
-    /// In all attempts and modes.
+    /// The help used across all attempts and modes.
     private(set) var help = (hints: 0, revealedBlanks: 0, solutions: 0)
     private(set) var request: HelpRequest?
 
@@ -67,7 +67,7 @@ struct LearnerRow {
         return isPresent ? .working : .away
     }
 
-    /// An attempt that was only opened does not hide one with work in it.
+    /// The most recently used attempt, preferring one with inputs to one that was only opened.
     private static func latest(_ attempts: [Work]) -> Work? {
         attempts.max {
             (min($0.status.inputs, 1), $0.lastSeen, $0.stored.attempt.id) < (

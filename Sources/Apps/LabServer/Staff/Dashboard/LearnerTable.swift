@@ -16,7 +16,7 @@ struct LearnerTable {
     let dates: ClassDate
     let now: Int64
 
-    /// More rows are shown on request, because the page is sent again every second.
+    /// The default row limit, because the page is reloaded every second. More rows are shown on request.
     static let maxRows = 200
 
     func markup() -> Markup {

@@ -7,7 +7,7 @@ import Wording
 /// The dashboard's cards on tasks: where people are, and what takes them longest.
 struct TaskCharts {
     private struct Task: Hashable {
-        /// 0 for what applies to any step.
+        /// 0 for a label that applies to any step.
         let step: Int
         let title: String
 
@@ -44,7 +44,7 @@ struct TaskCharts {
         return work.openTask.map { Task(step: step, title: $0) } ?? Task(step: 0, title: "Reading step \(step)")
     }
 
-    /// By the median time that a task took. A task that is still open counts with its time so far.
+    /// Ranks the tasks by median time. A task that is still open counts with its time so far.
     func hardestTasks() -> Markup {
         var times: [Task: [Int64]] = [:]
         for work in board.rows.lazy.compactMap({ $0.finished ?? $0.work }) {

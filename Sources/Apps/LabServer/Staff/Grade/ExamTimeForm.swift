@@ -30,7 +30,7 @@ struct ExamTimeForm {
     /// The attempts whose given-up steps limit the points of a retake.
     private var capping: [Int64] {
         target.work.attempts.filter {
-            $0.isInClass && $0.capsOthers && $0.status.steps.dropLast().contains { $0.gaveUp != nil }
+            $0.isInClass && $0.capsOthers
         }.map(\.attempt.id)
     }
 
@@ -99,7 +99,8 @@ struct ExamTimeForm {
         change.schedule.examTimes[person]?[target.lab]?.ends = nil
         let usual: Int64 = change.schedule.deadline(of: target.lab, for: person) ?? due
         guard due >= usual else {
-            throw SiteError(.badRequest, "A retake cannot be due before the exam is, on \(request.dates.text(usual)).")
+            throw SiteError(
+                .badRequest, "A retake cannot be due before the exam's due date, \(request.dates.text(usual)).")
         }
         if due > usual {
             change.schedule.extensions[person, default: [:]][target.lab] = due

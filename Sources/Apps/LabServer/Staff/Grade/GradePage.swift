@@ -113,7 +113,7 @@ struct GradePage {
             ? nil : .box("History", id: "grade-history", "<ol class=\"history\" role=\"list\">\(items)</ol>")
     }
 
-    /// After a refusal it shows what was entered.
+    /// After a rejected submission, the form shows what was entered.
     private var form: Markup {
         let sent: FormFields? = request.fields["do"] == nil ? nil : request.fields
         let points: String = sent?["points"] ?? target.grade?.points.map { Points.text($0) } ?? ""

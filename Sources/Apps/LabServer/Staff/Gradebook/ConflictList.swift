@@ -3,7 +3,7 @@ import Grading
 import LabViews
 import Wording
 
-/// Every grade in the platform that differs from the class's.
+/// Every grade in the platform that differs from the grade here.
 struct ConflictList {
     let platform: ClassImport
     let address: ClassAddress

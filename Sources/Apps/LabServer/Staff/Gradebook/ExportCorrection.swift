@@ -2,11 +2,11 @@ import Classroom
 import Grading
 import Storage
 
-/// Applies a form of the preview.
+/// Applies a form from the export preview.
 struct ExportCorrection {
     enum Result: Sendable {
         case unchanged
-        /// With the id of the part of the preview to return to.
+        /// `section` is the id of the part of the preview to return to.
         case changed(section: String?)
         case refused(String)
     }

@@ -50,7 +50,7 @@ struct ExportPage {
         return "<nav class=\"tabs\" aria-label=\"Format\">\(links)</nav>"
     }
 
-    /// It sends the form of the columns, so that a choice that was not saved is not silently ignored.
+    /// The button submits the columns form, so that an unsaved choice is not silently ignored.
     private var button: Markup {
         guard export.platform == nil else {
             return """

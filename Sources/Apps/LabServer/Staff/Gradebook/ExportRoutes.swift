@@ -57,7 +57,7 @@ struct ExportRoutes: Sendable {
         return .page(html, status: status)
     }
 
-    /// Without `preview`, the grades as they are now.
+    /// Without the `preview` parameter, downloads the current grades.
     private func download(_ request: Request, _ membership: Membership) async throws -> Response {
         let (labClass, digest, form) = (membership.labClass, request.query["preview"], Self.form(of: request))
         let text: String? = try await services.query(for: membership.queue) { classes in
@@ -125,7 +125,8 @@ struct ExportRoutes: Sendable {
             guard let index = learners.firstIndex(where: { $0.person.id == id }) else {
                 throw SiteError(.notFound, "Learner not found.")
             }
-            guard let file = try classes.roster(of: membership.labClass.id), let roster = try? Roster(file) else {
+            guard let file = try classes.roster(of: membership.labClass.id), let roster = IndexedRoster.of(file)?.roster
+            else {
                 return nil
             }
             let matching = RosterMatching(roster, members: learners)

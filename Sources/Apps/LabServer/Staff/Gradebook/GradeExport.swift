@@ -6,7 +6,7 @@ import LabHosting
 /// The grades of a class as a file: plain, with details, or for the platform that its roster comes from.
 struct GradeExport: Sendable {
     enum Format: String {
-        /// Without a roster, it is the plain table.
+        /// Falls back to the plain table without a roster.
         case platform
         case plain, details
     }
@@ -16,7 +16,7 @@ struct GradeExport: Sendable {
     let rosterFile: RosterFile?
     /// Nil without a roster, or if it cannot be read.
     let roster: Roster?
-    /// Only for the platform's form.
+    /// Only set for the `.platform` format.
     let platform: ClassImport?
     /// The titles of the columns in a file for Moodle that also receive scores through LTI.
     let passbackColumns: [String]
@@ -31,7 +31,7 @@ struct GradeExport: Sendable {
     init(of labClass: LabClass, form: Format, labs: LabProvider, _ classes: ClassStore) throws {
         grades = try labs.grader(of: labClass).grades(of: labClass)
         rosterFile = try classes.roster(of: labClass.id)
-        roster = rosterFile.flatMap { try? Roster($0) }
+        roster = rosterFile.flatMap { IndexedRoster.of($0)?.roster }
         self.form = form == .platform && roster == nil ? .plain : form
         if let roster, form == .platform {
             let platform = try ClassImport(grades, roster: roster, of: labClass.id, in: classes)

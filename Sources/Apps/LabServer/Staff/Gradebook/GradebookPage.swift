@@ -4,7 +4,7 @@ import LabViews
 import Storage
 import Wording
 
-/// Learners by labs.
+/// The table of grades, with a row for each learner and a column for each lab.
 struct GradebookPage {
     let membership: Membership
     let grades: ClassGrades

@@ -10,11 +10,12 @@ import Storage
 struct GradebookRoutes: Sendable {
     private let services: SiteServices
     private let labs: LabProvider
+    private let grader: Grader
     private let replayer: ClassReplayer
     private let jobs: JobRunner
 
     init(services: SiteServices, labs: LabProvider, grader: Grader, jobs: JobRunner) {
-        (self.services, self.labs, self.jobs) = (services, labs, jobs)
+        (self.services, self.labs, self.grader, self.jobs) = (services, labs, grader, jobs)
         replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader)
     }
 
@@ -28,7 +29,7 @@ struct GradebookRoutes: Sendable {
         router.get("\(ClassAddress.route)/uploads/progress") { _, context in
             try await progress(context.membership.labClass, of: .uploads)
         }
-        UploadRoutes(services: services, labs: labs, replayer: replayer, jobs: jobs).add(to: router)
+        UploadRoutes(services: services, labs: labs, grader: grader, replayer: replayer, jobs: jobs).add(to: router)
         ExportRoutes(services: services, labs: labs).add(to: router)
         jobs.poll(for: "replays", due: replayer.dueJobs)
     }
@@ -78,7 +79,7 @@ struct GradebookRoutes: Sendable {
 }
 
 extension Membership {
-    /// Pages that read a whole class take turns with the jobs of learners under this name.
+    /// The queue owner under which pages that read a whole class are scheduled fairly with learners' jobs.
     var queue: String { "\ngradebook \(labClass.id)" }
 
     var canGrade: Bool { role >= .instructor }

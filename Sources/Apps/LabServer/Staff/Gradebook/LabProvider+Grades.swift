@@ -5,7 +5,7 @@ import LabHosting
 import Storage
 
 extension LabProvider {
-    /// Unlike `SiteContext.packs`, this asks the store.
+    /// Unlike `SiteContext.packs`, this queries the store.
     func includingPacks(of labClass: LabClass) throws -> LabProvider {
         try withoutPacks.including(ClassStore(store).classPacks(of: labClass.id).map { [$0] } ?? [])
     }
@@ -36,9 +36,9 @@ extension LabProvider {
 }
 
 extension Catalogue {
-    /// Homework for each of the labs that is listed.
+    /// A Homework assignment for each of the labs that is listed.
     ///
-    /// - Parameter courses: Those through which the labs are assigned, whose modes then apply. By default all.
+    /// - Parameter courses: The courses through which the labs are assigned, whose modes then apply. By default all.
     func homework(_ ids: [String], in courses: [Course]? = nil) -> [String: Assignment] {
         var assignments: [String: Assignment] = [:]
         for id in ids { assignments[id] = labs[id].map { Assignment(homework: $0, courses: courses ?? self.courses) } }

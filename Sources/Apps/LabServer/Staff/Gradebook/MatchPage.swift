@@ -9,7 +9,7 @@ struct MatchPage {
     let person: Person
     let match: RosterMatch
     let roster: Roster
-    /// The entries that nobody matches.
+    /// The roster entries that no learner matches.
     let absent: [Roster.Entry]
 
     var html: String {

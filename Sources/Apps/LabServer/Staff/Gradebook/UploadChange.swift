@@ -22,7 +22,7 @@ struct UploadChange {
             try assign(to: id)
         case "add":
             guard let name = LearnerName.normalized(fields["name"] ?? "") else {
-                return "Enter a name of at most \(LearnerName.maxLength) characters."
+                return "Enter a name of \(LearnerName.limits)."
             }
             guard let person = try classes.addMember(named: name, to: classID, clock: WallTime.now()) else {
                 return "The name \(name) is taken or reserved. Choose that learner, or enter another name."
@@ -37,7 +37,7 @@ struct UploadChange {
         return nil
     }
 
-    /// Also assigns the other files with the same name in them that have no learner.
+    /// Also assigns the unassigned uploads that contain the same learner name.
     private func assign(to person: PersonID) throws {
         var uploads = [upload]
         if upload.person == nil, let name = upload.result?.learner, name != SessionIdentity.unnamed {

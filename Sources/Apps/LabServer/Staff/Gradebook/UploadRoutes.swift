@@ -8,10 +8,11 @@ import Storage
 import SystemIO
 import Wording
 
-/// Submissions that were made elsewhere.
+/// The routes for uploading and reviewing submissions that were made elsewhere.
 struct UploadRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
+    let grader: Grader
     let replayer: ClassReplayer
     let jobs: JobRunner
 
@@ -27,9 +28,6 @@ struct UploadRoutes: Sendable {
             }
         }
     }
-
-    /// Learners' inputs wait while a transaction is open, so large uploads are stored in several.
-    private static let bytesPerTransaction = 2 << 20
 
     func add(to router: Router<SiteContext>) {
         let route = "\(ClassAddress.route)/uploads"
@@ -84,6 +82,9 @@ struct UploadRoutes: Sendable {
 
     private func download(_ upload: Upload) async throws -> Response {
         guard let content = try await services.query({ try $0.content(of: upload) }) else { throw Self.unknown }
+        guard !content.isEmpty else {
+            throw SiteError(.notFound, "This file is empty, or was refused without being stored.")
+        }
         let name = upload.fileName.split(separator: "/").last.map(String.init) ?? "upload"
         return .download(Array(content), named: name, type: "application/octet-stream")
     }
@@ -94,7 +95,9 @@ struct UploadRoutes: Sendable {
         defer { jobs.submit(replayer.job(for: classID), restarting: true) }
         let problem: String
         do {
-            let added = try await services.query(for: membership.queue) { try Self.store(files, in: classID, $0) }
+            let added = try await services.query(for: membership.queue) { classes in
+                try grader.store(files.map { ($0.name, $0.bytes) }, in: classID, classes)
+            }
             if let added {
                 let outcome: Outcome = added == 0 ? .known : .uploaded
                 return .seeOther(ClassAddress(id: classID).path("uploads"), notice: outcome)
@@ -104,21 +107,6 @@ struct UploadRoutes: Sendable {
             problem = error.message + " Nothing was stored."
         }
         return .page(try await list(membership, notice: Notice(problem: problem)), status: .badRequest)
-    }
-
-    /// How many of the files are new; nil if there are no files.
-    private static func store(_ files: [UploadedFile], in classID: ClassID, _ classes: ClassStore) throws -> Int? {
-        var unpacker = UploadUnpacker()
-        for file in files { try unpacker.add(file.bytes, named: file.name) }
-        var (batch, bytes, added) = ([NewUpload](), 0, 0)
-        for (index, file) in unpacker.files.enumerated() {
-            batch.append(file)
-            bytes += file.content.count
-            guard bytes >= bytesPerTransaction || index == unpacker.files.count - 1 else { continue }
-            added += try classes.add(batch, to: classID, clock: WallTime.now())
-            (batch, bytes) = ([], 0)
-        }
-        return unpacker.files.isEmpty ? nil : added
     }
 
     private func change(_ request: Request, _ context: SiteContext) async throws -> Response {

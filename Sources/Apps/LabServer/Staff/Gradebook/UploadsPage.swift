@@ -9,7 +9,6 @@ import Wording
 struct UploadsPage {
     let membership: Membership
     let uploads: [Upload]
-    /// By person.
     let names: [PersonID: String]
     let schedule: Schedule
     let progress: ReplayProgress
@@ -94,7 +93,8 @@ struct UploadsPage {
         case .fromHome:
             """
             <form method="post" action="\(address.upload(upload.id))">
-              \(Markup.hidden("do", "decide"))<button class="small" name="counts" value="yes">Count it</button></form>
+              \(Decision.previewField)\(Markup.hidden("do", "decide"))
+              <button class="small" name="counts" value="yes">Count it</button></form>
             """
         default: ""
         }

@@ -1,4 +1,4 @@
-/// What the forms that manage classes report.
+/// The confirmation messages of the forms that manage classes.
 enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
     case labs, rules, extended, extensionRemoved, allowance, grade, regraded

@@ -21,25 +21,25 @@ struct Decision {
     }
 
     let request: ClassRequest
-    /// For the history of the grades that change.
+    /// Recorded in the history of the grades that change.
     let reason: String
-    /// Where the form was sent.
+    /// The path that the form was posted to.
     let path: String
     let tab: ClassFrame.Tab
-    /// Those whose grades it can affect; nil for all.
+    /// The people whose grades it can affect; nil for all.
     var people: [PersonID]?
     var question: Question?
-    /// Any of these needs a confirmation too.
+    /// Any warning also requires a confirmation.
     var warnings: [String] = []
 
     /// The pages' forms have this field. Programs that send a form without it get no preview of the grades.
     static let previewField: Markup = .hidden("preview", "1")
-    /// It has the digest of the preview that was confirmed.
+    /// The field with the digest of the preview that was confirmed.
     static let digestField = "previewed"
     static let outdated = Notice(
         problem: "Something has changed since your preview, so nothing was saved. Review it again.")
 
-    /// Returns the preview instead, if it has to be confirmed first.
+    /// Applies the change and returns nil, or returns the preview if it needs confirmation first.
     ///
     /// - Parameter precondition: Runs first in the same transaction.
     func make(_ change: () throws -> Void, precondition: () throws -> Void = {}) throws -> Response? {

@@ -3,7 +3,7 @@ import Hummingbird
 import LabViews
 import Storage
 
-/// Shows a new personal link for handing over. It answers a form directly, because the token is not stored.
+/// Shows a new personal link to pass on. The form responds with it directly, because the token is not stored.
 struct IssuedLink {
     let person: Person
     private let url: String

@@ -130,7 +130,7 @@ struct ManagingRoutes: Sendable {
 }
 
 extension Response {
-    /// The data of a person or a class.
+    /// A JSON download with the data of a person or a class.
     static func export(_ json: Data, of name: String) -> Response {
         download(json, named: OutputFile.name(of: [name, "export"]) + ".json", type: "application/json")
     }

@@ -36,7 +36,7 @@ extension Markup {
         """
     }
 
-    /// Text to hand over. The page's script adds a button that copies it.
+    /// A read-only text field. The page's script adds a button that copies it.
     static func copyable(_ text: String, label: String) -> Markup {
         "<p class=\"copyable\"><input readonly value=\"\(text)\" aria-label=\"\(label)\" translate=\"no\"></p>"
     }

@@ -7,7 +7,7 @@ struct RuleChange {
     private let request: ClassRequest
     let old: Schedule
     var schedule: Schedule
-    /// Those whose grades it can affect; nil for all.
+    /// The people whose grades it can affect; nil for all.
     var people: [PersonID]?
     var warnings: [String] = []
 

@@ -19,7 +19,7 @@ struct SettingsPage {
             """)
     }
 
-    /// After a refusal it shows what was entered.
+    /// After a rejected submission, the form shows what was entered.
     private var form: Markup {
         let sent: FormFields? = request.fields["do"] == Action.save.rawValue ? request.fields : nil
         let zone: String? = sent?["time-zone"].flatMap { TimeZoneChoice.isValid($0) ? $0 : nil }

@@ -7,7 +7,7 @@ import LabHosting
 import LabViews
 import Storage
 
-/// A request to one of the pages that manage classes, with the store at hand. It is handled off the network threads.
+/// A request to one of the pages that manage classes, with access to the store. It is handled off the network threads.
 struct StaffRequest {
     let context: SiteContext
     let visitor: Person
@@ -15,7 +15,7 @@ struct StaffRequest {
     var fields: FormFields
     let classes: ClassStore
     let labs: LabProvider
-    /// With the visitor's packs.
+    /// Includes the visitor's packs.
     let catalogue: Catalogue
     let now = WallTime.now()
 
@@ -30,7 +30,7 @@ struct StaffRequest {
     /// The name of a person or a class in the field `name`.
     func name() throws -> String {
         guard let name = LearnerName.normalized(fields["name"] ?? "") else {
-            throw SiteError(.badRequest, "Enter a name of 1 to \(LearnerName.maxLength) characters.")
+            throw SiteError(.badRequest, "Enter a name of \(LearnerName.limits).")
         }
         return name
     }
@@ -70,7 +70,7 @@ struct ClassRequest {
 
     func frame(_ tab: ClassFrame.Tab) -> ClassFrame { ClassFrame(membership: membership, tab: tab) }
 
-    /// Whether somebody exists outside the class is not revealed.
+    /// A member of the class. The error does not reveal whether the person exists outside the class.
     func member(_ id: PersonID?) throws -> Member {
         guard let id, let member = try staff.classes.member(id, of: labClass.id) else {
             throw SiteError(.notFound, "This person is not in the class.")
@@ -94,8 +94,8 @@ struct ClassRequest {
 }
 
 extension SiteServices {
-    /// Handles a request below `/classes/:class`. Its catalogue is that of the store and not of a cache, because a
-    /// pack's check may just have ended.
+    /// Handles a request below `/classes/:class`. Its packs are read from the store and not from a cache, because a
+    /// pack's check may just have finished.
     func handle(
         _ context: SiteContext, labs: LabProvider, fields: FormFields = FormFields(""),
         _ handler: @escaping @Sendable (ClassRequest) throws -> Response
@@ -111,6 +111,6 @@ extension SiteServices {
 }
 
 extension Member {
-    /// Including that of administrator, which is not stored with the class.
+    /// The member's role, including administrator, which is not stored with the class.
     var shownRole: Role { person.isAdministrator ? .administrator : role }
 }

@@ -8,8 +8,8 @@ struct StaleForm: Error {
             "This was changed after you opened the page, so nothing was saved. The page now shows the current values.")
 }
 
-/// What is stored for a form's fields. The form sends it back, which tells what was edited there and what has changed
-/// elsewhere. Programs that send a form without it overwrite what is stored.
+/// A snapshot of the stored values of a form's fields. The form sends it back, so that its edits can be told from
+/// concurrent changes. Programs that send a form without it overwrite what is stored.
 struct StoredValues {
     private let values: FormFields
 
@@ -27,7 +27,7 @@ struct StoredValues {
         values.pairs.map { "\(LabAddress.encoded($0))=\(LabAddress.encoded($1))" }.joined(separator: "&")
     }
 
-    /// The values that a form was loaded with; nil if it does not say.
+    /// The values that a form was loaded with; nil if it did not send them.
     static func shown(in sent: FormFields) -> FormFields? { sent[field].map { FormFields($0) } }
 
     /// - Parameter refused: The form, if the page shows its values again instead of the stored ones.

@@ -19,7 +19,7 @@ enum TimeZoneChoice {
         }
     }
 
-    /// The page's script shows it if the browser is in another time zone.
+    /// Offers to switch the class's time zone. The page's script shows it if the browser is in another zone.
     static func offer(for labClass: LabClass, on tab: ClassFrame.Tab) -> Markup {
         guard labClass.ended == nil else { return "" }
         return """

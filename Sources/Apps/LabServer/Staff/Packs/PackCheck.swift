@@ -57,7 +57,7 @@ struct PackCheck {
         }
     }
 
-    /// The ids that the server has itself.
+    /// Findings for the ids in the pack that the server already uses.
     private func conflicts() -> [Finding] {
         func conflict(_ subject: String, in holder: LabsFolder?, file: String, remedy: String) -> Finding? {
             guard let holder else { return nil }
@@ -90,7 +90,7 @@ struct PackCheck {
             isError: diagnostic.severity == .error)
     }
 
-    /// A test may fail in several modes.
+    /// Drops duplicates, because a test may fail in several modes.
     private func findings(in report: LabReport) -> [Finding] {
         var seen: Set<Finding> = []
         let found: [Finding] = report.results.compactMap { result in

@@ -21,7 +21,7 @@ struct PackCheckQueue: Sendable {
     func dueJobs() throws -> [Job] { try classes.nextPendingPack() == nil ? [] : [job] }
 
     var job: Job {
-        Job("pack checks") { lease in
+        Job("pack checks", pausesAfterCrashes: true) { lease in
             while !lease.isCancelled, let pack = try classes.nextPendingPack() {
                 let report = try check(pack, under: lease)
                 if lease.isCancelled { return }

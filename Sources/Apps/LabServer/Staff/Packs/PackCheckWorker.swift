@@ -15,7 +15,7 @@ package enum PackCheckWorker {
     package static func run(library: LabSearchPath) throws -> Never {
         ResourceLimits.applyForNextFile()
         let request = try JSONLine.decode(PackCheck.Request.self, from: readLine() ?? "")
-        // A lab that loops must not outlive the server, which holds the other end.
+        // Exit when the server closes standard input, so that a lab that loops cannot outlive it.
         Thread.detachNewThread {
             var byte: UInt8 = 0
             while read(STDIN_FILENO, &byte, 1) > 0 {}

@@ -83,7 +83,7 @@ struct PackRoutes: Sendable {
         }
     }
 
-    /// Only the archive is read here, within its limits. The files in it are left to the check.
+    /// Only the archive is read here, within its limits. The check validates the files in it.
     private func store(_ form: MultipartForm, _ request: ClassRequest) throws -> Int64 {
         guard let file = form.files.first else { throw SiteError(.badRequest, "Choose a pack.") }
         let taught = try request.context.account.memberships.filter { $0.role >= .instructor }

@@ -10,7 +10,7 @@ struct InputList {
     let page: LabPage
     let review: Review
 
-    /// The list has the block of this many inputs that contains the shown one.
+    /// The list shows one block of this many inputs: the block that contains the shown input.
     private static let blockSize = 200
 
     private var inputs: [ReviewedInput] { review.replay.inputs }
@@ -85,7 +85,7 @@ struct InputList {
         return rows
     }
 
-    /// External commands in a row are listed by their last batch.
+    /// Whether the input is omitted: a run of external commands is listed only by its last batch.
     private func isContinued(_ input: ReviewedInput, in block: ArraySlice<ReviewedInput>) -> Bool {
         input.isExternal && input.number != position && input.number < block.endIndex && block[input.number].isExternal
     }

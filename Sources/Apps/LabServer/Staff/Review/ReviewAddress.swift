@@ -5,7 +5,7 @@ struct ReviewAddress: Sendable, Hashable {
     let classAddress: ClassAddress
     let person: PersonID
     var attempt: Int64?
-    /// The number of an input. Nil stands for the latest, whichever that is.
+    /// The number of an input; nil to follow the latest.
     var input: Int?
     /// For a projector.
     var hidesName = false

@@ -34,7 +34,7 @@ struct ReviewHeader {
         """
     }
 
-    /// A step that the learner has reached leads to its last input.
+    /// A step that the learner has reached links to its last input.
     private func step(_ step: StepPlan) -> Markup {
         let path = review.lastInput(ofStep: step.number).map { page.address.at(input: $0).path() }
         return StepLink(page: page, step: step).markup(path: path)

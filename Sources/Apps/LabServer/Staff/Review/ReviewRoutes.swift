@@ -61,6 +61,7 @@ struct ReviewRoutes: Sendable {
             let page = LabPage(live: live, address: address, visitor: visitor)
             page.review = review
             page.still = still
+            page.sceneLayout = request.sceneLayout
             page.images = PageImages(ofLab: work.lab, from: .library(labs), packs: context.packs)
             return page.markup()
         }
@@ -76,7 +77,8 @@ struct ReviewRoutes: Sendable {
         let frames = try await host.runSerially(for: context.visitor.person.learner) {
             let stage = live.stage(kind: Self.scene(in: query))
             let playback = playable.playback(of: run, on: stage)
-            return PlaybackDocument(playback: playback, stage: stage, options: RenderOptions()).source()
+            let options = RenderOptions(layout: request.sceneLayout)
+            return PlaybackDocument(playback: playback, stage: stage, options: options).source()
         }
         return .page(frames)
     }

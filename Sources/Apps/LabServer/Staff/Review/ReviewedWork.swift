@@ -5,14 +5,14 @@ import LabHosting
 import LabViews
 import Storage
 
-/// A learner's stored work on a lab, as a request of the staff names it.
+/// The learner's stored work on a lab that a staff request refers to.
 struct ReviewedWork: Sendable {
     let membership: Membership
     let lab: String
     let address: ReviewAddress
     /// Nil while names are hidden.
     let name: String?
-    /// In all modes, oldest first.
+    /// The attempts in all modes, oldest first.
     let attempts: [AttemptSummary]
     /// Nil if the learner has not opened the lab.
     let attempt: SavedAttempt?
@@ -37,11 +37,11 @@ struct ReviewedWork: Sendable {
             classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
             hidesName: query["names"] == "hidden")
         name = address.hidesName ? nil : member.person.name
-        // A question can contain names.
+        // A question can contain names, so it is hidden with them.
         helpRequest = address.hidesName ? nil : try classes.helpRequest(of: id, lab: lab, in: labClass.id)
     }
 
-    /// By default the one with the latest input.
+    /// Without an id, returns the attempt with the latest input.
     private static func attempt(named id: String?, among attempts: [AttemptSummary]) throws -> SavedAttempt? {
         guard let id else {
             func recency(_ summary: AttemptSummary) -> (Int64, Int64) {
@@ -75,7 +75,7 @@ struct ReviewedWork: Sendable {
     }
 }
 
-/// What a lab's page needs to be the read-only page of somebody else's attempt.
+/// The data that turns a lab's page into the read-only view of a learner's attempt.
 struct Review: Sendable {
     let work: ReviewedWork
     let replay: AttemptReview

@@ -2,7 +2,6 @@ package import LabViews
 
 /// A learner's evidence, independent of the output format: plain text, tables and pictures.
 package struct EvidenceReport: Sendable, Hashable {
-    /// A name and its value.
     package struct Fact: Sendable, Hashable {
         package let name: String
         package let value: String
@@ -27,7 +26,6 @@ package struct EvidenceReport: Sendable, Hashable {
         }
     }
 
-    /// A table with a title.
     package struct Listing: Sendable, Hashable {
         package let title: String
         package let table: TextTable

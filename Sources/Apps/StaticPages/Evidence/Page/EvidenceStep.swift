@@ -64,7 +64,7 @@ extension EvidenceReport {
     package struct Quiz: Sendable, Hashable {
         package let ask: Markup
         package let isPrediction: Bool
-        /// The answer, and whether it was right; nil while a prediction is open.
+        /// The answers in order. `isRight` is nil while a prediction is open.
         package var answers: [Answer] = []
 
         package init(ask: Markup, isPrediction: Bool) {

@@ -55,9 +55,8 @@ package enum ReportPage {
     }
 }
 
-/// A section of the page.
 struct ReportSection {
-    /// Its anchor.
+    /// The section's anchor.
     let id: String
     let title: String
     let content: Markup

@@ -9,7 +9,7 @@ extension ReportTables {
         return "<dl>\(rows)</dl>"
     }
 
-    /// A drawing and the same as text: a narrow page shows the text, any other the drawing.
+    /// A drawing with a text version. A narrow page shows the text, and a wide one the drawing.
     static func figure(_ drawing: Markup, named name: String, caption: String = "", lines: [String]) -> Markup {
         """
         <figure class="drawn">

@@ -48,7 +48,7 @@ package struct SeriesFile: Sendable, Hashable, Encodable {
         }
     }
 
-    /// Points of one line: eleven hours of samples. Of more, the lowest and highest of equal groups are written.
+    /// The maximum points per line: eleven hours of samples. Longer lines are downsampled to each group's low and high.
     package static let pointLimit = 4_000
 
     package let lab: String

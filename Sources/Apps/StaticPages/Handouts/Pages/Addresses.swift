@@ -8,7 +8,7 @@ import SystemIO
 struct Addresses {
     enum Part: Hashable {
         case cover
-        /// With its index.
+        /// The value is the lab's index.
         case lab(Int)
         case appendix
     }
@@ -18,7 +18,7 @@ struct Addresses {
     let images: EmbeddedImages
     private let isOnePage: Bool
     private let labFiles: [String]
-    /// Each part has its own prefix, so all pages can share them.
+    /// Shared by all pages, since each part has its own id prefix.
     private let ids = PageIDs()
 
     /// File systems allow 255 bytes, and a letter can take four.
@@ -84,7 +84,7 @@ struct Addresses {
         completing(ProseMarkup(course.course), in: id(of: .cover)) { course.images.file($0) }
     }
 
-    /// For the text of a step, or else of the introduction.
+    /// The renderer for a step's text, or for the introduction if `step` is nil.
     func prose(ofLab index: Int, step: Int? = nil) -> ProseMarkup {
         let played = handout.labs[index]
         let section = step.map { id(ofStep: $0, inLab: index) } ?? id(of: .lab(index))
@@ -129,7 +129,7 @@ struct Addresses {
         case .course(let name, let anchor):
             guard let course = handout.course?.course, course.id == name else { return nil }
             return link(to: anchor.flatMap(FileAnchors(course).place), in: id(of: .cover), .cover)
-        case .web, .mail, .unsupported: return nil
+        case .web, .mail, .scene, .unsupported: return nil
         }
     }
 

@@ -6,7 +6,7 @@ import LabViews
 /// Commands and files whose blanks are lines to write on, or filled in.
 struct BlankCode {
     let prose: ProseMarkup
-    /// By the number of the blank; nil in a handout without answers.
+    /// Keyed by blank number; nil in a handout without answers.
     let answers: [Int: String]?
 
     func commands(_ shell: ShellPlan) -> Markup {
@@ -24,7 +24,7 @@ struct BlankCode {
         return "<div class=\"listing\">\(list)\(hints(shell.blanks.map { ($0.number, $0.hint) }))</div>"
     }
 
-    /// - Parameter values: What the sandbox gives for the file's expressions.
+    /// - Parameter values: The sandbox's values for the file's expressions.
     func file(_ fill: FillPlan, values: [String: String]) -> Markup {
         let pieces = fill.pieces.map { piece -> Markup in
             switch piece {
@@ -60,7 +60,7 @@ struct BlankCode {
         """
     }
 
-    /// All lines have the same length, which would otherwise be a clue.
+    /// All gaps have the same length, so that the length is no clue to the answer.
     private func blank(_ number: Int) -> Markup {
         if let answer = answers?[number] { return "<mark>\(Self.badge(number))\(answer)</mark>" }
         return "<span class=\"gap\" role=\"img\" aria-label=\"Blank \(number)\">\(Self.badge(number))</span>"

@@ -4,7 +4,7 @@ import SystemIO
 
 /// Turns images into data URLs, so that an author's SVG is never a document that a browser could open.
 final class EmbeddedImages {
-    /// Every use of an image is a copy, so the limits of a lab's images do not bound a page.
+    /// The limit on embedded image data. Every use of an image is a copy, so a lab's own limits do not bound a page.
     static let maxBytes = 256 << 20
 
     private let limit: Int

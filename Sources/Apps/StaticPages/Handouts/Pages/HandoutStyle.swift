@@ -4,7 +4,7 @@ import LabViews
 
 /// The style sheet of a handout.
 enum HandoutStyle {
-    /// Without one, browsers request /favicon.ico.
+    /// An inline icon. Without one, browsers request /favicon.ico.
     static let icon = "data:image/svg+xml;base64," + Data(text(of: "icon.svg").utf8).base64EncodedString()
 
     private static func text(of name: String) -> String { PageFile.all[name]?.text ?? "" }

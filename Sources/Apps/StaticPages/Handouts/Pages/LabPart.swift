@@ -30,6 +30,7 @@ struct LabPart {
               <div class="overview">\(contents)\(terms)</div>
               \(start)
               \(Markup.lines(steps))
+              \(summary)
             </article>
             """
     }
@@ -74,6 +75,11 @@ struct LabPart {
             """
         }
         return "<section><h2>Steps</h2><ol class=\"contents\" role=\"list\">\(rows)</ol></section>"
+    }
+
+    private var summary: Markup? {
+        let summary: LabSummary = played.lab.summary
+        return summary.isEmpty ? nil : "<section><h2>Summary</h2>\(prose.summary(summary))</section>"
     }
 
     private var terms: Markup? {

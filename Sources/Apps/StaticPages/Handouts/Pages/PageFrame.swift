@@ -5,7 +5,7 @@ import LabFormat
 import LabMarkup
 import LabViews
 
-/// What the pages of a handout have around their content: styles, a security policy and navigation.
+/// The shared frame of a handout's pages: styles, a security policy and navigation.
 struct PageFrame {
     private let addresses: Addresses
 

@@ -17,7 +17,7 @@ struct Question {
     private var options: [Option] = []
     private var isSingleChoice = false
     private var answer: String?
-    /// What else is accepted.
+    /// The other accepted answers: a numeric tolerance or alternative spellings.
     private var tolerance: String?
 
     init(_ quiz: QuizPlan, of step: PlayedStep) {
@@ -33,10 +33,9 @@ struct Question {
         }
     }
 
-    /// - Parameter index: That of the question's node.
+    /// - Parameter index: The index of the question's node in the enhancement.
     init(_ quiz: QuizBlock, index: Int, of reading: Reading, values: Substitution, showsAnswers: Bool) {
         (label, markdown, points) = ("Exercise", quiz.ask, 0)
-        // The web page reveals this too, and these questions earn no points.
         isSingleChoice = quiz.rightOptions.count == 1
         answer = reading.answers[.question(quiz)]
         options = (reading.options[index] ?? []).map {

@@ -26,7 +26,7 @@ struct StepSection {
 
     func markup() -> Markup {
         let nodes = step.plan.shownNodes
-        // Anywhere within the text, the scene could separate a sentence from its commands.
+        // The scene goes after all of the text, so that it cannot separate a sentence from its commands.
         let lead = nodes.lastIndex(where: \.isText).map { $0 + 1 } ?? 0
         let scene = step.start.scene.map { Figures.scene($0, "At the start", id: "\(id)-start") }
         return """
@@ -59,9 +59,25 @@ struct StepSection {
         case .given(let source, let summary): return given(source, summary: summary)
         case .fill(let fill): return code.file(fill, values: work?.fileValues ?? [:])
         case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
+        case .controls(let block): return controls(block)
         case .picture(let block): return picture(block)
         case .check, .goal: return ""
         }
+    }
+
+    private func controls(_ block: ControlsBlock) -> Markup {
+        let settings = TrySettings(defaultsOf: block)
+        let rows: [Markup] = block.controls.map { control -> Markup in
+            """
+            <div><dt><code>\(control.name)</code></dt>
+              <dd>\(prose.values.text(control.label)): \(control.validValues) \(control.unit)</dd></div>
+            """
+        }
+        return """
+            <dl class="methods">\(rows)</dl>
+            <p class="lead-in">Each try starts from the same state. <code>\(settings.input.line())</code> runs:</p>
+            \(Markup.listing(prose.values.shell(settings.inserted(into: block.run.text))))
+            """
     }
 
     private func output(_ text: String) -> Markup {
@@ -112,7 +128,7 @@ struct StepSection {
             return "Goal: \(reached.limitText). After the solution: \(figure) \(reached.label)"
         }
         guard var quantity = step.start.quantity(ofCheck: index) else { return nil }
-        // The value decides how many decimals the limit gets.
+        // Clear the value, which would otherwise determine the limit's number of decimals.
         quantity.value = nil
         return "Goal: \(quantity.limitText) \(quantity.label)"
     }
@@ -131,7 +147,7 @@ struct StepSection {
 extension PlannedNode {
     fileprivate var isText: Bool {
         switch self {
-        case .prose, .code, .shell, .given, .fill: true
+        case .prose, .code, .shell, .given, .fill, .controls: true
         case .quiz, .check, .goal, .picture: false
         }
     }

@@ -35,7 +35,7 @@ struct TitleBlock {
 }
 
 extension Markup {
-    /// Such as "8 min · 5 points"; what is zero is left out.
+    /// Such as "8 min · 5 points". Zero values are omitted.
     static func effort(minutes: Int = 0, points: Int) -> Markup {
         let parts = [minutes > 0 ? "\(minutes) min" : nil, points > 0 ? counted(points, "point") : nil]
         let text = parts.compactMap(\.self).joined(separator: " \u{B7} ")

@@ -14,7 +14,7 @@ struct LinkedEnhancements {
         known = Set(plan.enhancements.map(\.id))
     }
 
-    /// Those of the step's text and its enhancement, and of theirs in turn. Each is returned only once.
+    /// The enhancements linked from the step's text and its enhancement, transitively. Each is returned only once.
     mutating func find(in step: StepPlan) -> [Enhancement] {
         var texts = step.number == 1 ? plan.lab.intro.compactMap(\.markdown) : []
         texts += plan.lab.steps.filter { $0.id == step.id }.flatMap(\.nodes).compactMap(\.markdown)

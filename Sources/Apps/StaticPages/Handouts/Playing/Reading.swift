@@ -6,7 +6,7 @@ struct Reading {
     let enhancement: Enhancement
     /// The number of the step that refers to it.
     let step: Int
-    /// By the index of the question's node.
+    /// Keyed by the index of the question's node.
     private(set) var options: [Int: [QuizBlock.Option]] = [:]
     /// Empty in a handout without answers.
     private(set) var answers: [Exercise: String] = [:]

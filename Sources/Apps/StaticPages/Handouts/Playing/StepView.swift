@@ -19,7 +19,7 @@ struct StepView {
     var scene: Stage?
     /// In the order of the step's checks.
     var quantities: [Quantity?] = []
-    /// By the line of their block.
+    /// Keyed by the line of the picture's block.
     var pictures: [Int: Picture] = [:]
     /// The charts that commands have created in this step.
     var createdCharts: [ChartData] = []

@@ -10,7 +10,7 @@ struct WorkedStep {
     }
 
     private(set) var commands: [Command] = []
-    /// By the number of the blank.
+    /// The answers to the blanks, by blank number.
     private(set) var blanks: [Int: String] = [:]
     /// The text that answers a question, by its number.
     private(set) var answers: [Int: String] = [:]
@@ -47,7 +47,7 @@ struct WorkedStep {
         }
     }
 
-    /// A value that was read when its file was written stays.
+    /// A value that was already read when its file was written is kept.
     private mutating func readValues(of fills: [FillPlan], in session: Session) {
         for case .value(let expression) in fills.flatMap(\.pieces) where fileValues[expression] == nil {
             fileValues[expression] = session.fileValue(expression)

@@ -33,8 +33,9 @@ struct AddPlatform: ParsableCommand {
             name: Origin(issuer)?.host ?? issuer, issuer: issuer, clientID: clientID, authURL: authURL,
             tokenURL: tokenURL, jwksURL: jwksURL, deployments: [])
         settings.apply(to: &platform)
-        let classes = ClassStore(try options.data.store())
+        let classes = ClassStore(try options.data.storeToAdminister())
         let stored = try classes.register(platform, clock: WallTime.now())
+        classes.progress.reportChange()
         try options.report(for: classes).print(stored, heading: "Added platform \(stored.id): \(stored.platform.name)")
     }
 }
@@ -63,7 +64,7 @@ struct UpdatePlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let classes = ClassStore(try options.data.storeToRead())
+        let classes = ClassStore(try options.data.storeToChange())
         let stored = try classes.changePlatform(id) { platform in
             if replace { (platform.deployments, platform.serviceOrigins) = ([], []) }
             platform.authURL = authURL ?? platform.authURL
@@ -71,6 +72,7 @@ struct UpdatePlatform: ParsableCommand {
             platform.jwksURL = jwksURL ?? platform.jwksURL
             settings.apply(to: &platform)
         }
+        classes.progress.reportChange()
         try options.report(for: classes).print(
             stored, heading: "Updated platform \(stored.id): \(stored.platform.name)")
     }

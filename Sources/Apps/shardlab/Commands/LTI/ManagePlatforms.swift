@@ -31,12 +31,13 @@ struct RemovePlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let classes = ClassStore(try options.data.storeToRead())
+        let classes = ClassStore(try options.data.storeToChange())
         if !force, try classes.platformClassCounts()[id] != nil {
             throw PlainError(
                 "Platform \(id) has classes, which cannot be linked to it again. To remove it, add --force.")
         }
         let removed = try classes.removePlatform(id)
+        classes.progress.reportChange()
         if options.json { return try Console.printJSON(["platform": PlatformReport.json(removed)]) }
         try Console.print("Removed platform \(id): \(removed.platform.name)")
     }
@@ -53,11 +54,14 @@ struct InvitePlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let classes = ClassStore(try options.data.store())
+        // Without --public-url the store must exist, because a new one would not know the address.
+        let classes = ClassStore(
+            try options.publicURL == nil ? options.data.storeToChange() : options.data.storeToAdminister())
         guard let urls = try options.urls(in: classes.progress) else {
             throw PlainError("The server's address is not known yet. Pass it with --public-url.")
         }
         let url = urls.registration(code: try classes.addRegistrationCode(clock: WallTime.now()))
+        classes.progress.reportChange()
         try options.json ? Console.printJSON(["url": url]) : Console.print(url)
     }
 }
@@ -70,7 +74,9 @@ struct RotateKey: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let key = try ClassStore(options.data.store()).rotateKey(clock: WallTime.now())
+        let classes = ClassStore(try options.data.storeToAdminister())
+        let key = try classes.rotateKey(clock: WallTime.now())
+        classes.progress.reportChange()
         try options.json ? Console.printJSON(["keyID": key.id]) : Console.print("Now signing with key \(key.id).")
     }
 }

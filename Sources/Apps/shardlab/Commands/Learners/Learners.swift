@@ -48,9 +48,10 @@ struct RenameLearner: ParsableCommand {
     @OptionGroup var data: DataFolder
 
     func run() throws {
-        let store = try data.storeToRead()
+        let store = try data.storeToChange()
         let person = try store.existingPerson(named: learner)
         try store.rename(person: person.id, to: newName)
+        store.reportChange()
         try Console.printClean(["Renamed \(person.name) to \(try store.displayName(of: person.learner))."])
     }
 }
@@ -69,9 +70,10 @@ struct MergeLearners: ParsableCommand {
     @OptionGroup var data: DataFolder
 
     func run() throws {
-        let store = try data.storeToRead()
+        let store = try data.storeToChange()
         let (source, target) = (try store.existingPerson(named: from), try store.existingPerson(named: into))
         try store.merge(person: source.id, into: target.id)
+        store.reportChange()
         let attempts = counted(try store.summaries(learner: target.learner).count, "attempt")
         try Console.printClean(["Merged \(source.name) into \(target.name), who now has \(attempts)."])
     }
@@ -102,12 +104,13 @@ struct DeleteLearner: ParsableCommand {
     @OptionGroup var data: DataFolder
 
     func run() throws {
-        let store = try data.storeToRead()
+        let store = try data.storeToChange()
         let (person, classes) = (try store.existingPerson(named: learner), ClassStore(store))
         let rosters = try classes.memberships(of: person).map(\.labClass)
             .filter { try classes.roster(of: $0.id) != nil }
             .map { "The roster of \($0.name) was not changed. Replace it if they are listed there." }
         try store.delete(person: person.id)
+        store.reportChange()
         try Console.printClean(["Deleted \(person.name) and all of their work."] + rosters)
     }
 }

@@ -37,11 +37,12 @@ struct LinkLearner: ParsableCommand {
             if case .postgres = location { throw PlainError(location.missingStoreMessage) }
             throw PlainError("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
         }
-        let store = try existing ?? data.storeToRead()
+        let store = try existing ?? ProgressStore()
         let clock = WallTime.now()
         let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
         let token =
             try replace ? store.replaceLinks(of: person.id, clock: clock) : store.addLink(for: person.id, clock: clock)
+        store.reportChange()
         let server = try publicURL ?? store.serverAddress() ?? "http://localhost:\(PortOption.defaultPort)"
         try Console.print(ServerAddress.personalLink(token: token, at: server))
     }

@@ -12,7 +12,7 @@ struct BenchLearner: Sendable {
 
     var path: String { "/labs/\(lab)" }
 
-    /// `lines` gets the lab as each learner does, since values are drawn for everyone.
+    /// Joins `count` learners. `lines` gets each learner's own session, since drawn values differ between learners.
     static func join(_ count: Int, at server: ServeProcess, lines: (Session) throws -> [String]) throws -> [Self] {
         let editions = try LabsFolder.bundled.ids().prefix(count).map {
             try PlayableLab.edition(LabsFolder.bundled.texts(ofLab: $0))
@@ -34,7 +34,7 @@ struct BenchLearner: Sendable {
         return session.journal.lines.map { $0.input.line() }
     }
 
-    /// An open prediction is answered first, since it holds up every write.
+    /// Typical inputs. An open prediction is answered first, since it blocks every write.
     static func ordinary(_ session: Session) -> [String] {
         let isOnly = session.step.quizzes.count == 1
         let answer = session.predictionToMake.map { [Input.answer($0, "1").line(isOnlyQuestion: isOnly)] } ?? []

@@ -34,7 +34,7 @@ struct BenchStore: Sendable {
         try schema.map { try ProgressStore(postgres: $0.url) } ?? ProgressStore(folder: folder)
     }
 
-    /// For `serve`. The URL is in the environment, because other users can read a process's arguments.
+    /// The arguments for `serve`. The URL is in the environment, because other users can read a process's arguments.
     var arguments: [String] {
         ["--data-dir", folder.path] + (schema == nil ? [] : ["--store", "env:\(Self.variable)"])
     }

@@ -5,7 +5,7 @@ import Storage
 /// Fills a store with classes, each with an instructor. Every learner has a link, a session and work on two labs.
 enum Campus {
     static let labs = ["scale-out/overview", "scale-out/setup"]
-    /// These learners' attempts are stored one input at a time, and are copied for everybody else.
+    /// The number of learners whose attempts are stored input by input, and then copied for everybody else.
     private static let templates = 4
 
     /// The store's first class gets the first size.

@@ -61,7 +61,7 @@ struct CampusPages {
     /// Not one of `Campus.labs`, whose copied journals cannot be replayed.
     private static let lab = "/labs/scale-up/overview"
 
-    /// The learners of each class of the campus.
+    /// The number of learners in each class of the campus.
     let sizes: [Int]
     let rounds: Int
     /// The medians with the first class only, and with all of them.

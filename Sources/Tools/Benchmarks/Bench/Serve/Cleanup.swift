@@ -12,7 +12,7 @@ struct Cleanup: Sendable {
     private static let signals = Pipe()
     private nonisolated(unsafe) static var signalDescriptor: Int32 = -1
 
-    /// `action` is registered if `setUp` succeeds. A signal cannot come between the two.
+    /// Registers `action` if `setUp` succeeds. Signal cleanup cannot run between the two.
     init(after setUp: () throws -> Void = {}, _ action: @escaping Action) rethrows {
         _ = Self.signalWatch
         try Self.pending.withLock { [id] pending in
@@ -27,7 +27,7 @@ struct Cleanup: Sendable {
         }
     }
 
-    /// A handler may do little more than write to a pipe, so a thread runs the actions and then ends the program.
+    /// Signal handlers can safely do little, so ours writes to a pipe, and a thread runs the actions and exits.
     private static let signalWatch: Void = {
         signalDescriptor = signals.fileHandleForWriting.fileDescriptor
         for number in [SIGINT, SIGTERM, SIGHUP] {

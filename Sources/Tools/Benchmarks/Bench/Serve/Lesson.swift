@@ -5,7 +5,7 @@ import SystemIO
 
 /// A class at work in all labs, while its instructor has the dashboard open.
 struct Lesson {
-    /// The times of the requests that were answered, sorted, and how many were not.
+    /// The sorted latencies of the successful requests, and the number of failures.
     struct Outcome: Sendable {
         var times: [Double] = []
         var failures = 0
@@ -24,11 +24,16 @@ struct Lesson {
     private let program: URL
     private let store: BenchStore
 
-    init(_ setup: ServeSetup, store: BenchStore, lines: (Session) throws -> [String]) throws {
+    init(
+        _ setup: ServeSetup, store: BenchStore, size: Int = 500, isNoisy: Bool = false,
+        lines: (Session) throws -> [String]
+    ) throws {
         let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
         (program, self.store) = (setup.program, store)
-        learners = try BenchLearner.join(setup.scaled(500), at: server, lines: lines)
+        learners = try BenchLearner.join(setup.scaled(size), at: server, lines: lines)
+        let noisy: NoisyLearner? = isNoisy ? try NoisyLearner(at: server, labPath: learners[0].path) : nil
+        defer { noisy?.stop() }
         outcome = try Self.work(learners, at: server)
         guard !outcome.times.isEmpty else {
             throw PlainError("The benchmarked server did not answer any requests.", kind: .bug)
@@ -62,7 +67,7 @@ struct Lesson {
         return total.withLock { Outcome(times: $0.times.sorted(), failures: $0.failures, learners: learners.count) }
     }
 
-    /// Of ten requests, seven are inputs. Requests keep to their schedule, so a slow server gets no less load.
+    /// Seven in ten requests are inputs. Requests follow a fixed schedule, so a slow server does not get less load.
     private static func work(
         _ learner: BenchLearner, _ client: ServeClient, firstRequest: Int, from start: ContinuousClock.Instant
     ) -> Outcome {
@@ -89,7 +94,7 @@ struct Lesson {
         return outcome
     }
 
-    /// Asks a new server for the pages of a hundred learners. Returns the times, sorted.
+    /// Requests the pages of up to 100 learners from a freshly started server. Returns the times, sorted.
     func returnTimes() throws -> [Double] {
         let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }

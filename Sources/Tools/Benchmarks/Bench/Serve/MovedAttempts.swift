@@ -4,10 +4,10 @@ import Storage
 
 /// Learners solve a lab on one server. A second server shows it near the end, and again after the last inputs.
 struct MovedAttempts {
-    /// The requests that reached the second server at one of these two moments.
+    /// The requests that the second server got in one of the two rounds.
     struct Visits {
         var times: [Double] = []
-        /// In all attempts together: the stored inputs that the server lacked, and those that it replayed.
+        /// Totals over all attempts: the stored inputs that the server lacked, and those that it replayed.
         var missing = 0
         var replayed = 0
     }

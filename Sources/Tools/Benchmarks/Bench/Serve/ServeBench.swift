@@ -3,18 +3,18 @@ import LabLibrary
 
 /// The parts of the benchmark `serve`.
 package enum ServePart: String, CaseIterable, Sendable {
-    case lesson, solving, pages, costs
+    case lesson, solving, pages, costs, noisy, tries
     case stores, moving, campus, database
 
     /// These take about ten minutes.
-    package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs]
+    package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs, .noisy, .tries]
     package static let withDatabase: [ServePart] = [.stores, .moving, .campus, .database]
 
     package var needsDatabase: Bool { self == .stores || self == .database }
 }
 
 extension Benchmark {
-    /// A class in its browsers: `shardlab serve` in a process of its own, and learners in all labs.
+    /// Simulates a class's browsers: `shardlab serve` runs in a separate process, with learners in all labs.
     package static func serve(_ setup: ServeSetup = ServeSetup(), parts: [ServePart] = ServePart.withoutDatabase)
         -> Benchmark
     {
@@ -48,11 +48,32 @@ extension Benchmark {
             }
         case .pages: try classPages(of: setup.program)
         case .costs: try costs(setup)
+        case .noisy: try noise(setup)
+        case .tries: try BenchStore.with { try TryCost(program: setup.program, store: $0).results }
         case .stores: try setup.comparedStores()
         case .moving: try setup.movedAttempts()
         case .campus: try setup.campusPages()
         case .database: try setup.databaseShare()
         }
+    }
+
+    /// The class is small enough not to saturate the server by itself.
+    private static func noise(_ setup: ServeSetup) throws -> [BenchResult] {
+        func work(isNoisy: Bool) throws -> Lesson.Outcome {
+            try BenchStore.with {
+                try Lesson(setup, store: $0, size: 100, isNoisy: isNoisy, lines: BenchLearner.ordinary).outcome
+            }
+        }
+        let (quiet, noisy) = (try work(isNoisy: false), try work(isNoisy: true))
+        return [
+            .p90("serve-quiet", quiet, of: Lesson.ordinaryInputs, wanted: nil),
+            .p90(
+                "serve-noisy", noisy, of: "\(Lesson.ordinaryInputs); one more \(NoisyLearner.activities)", wanted: nil),
+            BenchResult(
+                name: "serve-noisy-ratio", value: noisy.percentile(90) / quiet.percentile(90), unit: "x",
+                better: .lower,
+                wanted: 3, conditions: "serve-noisy divided by serve-quiet"),
+        ]
     }
 
     private static func classPages(of program: URL) throws -> [BenchResult] {

@@ -55,7 +55,7 @@ final class ServeClient {
 
     func signOut() { cookie = "" }
 
-    /// Like `get`, but only a successful answer is returned.
+    /// Like `get`, but throws unless the status is 200.
     func page(_ path: String) throws -> Answer { try Self.successful(get(path), path) }
 
     /// Types a line into the shell of a lab's page, which shows `version`.
@@ -99,7 +99,7 @@ final class ServeClient {
             seconds: seconds)
     }
 
-    /// Without a regular expression, whose CPU time would be taken from the server.
+    /// Avoids a regular expression, which would take CPU time away from the server.
     private static func contentLength(in head: String) -> Int {
         let name = "content-length: "
         let lines = head.lowercased().utf8.split { $0 == UInt8(ascii: "\r") || $0 == UInt8(ascii: "\n") }

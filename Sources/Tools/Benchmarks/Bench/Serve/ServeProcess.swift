@@ -13,13 +13,13 @@ final class ServeProcess {
     let processes: ProcessTree
     private let cleanup: Cleanup
 
-    /// Of the first class.
+    /// The dashboard of the first class.
     static let dashboard = "/classes/1"
 
     init(program: URL, store: BenchStore) throws {
         let process = Process()
         process.executableURL = program
-        // Away from any folder of labs, so that it serves its bundled ones.
+        // Start outside any folder of labs, so that it serves the bundled ones.
         process.currentDirectoryURL = URL(filePath: "/")
         process.arguments = ["serve", "--host", "127.0.0.1", "--port", "0"] + store.arguments
         process.environment = store.environment

@@ -1,7 +1,7 @@
 package import Foundation
 package import SQLDatabase
 
-/// What the benchmark `serve` measures.
+/// The configuration of the `serve` benchmark.
 package struct ServeSetup: Sendable {
     let program: URL
     let database: PostgresURL?

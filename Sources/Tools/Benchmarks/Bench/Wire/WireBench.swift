@@ -2,7 +2,7 @@ import Foundation
 import SystemIO
 
 extension Benchmark {
-    /// `shardlab sandbox` as pymongo sees it, beside a real cluster if `mongod` and `mongos` are on the PATH.
+    /// Measures `shardlab sandbox` through pymongo, and also a real cluster if `mongod` and `mongos` are on the PATH.
     static let wire = Benchmark(
         name: "wire",
         figures: {

@@ -27,7 +27,7 @@ struct EffectMarkup {
         case .failed(let text): "<p class=\"error\">\(text)</p>"
         case .refused(let refusal): "<p class=\"error\">\(refusal.pageText)</p>"
         case .echo(let text): "<pre class=\"value\" translate=\"no\">\(Markup.highlighted(text))</pre>"
-        case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts)).</p>\(verdicts.map(advice))"
+        case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts))</p>\(verdicts.map(advice))"
         case .points(let points): "<p>\(points.points) of \(counted(points.of, "point")) in this step.</p>"
         case .hint(let number, let count, let text, _):
             "<p><strong>Hint \(number) of \(count)</strong></p>\(prose.blocks(text))"
@@ -35,6 +35,10 @@ struct EffectMarkup {
         case .filled(let blank, _, let file): "<p>Filled in blank \(blank).\(file.map { " Saved \($0)." })</p>"
         case .revealed(let blank, let answer, _): "<p>Blank \(blank): <code>\(answer)</code></p>"
         case .answered(_, let isCorrect, let explanations): "\(verdict(isCorrect))\(explanations.map(prose.blocks))"
+        // A prediction's result has its own card.
+        case .settled: ""
+        // The table of tries shows it once the playback has ended.
+        case .tried: ""
         case .broken(let title, let reasons):
             """
             <p class="error">Requirement no longer met: \(prose.title(title)). Press Undo to revert the last input.</p>
@@ -49,7 +53,7 @@ struct EffectMarkup {
         }
     }
 
-    /// A check that fails is a mistake, so its advice may be shown.
+    /// A failed check counts as a mistake, so its advice may be shown.
     private func advice(_ verdict: Verdict) -> Markup {
         guard let advice = verdict.advice else { return "" }
         return "<p class=\"open-task\"><b>\(prose.title(verdict.markdown)):</b> \(prose.inline(advice))</p>"
@@ -66,7 +70,7 @@ struct EffectMarkup {
         switch isCorrect {
         case true?: "<p class=\"done\">Correct.</p>"
         case false?: "<p class=\"error\">Incorrect.</p>"
-        case nil: "<p>Prediction saved. Check will compare it with the result.</p>"
+        case nil: "<p>Prediction recorded.</p>"
         }
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import LabEngine
 import LabHosting
 import LabMarkup
@@ -5,7 +6,7 @@ import LabViews
 
 /// The learner's charts, each below the input that created it.
 struct LoggedCharts {
-    /// By the number of the input.
+    /// Keyed by input number.
     private var charts: [Int: ChartData] = [:]
 
     private static let maxCharts = 6
@@ -15,10 +16,10 @@ struct LoggedCharts {
         guard !creations.isEmpty else { return }
         let source = SandboxCharts(workspace.session.state.sandbox)
         // The longest title wins, since "Disk" also occurs in "Disk and memory".
-        var titles = source.built.sorted { $0.count > $1.count }
+        var titles = source.built.sorted { $0.utf8.count > $1.utf8.count }
         for exchange in creations.reversed() {
             let texts = [exchange.command] + exchange.outputs
-            guard let index = titles.firstIndex(where: { title in texts.contains { $0.contains(title) } }) else {
+            guard let index = titles.firstIndex(where: { title in texts.contains { strstr($0, title) != nil } }) else {
                 continue
             }
             charts[exchange.number] = source.chart(titles.remove(at: index))
@@ -29,8 +30,9 @@ struct LoggedCharts {
         charts[exchange.number].map { ChartFigure.markup($0, id: "built-\(exchange.number)") }
     }
 
+    /// `strstr` takes linear time, and is far faster than the searches of `String`.
     private static func createsChart(_ exchange: Exchange) -> Bool {
-        exchange.command.utf8.firstRange(of: "charts.create(".utf8) != nil
+        strstr(exchange.command, "charts.create(") != nil
             && !exchange.effects.contains { if case .error = $0 { true } else { false } }
     }
 }

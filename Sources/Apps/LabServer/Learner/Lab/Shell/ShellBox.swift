@@ -34,7 +34,7 @@ struct ShellBox {
     }
 
     private func entry(_ exchange: Exchange, chart: Markup?) -> Markup {
-        // A chart follows the sandbox, so it is sent again.
+        // A chart changes with the sandbox, so its entry is always sent again.
         guard exchange.number > page.knownInputs || chart != nil else {
             return "<li id=\"exchange-\(exchange.number)\" data-keep></li>"
         }

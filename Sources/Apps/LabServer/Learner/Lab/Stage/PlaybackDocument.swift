@@ -6,7 +6,7 @@ import Scenes
 struct PlaybackDocument {
     let playback: Playback
     let stage: Stage
-    var options = RenderOptions.interactive
+    let options: RenderOptions
 
     /// gzip finds repetitions only within 32 kB, so larger frames hardly compress and there must be fewer of them.
     private static let largeFrameBytes = 24_000
@@ -26,24 +26,34 @@ struct PlaybackDocument {
         let all = Array(playback.frames.indices)
         guard all.count > count else { return all }
         let events = all.filter { playback.frames[$0].event != nil }.evenSample(count / 2)
-        return Set(events + all.evenSample(count - events.count)).sorted()
+        let deciding: [Int] = playback.decidingTimes.values.compactMap { time in
+            playback.frames.firstIndex { $0.time >= time }
+        }
+        return Set(deciding + events + all.evenSample(count - events.count)).sorted()
     }
 
     private func markup(_ frame: Playback.Frame) -> Markup {
         let event = frame.event.map { #" data-event="\#($0.isFailure ? "failure" : "normal")""# as Markup }
+        let decided: [String] = playback.decidingTimes.filter { $0.value <= frame.time }.keys.sorted().map { "\($0)" }
+        let quantities = frame.goals.map { goal -> Markup in
+            let isMeasured: Bool = goal.figure != nil
+            return """
+                <data data-label="\(goal.label)" value="\(isMeasured ? Int((goal.progress ?? 0) * 100) : 0)"\(if: goal.isMet, " data-met")>\(isMeasured ? goal.taskText : "Measuring\u{2026}")</data>
+                """
+        }
         return """
             <div class="frame" data-time="\(Figure.decimal(frame.time))"
               data-clock="\(Figure.clock(seconds: Int64(frame.time)))"
-              data-caption="\(frame.event?.sentence ?? frame.scene.caption)"\(event)>
-              \(stage.rendered(frame, options).markup)
+              data-caption="\(frame.event?.sentence ?? frame.scene.caption)" data-decided="\(decided.joined(separator: " "))"\(event)>
+              \(stage.rendered(frame, options).markup)\(quantities)
             </div>
             """
     }
 }
 
 extension RenderOptions {
-    static var interactive: RenderOptions {
-        var options = RenderOptions()
+    static func interactive(_ layout: SceneLayout) -> RenderOptions {
+        var options = RenderOptions(layout: layout)
         options.isInteractive = true
         return options
     }

@@ -48,7 +48,7 @@ struct PlayerView {
         }
         let session = page.live.shown.session
         let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)"
-        // Somebody who steps through inputs wants to see their results at once.
+        // A reviewer who steps through inputs wants to see their results at once, without autoplay.
         let isNew = playable.number == session.journal.lines.count && !page.isReadOnly
         let idle = playable.runs[run].fork == nil ? "Play the last wait." : "Play what happened on the copy."
         return """

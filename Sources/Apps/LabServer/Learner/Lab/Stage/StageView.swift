@@ -26,7 +26,6 @@ struct StageView {
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(caption)</p>
-                <label id="zoom" class="tool"><input type="checkbox" class="visually-hidden">Zoom</label>
                 <div id="stage-tools">\(chooser)\(if: !page.isReadOnly, "\(goalLink)\(copyButton)")\(table(of: scene))</div>
               </div>
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(rendered.markup)</div>
@@ -42,7 +41,7 @@ struct StageView {
 
     private static let goalCaption = "The dashed outlines show where the solution leads."
 
-    /// Only where the lab leaves the choice open.
+    /// The scene menu. Nil if the step sets the scene, or no other scene is available.
     private var chooser: Markup? {
         guard session.step.scene == nil else { return nil }
         let current = page.stage.scene.kind

@@ -4,6 +4,8 @@ import Scenes
 /// The scene's level during a playback, with its failures and events. It is also the playback's slider.
 struct TimeChart {
     private let playback: Playback
+    /// A scene may change what it measures. These are the samples of its last measure.
+    private let samples: [Playback.Sample]
     private let limit: Double?
     private let top: Double
 
@@ -13,9 +15,10 @@ struct TimeChart {
 
     init(_ playback: Playback, goals: [SceneGoal]) {
         self.playback = playback
-        let measure = playback.samples.last?.level.measure
-        limit = goals.first { $0.measure != nil && $0.measure == measure }?.limit
-        top = max(playback.samples.map(\.level.value).max() ?? 0, limit ?? 0)
+        let level: Level? = playback.samples.last?.level
+        samples = playback.samples.filter { $0.level.title == level?.title }
+        limit = goals.first { $0.measure != nil && $0.measure == level?.measure }?.limit
+        top = max(samples.map(\.level.value).max() ?? 0, limit ?? 0)
     }
 
     func markup(at time: Double) -> Markup {
@@ -23,10 +26,11 @@ struct TimeChart {
         let span = Figure.decimal((playback.end - playback.start).rounded(.up))
         return """
             <div class="time-chart">
+              \(scale)
               <svg viewBox="0 0 600 30" preserveAspectRatio="none" aria-hidden="true">
                 <path class="failing" d="\(failures)"/>
                 \(goal)
-                <path class="level" d="\(line)"/>
+                <path class="level" d="\(if: top > 0, line)"/>
                 <path class="events" d="\(ticks(failures: false))"/>
                 <path class="events bad" d="\(ticks(failures: true))"/>
               </svg>
@@ -41,11 +45,16 @@ struct TimeChart {
             """
     }
 
+    /// Nil if there is nothing to plot, and the chart only shows events.
+    private var level: Level? { top > 0 ? samples.last?.level : nil }
+
+    private var scale: Markup? {
+        level.map { "<div class=\"scale\"><span>\($0.text(of: top))</span><span>0</span></div>" }
+    }
+
     private var title: String {
-        guard let level = playback.samples.last?.level else { return "" }
-        let peak = playback.samples.map(\.level.value).max() ?? 0
-        let figure = level.unit == "$" ? "$\(Figure.compact(peak))" : "\(Figure.compact(peak)) \(level.unit)"
-        return "\(level.title), peak \(figure)" + (limit == nil ? "" : " (dashed: goal)")
+        guard let level else { return playback.frames.contains { $0.event != nil } ? "Events" : "" }
+        return level.title + (limit == nil ? "" : " (dashed: goal)")
     }
 
     private func x(_ time: Double) -> Double {
@@ -58,7 +67,7 @@ struct TimeChart {
     /// The highest sample of each column, so that short spikes stay visible.
     private var line: Markup {
         var peaks: [(column: Int, sample: Playback.Sample)] = []
-        for sample in playback.samples {
+        for sample in samples {
             let column = Int(x(sample.time) / Self.width * Double(Self.columns))
             if let last = peaks.last, last.column == column {
                 if sample.level.value > last.sample.level.value { peaks[peaks.count - 1].sample = sample }
@@ -87,6 +96,6 @@ struct TimeChart {
 
     private func ticks(failures: Bool) -> Markup {
         let frames = playback.frames.filter { $0.event?.isFailure == failures }
-        return "\(frames.map { "M\(px: x($0.time)),0v5" as Markup })"
+        return "\(frames.map { "M\(px: x($0.time)),0v3" as Markup })"
     }
 }

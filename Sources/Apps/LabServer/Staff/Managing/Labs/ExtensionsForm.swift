@@ -78,7 +78,7 @@ struct ExtensionsForm {
         return deadlines.mapValues { dates.adding(days: days, to: $0) }
     }
 
-    /// The button's value is a person's id and a lab.
+    /// The button's value is a person's id and a lab's id, separated by a space.
     private func remove() throws -> Response {
         let words = (request.fields["extension"] ?? "").split(separator: " ", maxSplits: 1)
         let person = try request.member(words.first.flatMap { PersonID($0) }).person

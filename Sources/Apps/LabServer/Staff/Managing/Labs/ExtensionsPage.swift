@@ -65,7 +65,7 @@ struct ExtensionsPage {
             """)
     }
 
-    /// Those who are already chosen come first.
+    /// The learners' checkboxes, with those that are already chosen first.
     private var people: [Markup] {
         let chosen = Set(request.fields.all("person").compactMap { PersonID($0) })
         let sorted: [Person] = learners.filter { chosen.contains($0.id) } + learners.filter { !chosen.contains($0.id) }

@@ -6,7 +6,7 @@ struct LabGroup {
     /// The name of the field with the deadline for all of its labs.
     let field: String
     let title: String
-    /// The ids of those that the server lists.
+    /// The ids of the group's labs that the server lists.
     let labs: [String]
 
     static func all(in catalogue: Catalogue) -> [LabGroup] {

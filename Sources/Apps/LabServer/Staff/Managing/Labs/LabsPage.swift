@@ -11,7 +11,7 @@ struct LabsPage {
     private let schedule: Schedule
     private let groups: [LabGroup]
     private let packs: PackList
-    /// The form that was refused, which is shown again.
+    /// The rejected form, whose values are shown again.
     private let sent: FormFields?
 
     init(_ request: ClassRequest) throws {
@@ -64,7 +64,7 @@ struct LabsPage {
             """
     }
 
-    /// A lab of several courses has its controls in the first.
+    /// A lab that is in several courses has its controls in the first one.
     private func row(_ id: String, in group: LabGroup) -> Markup {
         let title = request.catalogue.title(ofLab: id)
         if let first = groups.first(where: { $0.labs.contains(id) }), first.field != group.field {

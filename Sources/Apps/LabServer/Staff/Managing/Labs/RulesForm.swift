@@ -15,14 +15,14 @@ struct RulesForm {
     let lab: Lab
     private(set) var rules: Assignment
     private(set) var problems: [Assignment.Field: String] = [:]
-    /// The text of the fields that cannot be read.
+    /// The text of the fields that cannot be parsed.
     private(set) var unreadable: [Assignment.Field: String] = [:]
     private var change: RuleChange
     private let stored: Assignment
     /// See `ExamExposure.outsideAccess`.
     let outsideAccess: String?
 
-    /// With the stored rules.
+    /// Starts with the stored rules.
     init(_ request: ClassRequest) throws {
         guard let lab = request.context.labID.flatMap({ request.catalogue.labs[$0] }) else {
             throw SiteError(.notFound, "This server has no such lab.")

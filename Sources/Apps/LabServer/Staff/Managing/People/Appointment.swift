@@ -14,7 +14,7 @@ struct Appointment {
     /// Nil if the person is not in the class yet.
     let former: Role?
     let role: Role
-    /// Of the page with the form.
+    /// The path of the page with the form.
     let path: String
 
     private var classes: ClassStore { request.classes }

@@ -17,8 +17,11 @@ struct ClassRoster {
         guard let file = try request.classes.roster(of: request.labClass.id) else { return nil }
         let learners = members.filter { $0.role == .learner }
         self.file = file
-        roster = try? Roster(file)
-        let matching: RosterMatching? = roster.map { RosterMatching($0, members: learners) }
+        let indexed: IndexedRoster? = IndexedRoster.of(file)
+        roster = indexed?.roster
+        let matching: RosterMatching? = indexed.map {
+            RosterMatching($0.roster, members: learners, matcher: $0.matcher)
+        }
         absent = matching?.absent ?? []
         matches = Dictionary(uniqueKeysWithValues: zip(learners.map(\.person.id), matching?.matches ?? []))
         for learner in learners {

@@ -56,7 +56,7 @@ struct PeopleForm {
         return person
     }
 
-    /// A namesake gets their login or e-mail address as part of the name.
+    /// If the name is taken, the person's login or e-mail address is added to it.
     private func addEntry() throws -> Response {
         let entry = try request.rosterEntry()
         let members = try classes.members(of: classID)
@@ -108,7 +108,7 @@ struct PeopleForm {
 extension ClassRequest {
     /// The entry of the roster whose key is in the field `entry`.
     func rosterEntry() throws -> Roster.Entry {
-        let roster: Roster? = try staff.classes.roster(of: labClass.id).flatMap { try? Roster($0) }
+        let roster: Roster? = try staff.classes.roster(of: labClass.id).flatMap { IndexedRoster.of($0)?.roster }
         guard let entry = roster?.entry(key: staff.fields["entry"] ?? "") else {
             throw SiteError(.conflict, "This entry is no longer on the roster.")
         }

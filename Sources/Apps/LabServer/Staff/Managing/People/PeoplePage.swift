@@ -14,7 +14,7 @@ struct PeoplePage {
     }
 
     private let request: ClassRequest
-    /// Staff first.
+    /// Sorted with staff first.
     private let members: [Member]
     private let roster: ClassRoster?
     private let activity: [PersonID: Int64]
@@ -148,6 +148,6 @@ struct PeoplePage {
 extension Role {
     var title: String { capitalised(rawValue) }
 
-    /// Staff stand out.
+    /// The role's title, highlighted for staff.
     fileprivate var markup: Markup { "<span class=\"\(self == .learner ? "dim" : "tag on")\">\(title)</span>" }
 }

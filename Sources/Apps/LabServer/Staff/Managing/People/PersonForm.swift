@@ -95,7 +95,7 @@ struct PersonForm {
     }
 
     private func revoke() throws -> Response {
-        // The last administrator would be locked out.
+        // Otherwise the last administrator could lock themselves out.
         guard person.id != request.visitor.id else {
             throw SiteError(.conflict, "Replace your own links on the Account page.")
         }

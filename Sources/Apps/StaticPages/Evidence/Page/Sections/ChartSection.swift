@@ -40,10 +40,10 @@ enum ChartSection {
             """
     }
 
-    /// Points that are listed individually.
+    /// The maximum number of points that are listed individually.
     private static let maxListed = 12
 
-    /// Every point of a small chart; of a larger one the ends and the extremes of each line.
+    /// Every point of a small chart. For a larger one, each line's first, last, lowest and highest value.
     private static func summary(_ data: ChartData) -> TextTable {
         guard Set(data.lines.flatMap { $0.points.map(\.x) }).count > maxListed else {
             return ChartText.figures(data, maxRows: maxListed)

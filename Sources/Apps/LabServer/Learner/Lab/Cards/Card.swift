@@ -1,0 +1,126 @@
+import LabEngine
+import LabFormat
+
+/// A part of a step that ends at an action.
+struct Card {
+    enum Piece {
+        case prose([ProseBlock])
+        case node(PlannedNode)
+    }
+
+    enum Action {
+        /// The learner presses Continue.
+        case read
+        case lines([ShownCommand])
+        case question(QuizPlan)
+        case controls
+        /// The learner solves the card's tasks with any commands.
+        case task
+    }
+
+    var pieces: [Piece]
+    let action: Action
+    /// The ids of the verdicts that must hold before the card is done.
+    var tasks: [String] = []
+
+    /// Whether the card has only a question, and that is not a prediction.
+    var isOrdinaryQuestion: Bool {
+        if case .question(let quiz) = action { !quiz.predict && pieces.count == 1 } else { false }
+    }
+
+    /// Whether the learner works in the sandbox on this card.
+    var isHandsOn: Bool {
+        switch action {
+        case .lines, .controls, .task: true
+        case .read, .question: false
+        }
+    }
+}
+
+/// Cuts a step into cards.
+struct CardCutter {
+    private(set) var cards: [Card] = []
+    private var pieces: [Card.Piece] = []
+    private var (checks, goals, fills) = (0, 0, 0)
+
+    /// More text than this does not fit on a card together with a question.
+    private static let maxBytesBeforeQuestion = 160
+
+    init(introduction: [PlannedNode], nodes: [PlannedNode], values: Substitution) {
+        for node in introduction { add(node, values) }
+        endText()
+        for node in nodes { add(node, values) }
+        if !hasProse, let last = cards.lastIndex(where: \.isHandsOn) {
+            cards[last].pieces += pieces
+        } else {
+            endText()
+        }
+    }
+
+    private mutating func add(_ node: PlannedNode, _ values: Substitution) {
+        switch node {
+        case .prose(let text):
+            let blocks: [ProseBlock] = values.blocks(of: text.markdown).withoutFootnotes
+            for (index, part) in blocks.split(separator: .rule, omittingEmptySubsequences: false).enumerated() {
+                if index > 0, hasProse { endText() }
+                if !part.isEmpty { pieces.append(.prose(Array(part))) }
+            }
+        case .shell(let shell) where !shell.commands.isEmpty: end(with: node, .lines(shell.commands))
+        case .quiz(let quiz):
+            if hasProse, !fitsBeforeQuestion { endText() }
+            end(with: node, .question(quiz))
+        case .controls: end(with: node, .controls)
+        case .fill:
+            fills += 1
+            end(with: node, .task)
+            cards[cards.count - 1].tasks = ["fill-\(fills)"]
+        case .check(let check):
+            checks += 1
+            // An invariant holds from the start.
+            if check.kind != .keep { addTask("check-\(checks)") }
+        case .goal:
+            goals += 1
+            // A goal is optional, so a card only waits for it if it has no other task.
+            if hasProse || cards.last?.tasks.isEmpty != false { addTask("goal-\(goals)") }
+        case .shell, .code, .given, .picture: pieces.append(.node(node))
+        }
+    }
+
+    /// A task without a text of its own belongs to the card before it, and comes before questions about its result.
+    private mutating func addTask(_ id: String) {
+        let questions: Int = hasProse ? 0 : cards.reversed().prefix(while: \.isOrdinaryQuestion).count
+        var index: Int = cards.count - questions - 1
+        if hasProse || index < 0 || !cards[index].isHandsOn {
+            index += 1
+            cards.insert(Card(pieces: [], action: .task), at: index)
+        }
+        cards[index].pieces += pieces
+        cards[index].tasks.append(id)
+        pieces = []
+    }
+
+    private mutating func end(with node: PlannedNode, _ action: Card.Action) {
+        cards.append(Card(pieces: pieces + [.node(node)], action: action))
+        pieces = []
+    }
+
+    private mutating func endText() {
+        if !pieces.isEmpty { cards.append(Card(pieces: pieces, action: .read)) }
+        pieces = []
+    }
+
+    private var hasProse: Bool { pieces.contains { if case .prose = $0 { true } else { false } } }
+
+    private var fitsBeforeQuestion: Bool {
+        var bytes = 0
+        for case .prose(let blocks) in pieces {
+            for block in blocks {
+                switch block {
+                case .paragraph(let texts), .heading(_, let texts): bytes += texts.plainText.utf8.count
+                default: return false
+                }
+            }
+        }
+        return bytes <= Self.maxBytesBeforeQuestion
+    }
+}

@@ -1,0 +1,96 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabMarkup
+import LabScenes
+import LabViews
+import Wording
+
+/// All cards of a step, each marked with whether its action is done. cards.js shows one at a time.
+struct CardList {
+    let page: LabPage
+    let step: StepPlan
+    let cards: [Card]
+
+    private var session: Session { page.live.shown.session }
+    /// A sandbox copy settles no predictions, so these always come from the attempt itself.
+    private var answers: [QuizRecord.State] { page.live.session.answers(ofStep: step.number) }
+    private var isCurrent: Bool { step.number == session.stepNumber }
+
+    /// - Parameter contents: What each card shows.
+    func markup(_ contents: [Markup]) -> Markup {
+        var results: [Int: [Markup]] = [:]
+        for (quiz, state) in zip(step.quizzes, answers) {
+            guard case .settled(let result) = state else { continue }
+            results[experimentCard(of: quiz), default: []].append(card(result, of: quiz))
+        }
+        let all: [Markup] = cards.indices.flatMap { [card($0, contents[$0])] + results[$0, default: []] }
+        return "\(all)"
+    }
+
+    private func card(_ index: Int, _ content: Markup) -> Markup {
+        let card: Card = cards[index]
+        let tasks: [Verdict] = isCurrent ? page.shownVerdicts.filter { card.tasks.contains($0.id) } : []
+        var (kind, isDone, isStarted) = ("read", false, false)
+        switch card.action {
+        case .read, .task: break
+        case .lines(let commands):
+            let count: Int = commands.count { session.hasRun(line: $0.number) }
+            (kind, isDone, isStarted) = ("lines", count == commands.count, count > 0)
+        case .controls:
+            let hasTried: Bool = !session.state.tries.results.isEmpty
+            (kind, isDone, isStarted) = ("lines", hasTried, hasTried)
+        case .question(let quiz):
+            kind = quiz.isOptional ? "prediction" : "question"
+            isDone = answers[quiz.number - 1] != .open
+        }
+        if !tasks.isEmpty { (kind, isDone) = ("task", tasks.allSatisfy(\.holds)) }
+        return frame(
+            id: "card-\(index + 1)", kind: kind, marks: "\(if: isDone, " data-done")\(if: isStarted, " data-started")",
+            "\(if: card.pieces.isEmpty && isCurrent, "<p class=\"prompt-text\">Now solve the tasks below.</p>")\(content)"
+        )
+    }
+
+    private func card(_ result: PredictionResult, of quiz: QuizPlan) -> Markup {
+        var prose: ProseMarkup = page.prose
+        prose.idPrefix = "result-\(quiz.number)-"
+        let predicted: Markup? = result.predicted.map { text in
+            let mark: Markup = #" <span class="done">\#(Markup.tick)Right</span>"#
+            return "<div><dt>You predicted\(if: result.isRight, mark)</dt><dd>\(prose.inline(text))</dd></div>"
+        }
+        let hasLostPoints: Bool = isCurrent && session.plan.mode.counts && !result.isRight && !quiz.isOptional
+        let points = "This prediction earns \(session.value(ofQuiz: quiz.number)) of \(counted(quiz.points, "point"))."
+        let isPlayable: Bool = page.live.shown.playable?.settled.contains(quiz.number) == true
+        let isShort: Bool = [result.predicted ?? "", result.actual].allSatisfy { prose.plain($0).count <= 12 }
+        return frame(
+            id: "result-\(quiz.number)", kind: "result",
+            marks: " data-question=\"\(quiz.number)\"\(if: isPlayable, " data-playable")",
+            """
+            <p class="dim asked">\(prose.plain(quiz.ask))</p>
+            <dl class="comparison\(if: isShort, " short")">\(predicted)<div><dt>What happened</dt><dd>\(prose.inline(result.actual))</dd></div></dl>
+            \(result.explanations.map { prose.blocks($0) })
+            \(if: hasLostPoints, "<p class=\"dim\">\(points)</p>")
+            """)
+    }
+
+    /// The index of the card that a prediction's result follows.
+    private func experimentCard(of quiz: QuizPlan) -> Int {
+        let own: Int =
+            cards.firstIndex { if case .question(let other) = $0.action { other.number == quiz.number } else { false } }
+            ?? 0
+        guard let line = step.experimentLine(of: quiz) else {
+            return cards[own...].firstIndex(where: \.isHandsOn) ?? own
+        }
+        return cards.firstIndex { card in
+            if case .lines(let commands) = card.action { commands.contains { $0.number == line } } else { false }
+        } ?? own
+    }
+
+    /// The script fills the two empty elements.
+    private func frame(id: String, kind: String, marks: Markup, _ content: Markup) -> Markup {
+        """
+        <div class="step-card" id="\(id)" data-kind="\(kind)"\(marks)><div class="card-fold" data-keep></div>
+          <div class="card-body">\(content)</div><div class="card-actions" data-keep></div></div>
+        """
+    }
+}

@@ -1,0 +1,99 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabViews
+
+/// A step's controls, the button that tries them, and their counterparts in real software.
+struct ControlsForm {
+    private let page: LabPage
+    private let block: ControlsBlock
+    private let isCurrent: Bool
+    private let settings: TrySettings
+
+    private static let fieldPrefix: String = "control-"
+
+    init(page: LabPage, block: ControlsBlock, isCurrent: Bool) {
+        self.page = page
+        self.block = block
+        self.isCurrent = isCurrent
+        settings = (isCurrent ? page.live.shown.session.settings : nil) ?? TrySettings(defaultsOf: block)
+    }
+
+    /// The session validates the values. A switch that is on sends two values, and the first one wins.
+    static func input(from fields: FormFields) -> Input {
+        var seen: Set<String> = []
+        let own = fields.pairs.filter { $0.name.hasPrefix(fieldPrefix) && seen.insert($0.name).inserted }
+        return .runTry(own.map { "\($0.name.dropFirst(fieldPrefix.count))=\($0.value)" }.joined(separator: " "))
+    }
+
+    func markup() -> Markup {
+        let fields: [Markup] = zip(block.controls, settings.chosen).map { field($0, value: $1.value) }
+        return page.form(
+            """
+            <fieldset id="controls" aria-label="Controls" data-settings="\(settings.input.line())"\(if: !isCurrent, " disabled")>
+              \(fields)
+              <div class="try"><button name="do" value="try" class="main">\(page.replaced(block.button))</button>
+                <span class="dim">Each try starts from the same state.</span></div>
+              \(counterparts)
+            </fieldset>
+            """)
+    }
+
+    private func field(_ control: Control, value: String) -> Markup {
+        let (name, label): (String, String) = (Self.fieldPrefix + control.name, page.replaced(control.label))
+        switch control.kind {
+        case .choice:
+            let options: [Markup] = control.options.map { option -> Markup in
+                """
+                <label><input type="radio" name="\(name)" value="\(option.value)"\(if: option.value == value, " checked")>
+                  \(page.replaced(option.label))</label>
+                """
+            }
+            return """
+                <div class="choice" role="radiogroup" aria-labelledby="\(name)"><span id="\(name)">\(label)</span>
+                  <div>\(options)</div></div>
+                """
+        case .slider(let range, let step):
+            let limits: Markup = """
+                min="\(range.lowerBound)" max="\(range.upperBound)" step="\(step)" value="\(value)" aria-labelledby="\(name)"
+                """
+            // Without a script a slider cannot show its value, so a number field takes its place.
+            return """
+                <div class="slider"><span id="\(name)">\(label)</span>
+                  <input type="range" \(limits)><input type="number" name="\(name)" \(limits) required>
+                  <b><span class="shown-value">\(value)</span> \(control.unit.count > 3 ? "" : control.unit)</b></div>
+                """
+        case .toggle:
+            return """
+                <label class="switch"><span>\(label)</span>
+                  <input type="checkbox" role="switch" name="\(name)" value="true"\(if: value == "true", " checked")></label>
+                <input type="hidden" name="\(name)" value="false">
+                """
+        }
+    }
+
+    /// The counterparts in real software. Those of unselected options are hidden until tries.js shows them.
+    private var counterparts: Markup? {
+        var names: [String] = []
+        var codes: [String: [Markup]] = [:]
+        func add(_ real: Control.Counterpart, _ marks: Markup) {
+            if codes[real.software] == nil { names.append(real.software) }
+            let text: String = page.replaced(real.text)
+            let code: Markup = "<code data-text=\"\(text)\"\(marks)>\(settings.inserted(into: text))</code>"
+            codes[real.software, default: []].append(code)
+        }
+        for (control, chosen) in zip(block.controls, settings.chosen) {
+            for real in control.counterparts { add(real, "") }
+            for option in control.options {
+                for real in option.counterparts {
+                    add(real, " data-for=\"\(control.name)=\(option.value)\"\(if: option != chosen, " hidden")")
+                }
+            }
+        }
+        let rows: [Markup] = names.map { name -> Markup in
+            let texts: [Markup] = codes[name] ?? []
+            return "<div><dt>In \(name)</dt><dd translate=\"no\">\(texts)</dd></div>"
+        }
+        return rows.isEmpty ? nil : "<dl class=\"real\">\(rows)</dl>"
+    }
+}

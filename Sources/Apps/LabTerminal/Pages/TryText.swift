@@ -1,0 +1,42 @@
+import LabEngine
+import LabFormat
+import LabViews
+import Wording
+
+/// A step's controls and the learner's tries, as lines.
+struct TryText {
+    let plan: LabPlan
+    let surface: Surface
+
+    func controls(_ block: ControlsBlock, canRun: Bool) -> [String] {
+        var lines: [String] = [surface.paint("Controls:", .bold)]
+        for control in block.controls {
+            let unit: String = control.unit.isEmpty ? "" : " \(control.unit)"
+            lines += wrapped("\(control.name) (\(control.label)): \(control.validValues)\(unit)")
+        }
+        guard canRun else { return lines }
+        lines.append("Each try starts from the same state. For example:")
+        return lines + ["  " + surface.paint(TrySettings(defaultsOf: block).input.line(), .cyan)]
+    }
+
+    /// The real counterparts of the latest try's settings, then all tries.
+    func results(_ results: [TryResult], latest: TryResult) -> [String] {
+        var lines: [String] = []
+        for (control, option) in zip(latest.settings.controls, latest.settings.chosen) {
+            for real in control.counterparts + option.counterparts {
+                lines += wrapped("In \(real.software): \(latest.settings.inserted(into: real.text))", first: "")
+            }
+        }
+        lines.append(surface.paint("Your tries:", .bold))
+        for result in results {
+            let mark: String = result.number == latest.number ? " (current)" : ""
+            lines += wrapped("\(result.number). \(result.settings.input.line())\(mark)")
+            for case let quantity? in result.quantities { lines += wrapped(quantity.sentence, first: "     ") }
+        }
+        return lines
+    }
+
+    private func wrapped(_ text: String, first: String = "  ") -> [String] {
+        TextWrapping.wrap(TerminalText.clean(plan.replaced(text)), width: surface.width, first: first, rest: "     ")
+    }
+}

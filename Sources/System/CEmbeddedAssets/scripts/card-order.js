@@ -1,0 +1,52 @@
+// Decides which card of a step is the current one. The server says which actions are done,
+// and the browser remembers the cards that the learner has left by a button.
+
+const isDone = (card) => 'done' in card.dataset
+const isRequired = (card) => ['task', 'question'].includes(card.dataset.kind)
+export const isResult = (card) => card.dataset.kind === 'result'
+
+export class CardOrder {
+  #key
+  #step
+  #left = new Set()
+
+  // Only the last step of each lab is stored.
+  constructor(lab, step) {
+    this.#key = `cards ${lab}`
+    this.#step = step
+    try {
+      const stored = JSON.parse(localStorage.getItem(this.#key))
+      if (stored?.step === step) this.#left = new Set(stored.left)
+    } catch {
+      // Storage is disabled.
+    }
+  }
+
+  hasLeft(card) { return this.#left.has(card.id) }
+
+  // A required card that the learner has skipped is not finished.
+  isFinished(card) { return isDone(card) || ['read', 'result'].includes(card.dataset.kind) }
+
+  leave(cards) {
+    if (cards.every((card) => this.hasLeft(card))) return
+    for (const card of cards) this.#left.add(card.id)
+    try {
+      localStorage.setItem(this.#key, JSON.stringify({ step: this.#step, left: [...this.#left] }))
+    } catch {
+      // Storage is disabled or full.
+    }
+  }
+
+  // The first card that still needs the learner, apart from results. Undefined if there is none.
+  firstOpen(all) {
+    const cards = all.filter((card) => !isResult(card))
+    const isOpen = (card) => !isDone(card) && !this.hasLeft(card)
+    const blocking = cards.findIndex((card) => isRequired(card) && isOpen(card))
+    const reachable = blocking < 0 ? cards : cards.slice(0, blocking + 1)
+    // A learner who types ahead is past the cards before that action. Answers say nothing about that.
+    const reached = Math.max(0, reachable.findLastIndex((card) =>
+      'started' in card.dataset || card.dataset.kind === 'task' && isDone(card)))
+    this.leave(cards.slice(0, reached).filter((card) => card.dataset.kind === 'read'))
+    return reachable.slice(reached).find(isOpen) ?? cards.find((card) => isRequired(card) && !isDone(card))
+  }
+}

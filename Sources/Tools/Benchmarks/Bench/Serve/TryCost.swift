@@ -1,0 +1,98 @@
+import Foundation
+import LabEngine
+import LabFormat
+import LabLibrary
+import SystemIO
+
+/// What a try costs the server, in every bundled step that has controls.
+struct TryCost {
+    private static let triesPerStep: Int = 8
+
+    /// The positions of the measured inputs among a learner's lines.
+    private struct Measured {
+        let typed: Int
+        let firstTry: Int
+        let lastTry: Int
+    }
+
+    private var typedSeconds: Double = 0
+    private var trySeconds: Double = 0
+    private var firstFrameSeconds: [Double] = []
+
+    init(program: URL, store: BenchStore) throws {
+        let server = try ServeProcess(program: program, store: store)
+        defer { server.stop() }
+        var measured: [String: [Measured]] = [:]
+        let learners = try BenchLearner.join(LabsFolder.bundled.ids().count, at: server) { session in
+            let script = try Self.script(session)
+            measured[session.plan.lab.id] = script.measured
+            return script.lines
+        }
+        for learner in learners {
+            guard let steps = measured[learner.lab], let last = steps.last else { continue }
+            let client = try learner.client(of: server)
+            for (number, line) in learner.lines[...last.lastTry].enumerated() {
+                let start = server.processes.cpuSeconds
+                let answer = try client.type(line, on: learner.path, version: number)
+                let cpu = server.processes.cpuSeconds - start
+                if steps.contains(where: { $0.typed == number }) { typedSeconds += cpu }
+                if steps.contains(where: { $0.lastTry == number }) { trySeconds += cpu }
+                if steps.contains(where: { $0.firstTry == number }) {
+                    firstFrameSeconds.append(answer.seconds + (try client.get("\(learner.path)/film").seconds))
+                }
+            }
+        }
+        firstFrameSeconds.sort()
+    }
+
+    var results: [BenchResult] {
+        let steps = "\(firstFrameSeconds.count) steps with controls"
+        return [
+            BenchResult(
+                name: "serve-try-ratio", value: trySeconds / typedSeconds, unit: "x", better: .lower, wanted: 1.2,
+                conditions:
+                    "CPU time of try \(Self.triesPerStep), divided by that of its commands typed as one input; sum of \(steps)"
+            ),
+            .time(
+                "serve-try-frame", seconds: firstFrameSeconds[firstFrameSeconds.count * 9 / 10], wanted: 0.3,
+                conditions: Conditions.with(
+                    "from the first try's request to the end of its playback's download; p90 of \(steps), "
+                        + "p50 \(BenchTable.figure(firstFrameSeconds[firstFrameSeconds.count / 2])) s")),
+        ]
+    }
+
+    /// Solves the lab. In a step with controls, it first types the commands of a try, and then runs the tries.
+    private static func script(_ start: Session) throws -> (lines: [String], measured: [Measured]) {
+        var session = start
+        var measured: [Measured] = []
+        @discardableResult
+        func play(_ input: Input) -> Int {
+            _ = session.handle(input)
+            return session.journal.lines.count - 1
+        }
+        func restartAtControls() {
+            play(.restart)
+            for node in session.step.nodes {
+                if case .controls = node { return }
+                guard case .shell(let shell) = node else { continue }
+                for command in shell.commands { play(.runShown(command.number)) }
+            }
+        }
+        for step in start.plan.steps {
+            if step.controls != nil {
+                restartAtControls()
+                var copy = session
+                guard case .echo(let source)? = copy.handle(.runTry("")).first else {
+                    throw PlainError("The controls in step \(step.number) of \(start.plan.lab.id) do not run.")
+                }
+                let typed = play(.command(source))
+                restartAtControls()
+                let tries = (0..<triesPerStep).map { _ in play(.runTry("")) }
+                measured.append(Measured(typed: typed, firstTry: tries[0], lastTry: tries[triesPerStep - 1]))
+                play(.restart)
+            }
+            for input in [Input.solution(run: true), .check, .next] { play(input) }
+        }
+        return (session.journal.lines.map { $0.input.line() }, measured)
+    }
+}

@@ -1,0 +1,188 @@
+"""A step is shown one card at a time, and its predictions are settled by the experiment."""
+
+import pytest
+from support.browser import LEARNER
+
+from .samples import serve, write_lab
+
+LAB = """---
+title: The shop
+difficulty: beginner
+minutes: 5
+modes: [lab, demo]
+sandbox: { shards: 2 }
+scene: shards
+---
+
+Welcome to the shop.
+
+## Fill it
+
+```step
+minutes: 5
+```
+
+It sells tea.
+
+---
+
+Add the first item.
+
+```shell
+db.items.insertOne({ _id: "tea" })
+```
+
+```quiz points=0
+ask: How many items will there be?
+predict: true
+answer: db.items.countDocuments()
+when: db.items.countDocuments() > 1
+explain: The delivery had {{= db.items.countDocuments() - 1}} items.
+```
+
+Watch the delivery.
+
+```shell
+for (const n of [1, 2]) { wait("10s"); db.items.insertOne({ n }); wait("2s") }
+```
+
+```check points=2 "The delivery is in"
+db.items.countDocuments() == 3   // There must be three items.
+```
+
+```quantity
+value: db.items.countDocuments()
+label: items
+atLeast: 3
+```
+
+```quiz points=2
+ask: What does it sell?
+text: tea
+```
+
+```hint
+Run the lines.
+```
+
+```shell wrong "nothing" fails="The delivery is in"
+db.items.insertOne({})
+```
+"""
+
+
+@pytest.fixture
+def start(program, browser):
+    file = write_lab(program.folder, LAB)
+    file.with_name("long.md").write_text(
+        LAB.replace("Welcome to the shop.", "Welcome. " * 400)
+    )
+    with serve(program, "--labs", program.folder / "labs") as site:
+
+        def start(lab="first", **options):
+            person = browser.person(
+                site.address, LEARNER, width=1366, height=650, cards=True, **options
+            )
+            person.open(f"/labs/shop/{lab}")
+            return person
+
+        yield start
+        assert not [fault for person in browser.people for fault in person.faults]
+
+
+def predict(person, value):
+    person.type("db.items.insertOne({_id:'tea'});")
+    person.page.locator("#value-1").fill(value)
+    person.press("Answer question 1")
+
+
+def test_the_right_card(start):
+    """After Continue, a reload, a typed command and Undo."""
+    person = start(reduced_motion="reduce")
+    assert "Welcome" in person.card.inner_text() and "It sells tea" not in person.text
+    person.press("Continue")
+    person.page.reload()
+    assert "It sells tea" in person.card.inner_text()
+    person.type("db.items.insertOne({_id:'tea'});")
+    assert "How many items" in person.card.inner_text()
+    person.press("Undo")
+    assert "Add the first item" in person.card.inner_text()
+    person.press("Welcome to the shop.")
+    assert person.page.locator("#card-1 .prose").is_visible()
+
+    person.type("db.items.insertMany([{}, {}, {}])")
+    assert (
+        "What happened" in person.card.inner_text()
+        and "You predicted" not in person.text
+    )
+    person.press("Continue")
+    assert "What does it sell?" in person.card.inner_text()
+    assert (
+        "1 question left" in person.status
+        and "sell" not in person.page.locator("#task-list").inner_text()
+    )
+    person.press("Show all")
+    assert person.button("Run line 2").is_visible()
+
+
+def test_the_playback_pauses_at_the_deciding_event(start, screenshot):
+    person = start()
+    predict(person, "60")
+    person.press("Run line 2")
+    task = person.page.locator("#task-check-1")
+    person.page.wait_for_selector("#sandbox[data-state=paused]")
+    assert person.card.locator("dd").all_inner_texts() == ["60", "3"]
+    assert "The delivery had 2 items" in person.card.inner_text()
+    assert "2 items" in task.inner_text() and task.get_by_label("To do").count()
+    screenshot(person, "prediction")
+
+    person.page.get_by_role("slider", name="Time").press("Home")
+    assert "1 item" in task.inner_text()
+    person.page.get_by_role("slider", name="Time").press("End")
+    assert "3 items" in task.inner_text() and task.get_by_label("Done").count()
+    person.press("Continue")
+    person.type(":answer tea")
+    person.press("Check")
+    assert "4 of 4 points" in person.text and "Your prediction: 60" in person.text
+
+
+def test_tasks_follow_a_copy(start):
+    person = start()
+    person.press("Try on a copy")
+    person.type("db.items.insertMany([{}, {}])")
+    assert "2 items" in person.page.locator("#task-check-1").inner_text()
+    person.press("Back to your sandbox")
+    assert "0 items" in person.page.locator("#task-check-1").inner_text()
+
+
+def test_a_long_card_keeps_its_button_in_view(start):
+    person = start("long", reduced_motion="reduce")
+    assert not person.sees(person.card) and person.sees(person.button("Continue"))
+
+
+def test_the_demo_turns_the_cards(start):
+    person = start("first?mode=demo", reduced_motion="reduce")
+    seen = []
+    while person.button("Continue").count() and len(seen) < 20:
+        seen += person.card.all_inner_texts() or [""]
+        person.button("Continue").press("Enter")
+        person.wait()
+    for text in (
+        "Welcome",
+        "It sells tea",
+        "Add the first",
+        "Watch the",
+        "What happened",
+        "What does it sell",
+    ):
+        assert text in "".join(seen)
+
+
+def test_without_scripts(start):
+    person = start(java_script_enabled=False)
+    predict(person, "<b>")
+    assert "No points were deducted" in person.text
+    person.type(":answer 1 3")
+    assert "What does it sell?" in person.text and "What happened" not in person.text
+    person.press("Run line 2")
+    assert person.page.locator(".comparison dd").all_inner_texts() == ["3", "3"]
