@@ -40,7 +40,11 @@ struct ShardLab: ParsableCommand {
     static func main() {
         Console.reserveClosedDescriptors()
         Console.ignoreClosedPipes()
-        Foundation.exit(status(of: Passwords.removeFromArguments()).rawValue)
+        let status = status(of: Passwords.removeFromArguments())
+        // `exit` would run the libraries' exit handlers. OpenSSL's frees memory that a background thread may still be
+        // using, for example to reconnect to PostgreSQL.
+        fflush(nil)
+        _exit(status.rawValue)
     }
 
     private static func status(of arguments: [String]) -> ExitStatus {
