@@ -63,7 +63,7 @@ package struct LabsFolder: Sendable {
     package static let bundled = LabsFolder(bundled: "labs/")
 
     /// The editions of bundled labs from earlier releases, by version, the latest first.
-    static let released: [(version: String, labs: LabsFolder)] = {
+    package static let released: [(version: String, labs: LabsFolder)] = {
         let versions = Set(
             BundledFiles.paths.filter { $0.hasPrefix("released/") }.map { String($0.split(separator: "/")[1]) })
         return versions.sorted { $0.compare($1, options: .numeric) == .orderedDescending }.map { version in

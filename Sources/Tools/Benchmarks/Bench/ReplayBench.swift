@@ -27,9 +27,10 @@ extension Benchmark {
     }
 
     /// Plays each step's first solution, as a learner would type it.
-    static func solve(_ session: inout Session) throws {
+    static func solve(_ session: inout Session, inputs: Int = .max) throws {
         for _ in session.plan.steps {
             for move in session.demonstration {
+                guard session.journal.lines.count < inputs else { return }
                 if let input = session.input(for: move) { _ = session.handle(input) }
             }
             _ = session.handle(.check)

@@ -15,7 +15,7 @@ struct BenchLearner: Sendable {
     /// Joins `count` learners. `lines` gets each learner's own session, since drawn values differ between learners.
     static func join(_ count: Int, at server: ServeProcess, lines: (Session) throws -> [String]) throws -> [Self] {
         let editions = try LabsFolder.bundled.ids().prefix(count).map {
-            try PlayableLab.edition(LabsFolder.bundled.texts(ofLab: $0))
+            try PlayableLab.edition((try? server.releasedLabs?.texts(ofLab: $0)) ?? LabsFolder.bundled.texts(ofLab: $0))
         }
         let client = try ServeClient(port: server.port)
         return try (0..<count).map { number in
@@ -28,9 +28,11 @@ struct BenchLearner: Sendable {
         }
     }
 
-    static func solution(_ session: Session) throws -> [String] {
+    static func solution(_ session: Session) throws -> [String] { try solution(session, inputs: .max) }
+
+    static func solution(_ session: Session, inputs: Int) throws -> [String] {
         var session = session
-        try Benchmark.solve(&session)
+        try Benchmark.solve(&session, inputs: inputs)
         return session.journal.lines.map { $0.input.line() }
     }
 

@@ -30,6 +30,8 @@ struct BenchStore: Sendable {
 
     var kind: String { schema == nil ? "SQLite" : "PostgreSQL" }
 
+    var location: StoreLocation { schema.map { .postgres($0.url) } ?? .folder(folder.path) }
+
     func open() throws -> ProgressStore {
         try schema.map { try ProgressStore(postgres: $0.url) } ?? ProgressStore(folder: folder)
     }

@@ -7,7 +7,11 @@ import SystemIO
 struct Lesson {
     /// The sorted latencies of the successful requests, and the number of failures.
     struct Outcome: Sendable {
+        /// Pages and inputs.
         var times: [Double] = []
+        /// Pages, and inputs without a playback.
+        var shortTimes: [Double] = []
+        var playbackTimes: [Double] = []
         var failures = 0
         var learners = 0
 
@@ -16,6 +20,8 @@ struct Lesson {
 
     static let ordinaryInputs = "inserts, queries, short waits and checks"
     static let secondsBetweenRequests = 2.0
+    /// No learner gets to send more inputs.
+    static let maxInputs = 11
     private static let seconds = 30.0
     private static let secondsBetweenUpdates = 1.0
 
@@ -54,6 +60,8 @@ struct Lesson {
                 let own = work(learner, client, firstRequest: number, from: start + .seconds(delay))
                 total.withLock { total in
                     total.times += own.times
+                    total.shortTimes += own.shortTimes
+                    total.playbackTimes += own.playbackTimes
                     total.failures += own.failures
                 }
                 group.leave()
@@ -64,7 +72,11 @@ struct Lesson {
             guard let instructor, (try? instructor.page(ServeProcess.dashboard)) == nil else { continue }
             total.withLock { $0.failures += 1 }
         }
-        return total.withLock { Outcome(times: $0.times.sorted(), failures: $0.failures, learners: learners.count) }
+        return total.withLock {
+            Outcome(
+                times: $0.times.sorted(), shortTimes: $0.shortTimes.sorted(), playbackTimes: $0.playbackTimes.sorted(),
+                failures: $0.failures, learners: learners.count)
+        }
     }
 
     /// Seven in ten requests are inputs. Requests follow a fixed schedule, so a slow server does not get less load.
@@ -76,6 +88,7 @@ struct Lesson {
         for (number, offset) in zip(firstRequest..., stride(from: 0, to: seconds, by: secondsBetweenRequests)) {
             Thread.sleep(forTimeInterval: max((start + .seconds(offset) - ContinuousClock.now) / .seconds(1), 0))
             let answer: ServeClient.Answer?
+            var playbacks: [ServeClient.Answer]? = []
             switch number % 10 {
             case 0: answer = try? client.page(learner.path)
             case 5: answer = try? client.page("/")
@@ -83,13 +96,16 @@ struct Lesson {
             default:
                 let line = inputs < learner.lines.count ? learner.lines[inputs] : "sh.status()"
                 answer = try? client.type(line, on: learner.path, version: inputs)
+                playbacks = answer.flatMap { try? client.playbacks(after: $0, on: learner.path) }
                 inputs += 1
             }
-            guard let answer else {
+            guard let answer, let playbacks else {
                 outcome.failures += 1
                 break
             }
             outcome.times.append(answer.seconds)
+            if playbacks.isEmpty { outcome.shortTimes.append(answer.seconds) }
+            outcome.playbackTimes += playbacks.map(\.seconds)
         }
         return outcome
     }

@@ -3,11 +3,11 @@ import LabLibrary
 
 /// The parts of the benchmark `serve`.
 package enum ServePart: String, CaseIterable, Sendable {
-    case lesson, solving, pages, costs, noisy, tries
+    case lesson, solving, pages, costs, noisy, tries, capacity
     case stores, moving, campus, database
 
-    /// These take about ten minutes.
-    package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs, .noisy, .tries]
+    /// These take about fifteen minutes.
+    package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs, .noisy, .tries, .capacity]
     package static let withDatabase: [ServePart] = [.stores, .moving, .campus, .database]
 
     package var needsDatabase: Bool { self == .stores || self == .database }
@@ -39,22 +39,48 @@ extension Benchmark {
             }
         case .solving:
             try BenchStore.with { store in
-                let lesson = try Lesson(setup, store: store, lines: BenchLearner.solution)
+                let lesson = try Lesson(setup, store: store) { try BenchLearner.solution($0, inputs: Lesson.maxInputs) }
+                var short = lesson.outcome
+                short.times = short.shortTimes
                 return [
                     .p90(
                         "serve-solving", lesson.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
+                    .p90(
+                        "serve-solving-short", short, of: "the inputs of serve-solving that have no playback",
+                        wanted: nil),
                     .replay("serve-solved", try lesson.returnTimes(), wanted: 0.05),
                 ]
             }
         case .pages: try classPages(of: setup.program)
         case .costs: try costs(setup)
         case .noisy: try noise(setup)
+        case .capacity: [try capacity(setup)]
         case .tries: try BenchStore.with { try TryCost(program: setup.program, store: $0).results }
         case .stores: try setup.comparedStores()
         case .moving: try setup.movedAttempts()
         case .campus: try setup.campusPages()
         case .database: try setup.databaseShare()
         }
+    }
+
+    /// Bisects the size of the class, on a logarithmic scale.
+    private static func capacity(_ setup: ServeSetup) throws -> BenchResult {
+        var (low, high, served) = (50.0, 1_600.0, 0)
+        for _ in 1...5 {
+            let size = (low * high).squareRoot()
+            let outcome = try BenchStore.with {
+                try Lesson(setup, store: $0, size: Int(size), lines: BenchLearner.ordinary).outcome
+            }
+            if outcome.failures == 0, outcome.percentile(90) <= 0.05 {
+                (low, served) = (size, outcome.learners)
+            } else {
+                high = size
+            }
+        }
+        return BenchResult(
+            name: "serve-capacity", value: Double(served), unit: "learners", better: .higher, wanted: 500,
+            conditions:
+                "the largest class from 55 to 1,435 learners for which serve-p90 is at most 0.05 s, to within 11 %")
     }
 
     /// The class is small enough not to saturate the server by itself.
@@ -104,7 +130,7 @@ extension Benchmark {
         // Few enough that a server evicts none of them.
         let few = try memory(attempts: 40 * labs)
         let many = try memory(attempts: 5_000)
-        let sizes = try BenchStore.with { try ServeCost.compressedBytes(program: program, store: $0) }
+        let sizes = try BenchStore.with { try ServeCost.solutions(program: program, store: $0) }
         return [
             .size(
                 "serve-page", bytes: sizes.page, wanted: 80_000,
@@ -113,6 +139,10 @@ extension Benchmark {
                 "serve-playback", bytes: sizes.playback, wanted: 300_000,
                 conditions: "the largest playback in the solutions of all labs, compressed"),
             .time("serve-cpu", seconds: cpu.serverSeconds, wanted: 0.002, conditions: Conditions.with(cpu.conditions)),
+            .time(
+                "serve-solutions-cpu", seconds: sizes.cpuSeconds, wanted: nil,
+                conditions: Conditions.with(
+                    "CPU time of the server and its workers for the solutions of \(labs) labs with their playbacks")),
             .size(
                 "serve-attempt", bytes: few.bytesPerAttempt, wanted: 600_000,
                 conditions:
@@ -131,12 +161,14 @@ extension BenchResult {
         _ name: String, _ work: Lesson.Outcome, of inputs: String, wanted: Double?
     ) -> BenchResult {
         let percentile = work.percentile
+        let playback = work.playbackTimes.dropFirst(work.playbackTimes.count * 9 / 10).first ?? 0
         return .time(
             name, seconds: percentile(90), wanted: wanted,
             conditions: Conditions.with(
                 "\(work.learners) learners with a request every two seconds each, \(work.times.count) in all: "
                     + "pages, and \(inputs); the dashboard is open; "
                     + "p50 \(BenchTable.figure(percentile(50))) s, p99 \(BenchTable.figure(percentile(99))) s, "
+                    + "and \(work.playbackTimes.count) playbacks with a p90 of \(BenchTable.figure(playback)) s; "
                     + "\(work.failures) failures; server and clients on this machine"))
     }
 

@@ -13,6 +13,8 @@ final class ServeClient {
     private let port: Int
     private let descriptor: Int32
     private var cookie = ""
+    /// The parts of the last reply to an input, which the next one may leave out.
+    private var parts = "-"
     private var rest: [UInt8] = []
     /// Whether to ask for gzip, as browsers do. Bodies then stay compressed.
     var acceptsGzip = false
@@ -49,7 +51,10 @@ final class ServeClient {
         return String(cookie.1)
     }
 
-    func signIn(_ token: String) { cookie = "shardlab-\(port)=\(token)" }
+    func signIn(_ token: String) {
+        cookie = "shardlab-\(port)=\(token)"
+        parts = "-"
+    }
 
     func get(_ path: String) throws -> Answer { try send("GET \(path)", "") }
 
@@ -80,6 +85,7 @@ final class ServeClient {
     private func send(_ request: String, _ body: String) throws -> Answer {
         let text =
             "\(request) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\nX-Fetched: 1\r\nCookie: \(cookie)\r\n"
+            + (body.isEmpty ? "" : "X-Parts: \(parts)\r\n")
             + (acceptsGzip ? "Accept-Encoding: gzip\r\n" : "")
             + "Content-Length: \(body.utf8.count)\r\n\r\n\(body)"
         let start = ContinuousClock.now
@@ -90,7 +96,8 @@ final class ServeClient {
             sent.removeFirst(count)
         }
         let head = try readHead()
-        let length = Self.contentLength(in: head)
+        let length = Self.field("content-length: ", in: head).flatMap { Int($0) } ?? 0
+        if !body.isEmpty { parts = Self.field("x-parts: ", in: head) ?? "-" }
         while rest.count < length { try readMore() }
         let seconds = (ContinuousClock.now - start) / .seconds(1)
         defer { rest.removeFirst(length) }
@@ -100,10 +107,9 @@ final class ServeClient {
     }
 
     /// Avoids a regular expression, which would take CPU time away from the server.
-    private static func contentLength(in head: String) -> Int {
-        let name = "content-length: "
+    private static func field(_ name: String, in head: String) -> String? {
         let lines = head.lowercased().utf8.split { $0 == UInt8(ascii: "\r") || $0 == UInt8(ascii: "\n") }
-        return lines.first { $0.starts(with: name.utf8) }.flatMap { Int(Substring($0.dropFirst(name.count))) } ?? 0
+        return lines.first { $0.starts(with: name.utf8) }.flatMap { String($0.dropFirst(name.count)) }
     }
 
     private func readHead() throws -> String {

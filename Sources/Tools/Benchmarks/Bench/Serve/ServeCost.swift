@@ -34,22 +34,25 @@ enum ServeCost {
                 + "including its page and its commit; mean of \(inputs) \(Lesson.ordinaryInputs) in all labs")
     }
 
-    /// The largest first page with its styles and scripts, and the largest playback in the solutions of all labs.
-    static func compressedBytes(program: URL, store: BenchStore) throws -> (page: Int, playback: Int) {
+    /// Solves all labs. Returns the compressed sizes of the largest first page with its styles and scripts and of the
+    /// largest playback, and the CPU time.
+    static func solutions(program: URL, store: BenchStore) throws -> (page: Int, playback: Int, cpuSeconds: Double) {
         let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
-        var (page, playback, files) = (0, 0, 0)
+        var (page, playback, files, cpuSeconds) = (0, 0, 0, 0.0)
         for learner in try BenchLearner.join(LabsFolder.bundled.ids().count, at: server, lines: BenchLearner.solution) {
             let (path, client) = (learner.path, try learner.client(of: server))
             if files == 0 { files = try compressedBytes(ofFilesIn: path, client) }
             client.acceptsGzip = true
             page = max(page, try client.get(path).body.count)
+            let start = server.processes.cpuSeconds
             for (number, line) in learner.lines.enumerated() {
-                try client.type(line, on: path, version: number)
-                if !line.hasPrefix(":") { playback = max(playback, try client.get("\(path)/film").body.count) }
+                let reply = try client.type(line, on: path, version: number)
+                for film in try client.playbacks(after: reply, on: path) { playback = max(playback, film.body.count) }
             }
+            cpuSeconds += server.processes.cpuSeconds - start
         }
-        return (page + files, playback)
+        return (page + files, playback, cpuSeconds)
     }
 
     /// The files that a page links to, and the modules that they import.

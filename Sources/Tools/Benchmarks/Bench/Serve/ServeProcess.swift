@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import LabLibrary
 import Storage
 import SystemIO
 
@@ -8,6 +9,8 @@ final class ServeProcess {
     let port: Int
     /// Nil for a version without classes.
     let labClass: LabClass?
+    /// The editions of an earlier version's labs, where they differ from the bundled ones.
+    let releasedLabs: LabsFolder?
     private let instructorLink: String?
     /// The server and its workers.
     let processes: ProcessTree
@@ -17,6 +20,8 @@ final class ServeProcess {
     static let dashboard = "/classes/1"
 
     init(program: URL, store: BenchStore) throws {
+        let version = try Self.version(of: program)
+        releasedLabs = LabsFolder.released.first { $0.version == version }?.labs
         let process = Process()
         process.executableURL = program
         // Start outside any folder of labs, so that it serves the bundled ones.
@@ -39,8 +44,17 @@ final class ServeProcess {
         }
         port = greeting.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { Int($0.1) } ?? 0
         instructorLink = greeting.firstMatch(of: /Instructor: \S+(\/me\/\S+)/).map { String($0.1) }
-        // Opening the file of an earlier version would migrate it.
-        labClass = instructorLink == nil ? nil : try ClassStore(store.open()).classes().first
+        labClass = instructorLink == nil ? nil : try ClassStore(ProgressStore(reading: store.location)).classes().first
+    }
+
+    private static func version(of program: URL) throws -> String {
+        let (process, output) = (Process(), Pipe())
+        process.executableURL = program
+        process.arguments = ["--version"]
+        process.standardOutput = output
+        guard (try? process.run()) != nil else { throw PlainError("Cannot run \(program.path).") }
+        defer { process.waitUntilExit() }
+        return String(decoding: output.fileHandleForReading.readDataToEndOfFile().dropLast(), as: UTF8.self)
     }
 
     func stop() { cleanup.run() }
