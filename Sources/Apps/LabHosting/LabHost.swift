@@ -37,7 +37,7 @@ package final class LabHost: Sendable {
 
     /// - Parameter whenStuck: called if a computation cannot be stopped, or a page exceeds the same CPU limit.
     package init(
-        store: ProgressStore, source: Source, addsLearners: Bool = true, inputs: FairPool = FairPool(),
+        store: ProgressStore, source: Source, addsLearners: Bool = true, inputs: FairPool = .forComputations(),
         memory: MemoryBudget = MemoryBudget(), whenStuck: @escaping @Sendable () -> Void = {}
     ) {
         self.store = store

@@ -46,7 +46,10 @@ extension HostedAttempt {
     func watch(_ pending: PendingInput) async {
         guard case .library = host.source else { return }
         var announced: (token: String, time: ContinuousClock.Instant)?
-        while (try? await Task.sleep(for: Self.pollInterval)) != nil {
+        var interval = Self.pollInterval
+        while (try? await Task.sleep(for: interval)) != nil {
+            // Hundreds of queued inputs would otherwise keep the store busy.
+            interval = isQueued ? Self.renewalInterval : Self.pollInterval
             // This comes first: a Stop that answers the announcement must not be mistaken for an earlier one.
             let head: WorkHead? = await host.pages.run(for: key.learner) { try? self.head(of: nil) }
             guard let head else { continue }

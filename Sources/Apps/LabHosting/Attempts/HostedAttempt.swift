@@ -32,6 +32,9 @@ package struct HostedAttempt: Sendable {
         return View(live: live, running: comparison.running(after: live))
     }
 
+    /// Whether the learner's input or playback is waiting for other learners' long inputs on this server.
+    package var isQueued: Bool { host.computations.isQueued(key.learner) }
+
     /// Nil if the cached attempt is missing or stale.
     private func viewWithoutLock() async throws(HostingError) -> View? {
         let (live, running) = slot.state.withLock { ($0.live, $0.running) }

@@ -1,3 +1,4 @@
+import Dispatch
 import Foundation
 import LabShell
 import Synchronization
@@ -54,7 +55,10 @@ struct ComputationRun: Sendable {
     let computation: Computation
     /// Only one such run is admitted at a time, and it is never postponed.
     var isExclusive = false
-    let stop = StopRequest()
+    let stop: StopRequest
+    /// The number of the scheduler's ticks during which it had a thread and was not paused.
+    var activeTicks = 0
+    private let resumed = DispatchSemaphore(value: 0)
     /// Nil until it has a thread.
     var start: Start?
     private(set) var interruption: Interruption?
@@ -63,6 +67,16 @@ struct ComputationRun: Sendable {
     init(_ computation: Computation, isExclusive: Bool = false) {
         self.computation = computation
         self.isExclusive = isExclusive
+        stop = StopRequest { [resumed] in resumed.wait() }
+    }
+
+    var isActive: Bool { start != nil && !stop.isPaused }
+    var isLong: Bool { activeTicks >= LongQueue.minTicks }
+
+    func setPaused(_ isPaused: Bool) {
+        guard stop.isPaused != isPaused else { return }
+        stop.isPaused = isPaused
+        if !isPaused { resumed.signal() }
     }
 
     /// The resources used so far; nil during the first 50 ms, within which most inputs finish.
@@ -85,6 +99,7 @@ struct ComputationRun: Sendable {
 
     mutating func interrupt(_ interruption: Interruption) {
         self.interruption = interruption
+        setPaused(false)
         if stop.make() { cpuSecondsWhenInterrupted = usage?.cpuSeconds ?? 0 }
     }
 }

@@ -18,8 +18,8 @@ final class Computations: Sendable {
     static let maxCPUMinutes = 5
     /// A single database command does not notice an interruption, but ends at the step limit well before this.
     static let maxSecondsToStop = 60
-    /// The interval between memory checks. An input can allocate about 50 MB in this time.
-    private static let tickMs = 25
+    /// The interval between scheduling decisions and memory checks. An input can allocate about 20 MB in this time.
+    private static let tickMs = 10
 
     private let pool: FairPool
     private let cache: AttemptCache
@@ -56,6 +56,14 @@ final class Computations: Sendable {
                 state.running[id]?.interrupt(.abandoned)
                 run.computation.fail(.stopped)
             }
+        }
+    }
+
+    /// Whether the owner has computations, and all of them are waiting for those of others.
+    func isQueued(_ owner: String) -> Bool {
+        state.withLock { state in
+            state.counts[owner] != nil
+                && !state.running.values.contains { $0.isActive && $0.computation.owner == owner }
         }
     }
 
@@ -98,13 +106,26 @@ final class Computations: Sendable {
             let count = state.counts[computation.owner, default: 1] - 1
             state.counts[computation.owner] = count > 0 ? count : nil
             if run.isExclusive { state.hasExclusive = false }
-            switch state.running.removeValue(forKey: id)?.interruption {
+            let ended = state.running.removeValue(forKey: id)
+            if ended?.isLong == true { pauseExcess(in: state) }
+            switch ended?.interruption {
             case nil: deliver()
             case .postponed: state.waiting.append(ComputationRun(computation, isExclusive: true))
             case .failed(let error): computation.fail(error)
             case .abandoned: break
             }
         }
+    }
+
+    private func pauseExcess(in state: State) {
+        var queue = LongQueue()
+        for (id, run) in state.running where run.isLong && run.interruption == nil {
+            if let start = run.start {
+                queue.entries.append(LongQueue.Entry(id: id, start: start.time, activeTicks: run.activeTicks))
+            }
+        }
+        let chosen = queue.chosen(slots: pool.width)
+        for entry in queue.entries { state.running[entry.id]?.setPaused(!chosen.contains(entry.id)) }
     }
 
     // MARK: Limits
@@ -137,16 +158,22 @@ final class Computations: Sendable {
         state.ticks += 1
         timer.asyncAfter(deadline: .now() + .milliseconds(Self.tickMs)) { [self, ticks = state.ticks] in
             // Trimming the heap and measuring threads are too slow for every tick.
-            let isThorough = ticks % 10 == 0
+            let isThorough = ticks % 25 == 0
             if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
-            self.state.withLock { if $0.running.isEmpty { $0.isTimerSet = false } else { setTimer(&$0) } }
+            self.state.withLock { state in
+                for index in state.running.values.indices where state.running.values[index].isActive {
+                    state.running.values[index].activeTicks += 1
+                }
+                pauseExcess(in: state)
+                if state.running.isEmpty { state.isTimerSet = false } else { setTimer(&state) }
+            }
         }
     }
 
     private func enforceCPULimits() {
         let isStuck = state.withLock { state in
-            for (id, run) in state.running where run.isInterruptible {
+            for (id, run) in state.running where run.isInterruptible && run.isActive {
                 guard let seconds = run.usage?.cpuSeconds, seconds >= Self.maxCPUMinutes * 60 else { continue }
                 state.running[id]?.interrupt(.failed(.timedOut))
             }

@@ -40,20 +40,33 @@ package final class FairPool: Sendable {
         /// Whether a check for long jobs is scheduled.
         var isTimerSet = false
 
-        var longJobs: Int { running.values.count(where: \.isLong) }
+        /// The running jobs that still have their slots, oldest first.
+        var slots: [Int] = []
+        /// The number of running jobs by owner.
+        var counts: [String: Int] = [:]
+
+        /// Returns whether the job was long.
+        mutating func remove(job number: Int) -> Bool {
+            guard let job = running.removeValue(forKey: number) else { return false }
+            counts[job.owner] = counts[job.owner].flatMap { $0 > 1 ? $0 - 1 : nil }
+            slots.removeAll { $0 == number }
+            return job.isLong
+        }
 
         func canStartJob(of owner: String) -> Bool {
-            let own: [Running] = owner.isEmpty ? [] : running.values.filter { $0.owner == owner }
-            return own.count < FairPool.maxPerOwner && own.allSatisfy(\.isLong)
+            guard !owner.isEmpty, let count = counts[owner] else { return true }
+            return count < FairPool.maxPerOwner && !slots.contains { running[$0]?.owner == owner }
         }
     }
 
-    /// Each long job has its own thread. Beyond this limit, long jobs keep their slots, and other jobs wait for them.
-    package static let maxLongJobs = 64
+    /// Long computations are paused while they wait for a core, so there can be many more of them than of other long jobs.
+    package static let maxLongComputations = 512
     package static let maxPerOwner = 4
     private static let idleSeconds = 10
 
-    private let width: Int
+    let width: Int
+    /// Each long job has its own thread. Beyond this limit, long jobs keep their slots, and other jobs wait for them.
+    private let maxLongJobs: Int
     private let timeSlice: Duration
     private let cpuLimit: CPULimit?
     private let state = Mutex(State())
@@ -61,11 +74,17 @@ package final class FairPool: Sendable {
 
     package init(
         width: Int = ProcessInfo.processInfo.activeProcessorCount, timeSlice: Duration = .milliseconds(100),
-        cpuLimit: CPULimit? = nil
+        maxLongJobs: Int = 64, cpuLimit: CPULimit? = nil
     ) {
+        self.maxLongJobs = maxLongJobs
         self.cpuLimit = cpuLimit
         self.width = max(width, 1)
         self.timeSlice = timeSlice
+    }
+
+    /// The pool for `Computations`.
+    package static func forComputations() -> FairPool {
+        FairPool(timeSlice: .milliseconds(10), maxLongJobs: maxLongComputations)
     }
 
     /// Runs `body` on one of the pool's threads when it is the owner's turn.
@@ -101,7 +120,7 @@ package final class FairPool: Sendable {
 
     /// The next job, if there is a slot for it.
     private func dequeue(_ state: inout State) -> Job? {
-        guard state.running.count - state.longJobs < width,
+        guard state.slots.count < width,
             let index = state.owners.firstIndex(where: { state.canStartJob(of: $0) })
         else { return nil }
         let owner = state.owners.remove(at: index)
@@ -112,6 +131,8 @@ package final class FairPool: Sendable {
             state.owners.append(owner)
         }
         state.running[job.number] = Running(owner: owner)
+        state.slots.append(job.number)
+        state.counts[owner, default: 0] += 1
         if !state.isTimerSet { setTimer(&state) }
         return job
     }
@@ -130,12 +151,12 @@ package final class FairPool: Sendable {
             // Taking the job releases its captured values before the thread goes idle.
             next.take()?.body()
             let wasLong = state.withLock { state in
-                if state.running.removeValue(forKey: number)?.isLong == true { return true }
+                if state.remove(job: number) { return true }
                 next = dequeue(&state)
                 if next == nil { state.idle.append(idle) }
                 return false
             }
-            if wasLong { return demoteLongJobs() }
+            if wasLong { return startWaitingJobs() }
             if next == nil { next = waitForJob(idle) }
         }
     }
@@ -178,16 +199,16 @@ package final class FairPool: Sendable {
     private func demoteLongJobs() {
         state.withLock { state in
             state.isTimerSet = false
-            var free = Self.maxLongJobs - state.longJobs
-            for (number, job) in state.running.sorted(by: { $0.key < $1.key }) where !job.isLong {
-                guard free > 0, ContinuousClock.now - job.since >= timeSlice else { continue }
-                free -= 1
+            while let number = state.slots.first, let job = state.running[number],
+                state.running.count - state.slots.count < maxLongJobs, ContinuousClock.now - job.since >= timeSlice
+            {
+                state.slots.removeFirst()
                 state.running[number]?.isLong = true
                 // The thread still exists: it takes this lock before it ends.
                 Self.lowerPriority(of: job.thread)
                 watchCPUTime(ofJob: number, since: nil)
             }
-            if state.running.values.contains(where: { !$0.isLong }) { setTimer(&state) }
+            if !state.slots.isEmpty { setTimer(&state) }
         }
         startWaitingJobs()
     }

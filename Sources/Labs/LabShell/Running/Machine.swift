@@ -86,7 +86,7 @@ struct Machine {
 
     mutating func step(_ count: Int = 1, at span: SourceSpan? = nil) throws(Interruption) {
         steps += count
-        if stop.isMade { throw .error(.limit("Stopped.", at: span, remedy: "")) }
+        if stop.poll() { throw .error(.limit("Stopped.", at: span, remedy: "")) }
         if steps > limits.steps { throw .error(stepLimitError(at: span)) }
     }
 

@@ -10,10 +10,25 @@ package final class StopRequest: Sendable {
     @TaskLocal package static var current = process
 
     private let requested = Atomic<Bool>(false)
+    private let paused = Atomic<Bool>(false)
+    private let waitForResume: @Sendable () -> Void
 
-    package init() {}
+    /// - Parameter waitForResume: Blocks the input's thread until `isPaused` may have changed.
+    package init(waitForResume: @escaping @Sendable () -> Void = {}) { self.waitForResume = waitForResume }
 
     package var isMade: Bool { requested.load(ordering: .relaxed) }
+
+    /// Holds the input at its next `poll`. Unlike a stop, this does not change its result.
+    package var isPaused: Bool {
+        get { paused.load(ordering: .relaxed) }
+        set { paused.store(newValue, ordering: .relaxed) }
+    }
+
+    /// Waits while the input is paused, and returns whether it must stop. Only the input's own thread calls this.
+    package func poll() -> Bool {
+        while isPaused, !isMade { waitForResume() }
+        return isMade
+    }
 
     /// Requests the stop. Returns false if it was already requested. Safe in a signal handler.
     package func make() -> Bool { !requested.exchange(true, ordering: .relaxed) }

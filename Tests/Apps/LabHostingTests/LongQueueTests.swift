@@ -1,0 +1,60 @@
+import Foundation
+import LabShell
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import LabHosting
+
+@Suite("More long computations than cores")
+struct LongQueueTests {
+    private final class Flag: Sendable {
+        let isSet = Atomic(false)
+    }
+
+    @Test("The oldest runs, and then those that have run the least, in order of arrival")
+    func order() {
+        let objects = (0..<5).map { _ in Flag() }
+        let (ids, now) = (objects.map { ObjectIdentifier($0) }, ContinuousClock.now)
+        let queue = LongQueue(
+            entries: [900, 500, 3, 2, 40].enumerated().map {
+                LongQueue.Entry(id: ids[$0], start: now + .seconds($0), activeTicks: $1)
+            })
+        #expect(queue.chosen(slots: 1) == [ids[0], ids[2]])
+        #expect(queue.chosen(slots: 4) == [ids[0], ids[2], ids[3], ids[4]])
+    }
+
+    @Test("A paused input waits at its next poll until it is stopped")
+    func pause() {
+        let waited = Flag()
+        let stop = StopRequest {
+            waited.isSet.store(true, ordering: .relaxed)
+            _ = StopRequest.current.make()
+        }
+        #expect(!stop.watch { stop.poll() })
+        stop.isPaused = true
+        #expect(stop.watch { stop.poll() })
+        #expect(waited.isSet.load(ordering: .relaxed) == true)
+    }
+
+    @Test("They queue, a short one is answered meanwhile, and all of them finish")
+    func overload() async throws {
+        let pool = FairPool(width: 2, timeSlice: .milliseconds(1), maxLongJobs: FairPool.maxLongComputations)
+        let computations = Computations(pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max)) {}
+        let (release, owners) = (Flag(), (1...70).map(String.init))
+        defer { release.isSet.store(true, ordering: .relaxed) }
+        let tasks = owners.map { owner in
+            Task.immediate {
+                await computations.run(.repeatable, for: owner) {
+                    while !StopRequest.current.poll(), !release.isSet.load(ordering: .relaxed) { usleep(10_000) }
+                    return Result<String, HostingError>.success(owner)
+                }
+            }
+        }
+        #expect(try await computations.run(.repeatable, for: "bob") { .success(2) }.get() == 2)
+        try await eventually("all but two to be queued") { owners.count(where: computations.isQueued) == 68 }
+        #expect(!computations.isQueued("bob"))
+        release.isSet.store(true, ordering: .relaxed)
+        for (owner, task) in zip(owners, tasks) { #expect(try await task.value.get() == owner) }
+    }
+}
