@@ -126,6 +126,9 @@ static const struct page_file files[] = {
     {"part-menus.js", JS, (text){
         #embed "scripts/part-menus.js" suffix(, 0)
     }},
+    {"partial.js", JS, (text){
+        #embed "scripts/partial.js" suffix(, 0)
+    }},
     {"personal-link.js", JS, (text){
         #embed "scripts/personal-link.js" suffix(, 0)
     }},
@@ -146,6 +149,9 @@ static const struct page_file files[] = {
     }},
     {"scene-layout.js", JS, (text){
         #embed "scripts/scene-layout.js" suffix(, 0)
+    }},
+    {"server-queue.js", JS, (text){
+        #embed "scripts/server-queue.js" suffix(, 0)
     }},
     {"shortcuts.js", JS, (text){
         #embed "scripts/shortcuts.js" suffix(, 0)

@@ -2,6 +2,8 @@
 import { addToHistory, putBack, saveDraft, setUnanswered, shownCommand } from './command-field.js'
 import { closeMenu } from './menu.js'
 import { show } from './page.js'
+import { completePage, partsHeader } from './partial.js'
+import { watchServerQueue } from './server-queue.js'
 import { fetchScenes } from './scene-layout.js'
 import { appendStatus, setStatus } from './status.js'
 
@@ -61,10 +63,11 @@ async function send({ action, data, typed }) {
     document.body.classList.add('running')
     if (queue.length === 1) setStatus('Running…')
   }, 700)
+  const stopWatching = watchServerQueue(action)
   const body = new URLSearchParams([...data, ['n', content.dataset.version]])
   try {
-    const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })
-    if (!show(await response.text())) return false
+    const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1', ...partsHeader() } })
+    if (!show(completePage(await response.text()))) return false
     // A reload must not return to an earlier step or fill the command field again.
     if (location.href !== action) history.replaceState(null, '', action)
     // On a phone the page scrolls.
@@ -75,6 +78,7 @@ async function send({ action, data, typed }) {
     return false
   } finally {
     clearTimeout(notice)
+    stopWatching()
     if (document.activeElement?.id === 'stop') field.focus({ preventScroll: true })
     document.body.classList.remove('running')
   }

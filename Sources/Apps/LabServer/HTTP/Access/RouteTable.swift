@@ -77,6 +77,7 @@ enum RouteTable {
             POST /labs/:topic/:name/help
             GET /labs/:topic/:name/images/:image
             GET /labs/:topic/:name/output
+            GET /labs/:topic/:name/queue
             GET /labs/:topic/:name/scene.svg
             GET /labs/:topic/:name/submission
             GET /sandbox
@@ -84,6 +85,7 @@ enum RouteTable {
             GET /sandbox/complete
             GET /sandbox/film
             GET /sandbox/output
+            GET /sandbox/queue
             """
         ),
         (

@@ -46,6 +46,9 @@ struct LabAction: Sendable {
         kind == .newEdition ? 0 : version?.inputs(continuedBy: live.pageVersion) ?? 0
     }
 
+    /// Whether the form's page showed the same attempt and sandbox as `live`.
+    func isContinued(by live: LiveAttempt) -> Bool { version?.inputs(continuedBy: live.pageVersion) != nil }
+
     func perform() async throws(HostingError) -> Outcome {
         switch kind {
         case .line: try await type(fields["line"] ?? "")

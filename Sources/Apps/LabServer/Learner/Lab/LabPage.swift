@@ -24,6 +24,8 @@ final class LabPage {
     var modes: [Mode]
     /// An input that is being computed; the page shows the state before it.
     var running: String?
+    /// Whether that input is waiting for those of other learners.
+    var isQueued = false
     /// An earlier step that is read again.
     var shownStep: Int?
     /// The sandbox after the author's solution.
@@ -44,6 +46,8 @@ final class LabPage {
     var images = PageImages()
     var sceneLayout: SceneLayout = .wide
     var driverPort: DriverPortStatus?
+    /// Nil if the whole page is sent.
+    var partialReply: PartialReply?
 
     private let path: String
     private let version: Int
@@ -71,22 +75,22 @@ final class LabPage {
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
             """
-            \(header(title))
+            \(part(header(title)))
             \(StatusLine(page: self).markup())
             <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(visitor.person.learner)"
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
-                \(help)
+                \(help.map(part))
                 \(text)
-                \(tasks)
+                \(part(tasks))
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(StageView(page: self).markup())
-                \(TryTable(page: self).markup())
+                \(part(TryTable(page: self).markup()))
                 \(shell)
               </div>
             </main>
-            \(places)
+            \(part(places))
             """)
     }
 
@@ -168,12 +172,15 @@ final class LabPage {
         }
         return """
             <form method="post" action="\(path)"\(class: style)>
-              <input type="hidden" name="n" value="\(version)">
+              <input type="hidden" name="n" value="\(partialReply == nil ? "\(version)" : PartialReply.version)">
               \(number.map { "<input type=\"hidden\" name=\"number\" value=\"\($0)\">" })
               \(content)
             </form>
             """
     }
+
+    /// Marks a part that a partial reply leaves out if it has not changed.
+    func part(_ markup: Markup) -> Markup { partialReply?.part(markup) ?? markup }
 
     /// A text of the lab with the learner's values for its variables.
     func replaced(_ text: String) -> String { live.session.plan.replaced(text) }

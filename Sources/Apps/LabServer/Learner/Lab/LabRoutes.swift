@@ -44,6 +44,7 @@ struct LabRoutes: Sendable {
         router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
         router.get("\(path)/film") { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
         router.get("\(path)/complete") { try await complete(visit($0, $1), line: $0.query["line"] ?? "") }
+        router.get("\(path)/queue") { Response.text(try visit($0, $1).attempt.isQueued ? StatusLine.queued : "") }
         router.get("\(path)/output") { try await output(visit($0, $1), number: $0.query.number("n")) }
     }
 
@@ -64,6 +65,7 @@ struct LabRoutes: Sendable {
             let still = try await still(of: view.live, visit, query: query)
             return await page(view.live, visit) { page in
                 page.running = view.running
+                page.isQueued = view.running != nil && visit.attempt.isQueued
                 page.shownStep = step
                 page.goal = goal
                 page.still = still
@@ -104,7 +106,9 @@ struct LabRoutes: Sendable {
             guard isFetched || !outcome.isRecorded else {
                 return .seeOther(visit.address.path() + action.fragment)
             }
+            let knownParts = action.isContinued(by: outcome.live) ? request.headers[PartialReply.header] : nil
             return await page(outcome.live, visit) { page in
+                page.partialReply = knownParts.map(PartialReply.init)
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
                 page.shownStep = outcome.exerciseAnswers?.number("step")
@@ -143,7 +147,7 @@ struct LabRoutes: Sendable {
         configure: @escaping @Sendable (LabPage) -> Void
     ) async -> Response {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
-        let markup = await host.pages.run(for: learner) {
+        return await host.pages.run(for: learner) {
             let labs = labs(of: visit)
             let catalogue: Catalogue = labs?.catalogue() ?? Catalogue()
             let page = LabPage(live: live, address: address, visitor: visit.visitor)
@@ -168,9 +172,10 @@ struct LabRoutes: Sendable {
             page.images = PageImages(
                 ofLab: address.lab, in: address.classID, from: images, packs: visit.attempt.key.packs)
             configure(page)
-            return page.markup()
+            var response = Response.page(page.markup(), status: status)
+            response.headers[PartialReply.header] = page.partialReply?.headerValue
+            return response
         }
-        return .page(markup, status: status)
     }
 
     /// Nil in a preview.

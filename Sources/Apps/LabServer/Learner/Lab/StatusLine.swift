@@ -10,6 +10,7 @@ import Wording
 struct StatusLine {
     let page: LabPage
 
+    static let queued = "The server is busy. Your input is queued and will run automatically."
     private static let maxLength = 160
 
     /// It is visible only if the rest of the page does not say the same.
@@ -21,6 +22,7 @@ struct StatusLine {
         if let review = page.review {
             return review.positionText + (review.input.map { ": " + Self.short($0.text) } ?? "")
         }
+        if page.isQueued { return Self.queued }
         if let running = page.running { return "Running: \(Self.short(running))" }
         if let problem = page.problem { return problem }
         if let reply = page.reply { return Self.short(reply.output.lines.first ?? "Done.") }

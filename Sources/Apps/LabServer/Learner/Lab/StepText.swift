@@ -45,9 +45,9 @@ struct StepText {
               \(if: number == 1, "\(author)")
               <div id="cards">\(cards(prose))</div>
               \(prose.footnotes)
-              \(help?.markup())
+              \(help.map { page.part($0.markup()) })
               \(if: showsCards, #"<div id="next-card" data-keep></div>"#)
-              <div class="extras" id="extras">\(extras(help))</div>
+              <div class="extras" id="extras">\(page.part(extras(help)))</div>
             </article>
             """
     }

@@ -25,7 +25,7 @@ struct CardList {
             results[experimentCard(of: quiz), default: []].append(card(result, of: quiz))
         }
         let all: [Markup] = cards.indices.flatMap { [card($0, contents[$0])] + results[$0, default: []] }
-        return "\(all)"
+        return "\(all.map(page.part))"
     }
 
     private func card(_ index: Int, _ content: Markup) -> Markup {

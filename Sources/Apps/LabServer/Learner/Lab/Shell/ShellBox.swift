@@ -18,7 +18,7 @@ struct ShellBox {
               <div id="log" role="log" aria-label="Shell" tabindex="0">
                 <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
               </div>
-              \(if: !page.isReadOnly, prompt)\(page.driverPort.map(driverPort))
+              \(if: !page.isReadOnly, page.part(prompt))\(page.driverPort.map(driverPort))
             </section>
             """
     }

@@ -20,17 +20,19 @@ struct StageView {
         let scene = frame?.scene ?? page.stage.scene
         let seconds = frame?.time ?? session.state.now.inSeconds
         let caption = page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption
+        let tools: Markup = "\(chooser)\(if: !page.isReadOnly, "\(goalLink)\(copyButton)")"
+        let menus: Markup = "\(page.isReadOnly ? [] : rendered.parts.map(menu))"
         return """
             <section id="sandbox" aria-label="\(label)">
               <div class="stage-bar">
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(caption)</p>
-                <div id="stage-tools">\(chooser)\(if: !page.isReadOnly, "\(goalLink)\(copyButton)")\(table(of: scene))</div>
+                <div id="stage-tools">\(page.part(tools))\(page.part(table(of: scene)))</div>
               </div>
-              <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(rendered.markup)</div>
-              <div id="part-menus">\(page.isReadOnly ? [] : rendered.parts.map(menu))</div>
-              <div class="stage-controls">\(PlayerView(page: page).markup())\(waitButtons)</div>
+              <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(page.part(rendered.markup))</div>
+              <div id="part-menus">\(page.part(menus))</div>
+              <div class="stage-controls">\(page.part(PlayerView(page: page).markup()))\(waitButtons.map(page.part))</div>
             </section>
             """
     }
