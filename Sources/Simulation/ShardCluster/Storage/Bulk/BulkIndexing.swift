@@ -57,6 +57,10 @@ struct BulkIndexing: Sendable {
     func first(atLeast bound: IndexKey) -> Int64 {
         var low: Int64 = order == .key ? .min : 0
         var high = Int64.max
+        // Keys of numbers beyond 2^53 are slow to build, so these probes rule them out first.
+        for probe in [-(1 << 53), 1 << 53, low, high - 1] where low <= probe && probe < high {
+            if indexKey(key: probe, number: probe) < bound { low = probe + 1 } else { high = probe }
+        }
         while low < high {
             let middle = low &+ Int64(bitPattern: UInt64(bitPattern: high &- low) >> 1)
             if indexKey(key: middle, number: middle) < bound { low = middle &+ 1 } else { high = middle }
