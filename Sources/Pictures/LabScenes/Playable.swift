@@ -19,16 +19,13 @@ package struct Playable: Sendable {
     package let runs: [Run]
 
     private let before: Session
+    private let after: CopyOnWrite<Sandbox>
     private let input: Input
     /// The numbers of the predictions that the input has settled.
     package let settled: [Int]
 
     private static let maxForks = 6
     package static let minSeconds = 2.0
-    /// The time budget for evaluating checks, which can be slow. Half is available at the start, and the rest accrues
-    /// as the playback proceeds. While it is over budget, frames repeat the last values. The last frame is always
-    /// measured.
-    private static let maxGoalTime = Duration.milliseconds(1_000)
 
     /// Handles an input. Returns its effects, and a `Playable` if there is anything to play back.
     package static func handle(
@@ -52,7 +49,12 @@ package struct Playable: Sendable {
         }
         let settled: [Int] = effects.compactMap { if case .settled(let result) = $0 { result.quiz } else { nil } }
         let number: Int = session.journal.lines.count
-        return (effects, Playable(number: number, runs: runs, before: before, input: input, settled: settled))
+        return (
+            effects,
+            Playable(
+                number: number, runs: runs, before: before, after: CopyOnWrite(session.state.sandbox), input: input,
+                settled: settled)
+        )
     }
 
     package func run(at index: Int) -> Run? { runs.indices.contains(index) ? runs[index] : nil }
@@ -70,7 +72,11 @@ package struct Playable: Sendable {
         var forksEnded = 0
         var result: Playback?
         if run.fork == nil { recorder.note(before.startState(of: input).sandbox) }
+        // What follows the run, such as further forks and the checks of a try, need not run again.
+        let stop = StopRequest(parent: .current)
+        let lastSecond = after.value.now.inSeconds.rounded(.down)
         let spectator = Spectator(seesTime: true) { moment, sandbox in
+            guard !stop.isMade else { return }
             switch moment {
             case .second: if run.fork == nil { recorder.note(sandbox) }
             case .forkBegan, .forkSecond: if run.fork == forksEnded { recorder.note(sandbox) }
@@ -78,29 +84,31 @@ package struct Playable: Sendable {
                 if run.fork == forksEnded { result = recorder.finish(copy sandbox) }
                 forksEnded += 1
             }
+            if result != nil || run.fork == nil && moment == .second && sandbox.now.inSeconds >= lastSecond {
+                _ = stop.make()
+            }
         }
         var session = before
-        _ = session.handle(input, spectator: spectator)
-        var playback: Playback = result ?? recorder.finish(session.state.sandbox)
+        _ = stop.watch { session.handle(input, spectator: spectator) }
+        var playback: Playback = result ?? recorder.finish(after.value)
         playback.decidingTimes = decidingTimes
         return playback
     }
 
     private func goals(of run: Run, on stage: Stage) -> (Sandbox) -> [SceneGoal] {
-        var spent = Duration.zero
+        var budget = GoalBudget()
         var firstTime: Double?
         var latest: [SceneGoal] = []
         return { [before] sandbox in
             let elapsed: Double = sandbox.now.inSeconds - (firstTime ?? sandbox.now.inSeconds)
             firstTime = firstTime ?? sandbox.now.inSeconds
             let progress: Double = elapsed < run.seconds ? elapsed / run.seconds : 1
-            guard !stage.goals.isEmpty, progress == 1 || spent < Self.maxGoalTime * ((1 + progress) / 2) else {
-                return latest
+            guard !stage.goals.isEmpty else { return [] }
+            budget.measure(at: progress) {
+                // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
+                latest = before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(
+                    SceneGoal.init)
             }
-            let start = ContinuousClock.now
-            defer { spent += ContinuousClock.now - start }
-            // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
-            latest = before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
             return latest
         }
     }

@@ -116,13 +116,14 @@ package struct Sandbox: Sendable {
     }
 
     /// Handles all events up to and including `time`, or up to the one that exhausts the input's `WorkMeter`.
-    mutating func advance(to time: Micros) {
+    mutating func advance(to time: Micros, afterEvent: () -> Void = {}) {
         let meter = WorkMeter.current
         var end = time
         while let next = nextEventTime, next <= end {
             step(to: next)
             meter?.spend(Self.eventUnits)
             if let meter, meter.isExhausted { end = next }
+            afterEvent()
         }
         cluster.advance(to: end)
         platform.advance(to: end, cluster: &cluster)

@@ -4,12 +4,13 @@ package import SimKernel
 
 extension Sandbox {
     /// Lets virtual time pass as long as `each`, called after every whole virtual second, returns true and `isStopped`,
-    /// called at least once a virtual minute, returns false.
+    /// called at least once a virtual minute, returns false. `afterEvent` lets the caller pause more often than that.
     ///
     /// - Throws: BadValue (2) for a negative span or one over `Limits.wait`, ExceededTimeLimit (262) at the end of the
     ///   sandbox's life or work, ExceededMemoryLimit (146) once the stored data outgrow the sandbox.
     package mutating func wait(
-        _ span: Micros, each second: ((borrowing Sandbox) -> Bool)? = nil, isStopped: () -> Bool = { false }
+        _ span: Micros, each second: ((borrowing Sandbox) -> Bool)? = nil, isStopped: () -> Bool = { false },
+        afterEvent: () -> Void = {}
     ) throws(CommandError) {
         guard (0...Limits.wait).contains(span) else {
             throw .badValue("wait takes a duration of at most 7 days.")
@@ -25,7 +26,7 @@ extension Sandbox {
                 nextCheck = (now / Self.memoryCheck + 1) * Self.memoryCheck
             }
             let pause = second == nil ? Self.memoryCheck : Self.second
-            advance(to: min(end, (now / pause + 1) * pause))
+            advance(to: min(end, (now / pause + 1) * pause), afterEvent: afterEvent)
             if WorkMeter.isExhausted { throw .tooMuchWork }
             if let second, !second(self) { return }
         }

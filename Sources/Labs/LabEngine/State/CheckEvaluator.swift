@@ -45,7 +45,10 @@ struct CheckEvaluator {
     }
 
     func quantity(of check: CheckPlan) -> Quantity? {
-        check.quantity == nil ? nil : outcome(of: check, measures: true, explains: false).quantity
+        guard let plan = check.quantity else { return nil }
+        let run = CheckRun.evaluate(
+            check.script, measuring: plan.expressions, shell: shell, sandbox: sandbox, start: start)
+        return plan.quantity(from: run.numbers)
     }
 
     /// Why a keep is broken; empty while it holds.

@@ -85,6 +85,7 @@ struct SandboxPointer {
     func fact(_ method: String, _ arguments: [BSONValue] = []) -> BSONValue? { try? call(method, arguments) }
 
     func wait(_ span: Micros, eachSecond: ((borrowing Sandbox) -> Bool)?) throws(CommandError) {
-        try sandbox.pointee.wait(span, each: eachSecond, isStopped: { [stop = StopRequest.current] in stop.poll() })
+        let stop = StopRequest.current
+        try sandbox.pointee.wait(span, each: eachSecond, isStopped: { stop.poll() }, afterEvent: { _ = stop.poll() })
     }
 }

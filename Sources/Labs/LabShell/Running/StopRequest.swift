@@ -11,12 +11,18 @@ package final class StopRequest: Sendable {
 
     private let requested = Atomic<Bool>(false)
     private let paused = Atomic<Bool>(false)
+    private let parent: StopRequest?
     private let waitForResume: @Sendable () -> Void
 
-    /// - Parameter waitForResume: Blocks the input's thread until `isPaused` may have changed.
-    package init(waitForResume: @escaping @Sendable () -> Void = {}) { self.waitForResume = waitForResume }
+    /// - Parameters:
+    ///   - parent: A request that also stops and pauses the input.
+    ///   - waitForResume: Blocks the input's thread until `isPaused` may have changed.
+    package init(parent: StopRequest? = nil, waitForResume: @escaping @Sendable () -> Void = {}) {
+        self.parent = parent
+        self.waitForResume = waitForResume
+    }
 
-    package var isMade: Bool { requested.load(ordering: .relaxed) }
+    package var isMade: Bool { requested.load(ordering: .relaxed) || parent?.isMade == true }
 
     /// Holds the input at its next `poll`. Unlike a stop, this does not change its result.
     package var isPaused: Bool {
@@ -27,7 +33,7 @@ package final class StopRequest: Sendable {
     /// Waits while the input is paused, and returns whether it must stop. Only the input's own thread calls this.
     package func poll() -> Bool {
         while isPaused, !isMade { waitForResume() }
-        return isMade
+        return parent?.poll() == true || isMade
     }
 
     /// Requests the stop. Returns false if it was already requested. Safe in a signal handler.

@@ -21,7 +21,12 @@ package struct Markup: Sendable, Hashable {
 
     /// One part per line.
     package static func lines(_ parts: [Markup]) -> Markup {
-        Markup(utf8: Array(parts.lazy.map(\.utf8).joined(separator: [UInt8(ascii: "\n")])))
+        var utf8: [UInt8] = []
+        for (index, part) in parts.enumerated() {
+            if index > 0 { utf8.append(UInt8(ascii: "\n")) }
+            utf8 += part.utf8
+        }
+        return Markup(utf8: utf8)
     }
 
     package static func += (markup: inout Markup, more: Markup) { markup.utf8 += more.utf8 }
@@ -73,6 +78,11 @@ extension Markup: ExpressibleByStringInterpolation {
         }
 
         package mutating func appendInterpolation(_ number: some BinaryInteger) { utf8 += String(number).utf8 }
+
+        mutating func append(digitsOf number: UInt64) {
+            if number >= 10 { append(digitsOf: number / 10) }
+            utf8.append(UInt8(ascii: "0") + UInt8(number % 10))
+        }
 
         package mutating func appendInterpolation(_ markup: Markup) { utf8 += markup.utf8 }
 

@@ -1,4 +1,5 @@
 import LabScenes
+import LabShell
 import LabViews
 import Scenes
 
@@ -33,6 +34,7 @@ struct PlaybackDocument {
     }
 
     private func markup(_ frame: Playback.Frame) -> Markup {
+        _ = StopRequest.current.poll()
         let event = frame.event.map { #" data-event="\#($0.isFailure ? "failure" : "normal")""# as Markup }
         let decided: [String] = playback.decidingTimes.filter { $0.value <= frame.time }.keys.sorted().map { "\($0)" }
         let quantities = frame.goals.map { goal -> Markup in
