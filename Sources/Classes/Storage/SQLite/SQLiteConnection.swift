@@ -14,7 +14,7 @@ final class SQLiteConnection: SQLConnection {
 
     func run(_ text: String, _ arguments: [SQLValue]) throws -> [SQLDatabase.Row] {
         let statement: Statement = try db.cachedStatement(sql: text)
-        let cursor: RowCursor = try GRDB.Row.fetchCursor(
+        let cursor = try UnreadColumn?.fetchCursor(
             statement, arguments: GRDB.StatementArguments(arguments.map(Self.argument)))
         let handle: OpaquePointer = statement.sqliteStatement
         var rows: [SQLDatabase.Row] = []
@@ -79,4 +79,13 @@ final class SQLiteConnection: SQLConnection {
         default: return .null
         }
     }
+}
+
+/// Lets a cursor step through a result without decoding it. GRDB's row cursor first indexes the names of all columns.
+private struct UnreadColumn: DatabaseValueConvertible, StatementColumnConvertible {
+    var databaseValue: DatabaseValue { .null }
+
+    init(sqliteStatement: SQLiteStatement, index: CInt) {}
+
+    static func fromDatabaseValue(_ value: DatabaseValue) -> UnreadColumn? { nil }
 }
