@@ -2,7 +2,7 @@ import LabViews
 package import Scenes
 
 /// Shows the names of a scene's parts in their colours.
-package struct PartNames {
+package struct PartNames: Sendable, Equatable {
     private var classes: [Substring: String] = [:]
 
     package init(_ parts: [Part] = []) {

@@ -7,6 +7,7 @@ extension ProseMarkup {
 
     /// images.css has the styles. `width` is the one that the author asks for.
     func picture(_ description: [ProseText], destination: String, width: Int?) -> Markup {
+        ids.lookups += 1
         let text = description.plainText
         guard let (address, info) = image(destination) else {
             return "<span class=\"image-missing\"><span\(english)>Image\(if: !text.isEmpty, ":")</span> \(text)</span>"

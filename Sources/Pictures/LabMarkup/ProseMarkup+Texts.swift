@@ -49,6 +49,7 @@ extension ProseMarkup {
     }
 
     private func reference(toFootnote number: Int) -> Markup {
+        ids.lookups += 1
         guard allowsLinks else { return "<sup\(footnoteIDs[number].map(referenceID))>\(number)</sup>" }
         guard let id = footnoteIDs[number] else { return "<sup>\(number)</sup>" }
         return """
@@ -79,7 +80,9 @@ extension ProseMarkup {
         switch target {
         case .web(let url): return "\(external(url)) rel=\"noreferrer\" target=\"_blank\""
         case .mail(let url): return external(url)
-        case .lab, .enhancements, .course: return address(target).map { "href=\"\($0)\"" }
+        case .lab, .enhancements, .course:
+            ids.lookups += 1
+            return address(target).map { "href=\"\($0)\"" }
         case .scene, .unsupported: return nil
         }
     }

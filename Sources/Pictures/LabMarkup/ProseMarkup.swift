@@ -25,6 +25,7 @@ package struct ProseMarkup {
     package var idPrefix = ""
     /// For pages that are printed or have no scripts: everything is unfolded, and code has no copy button.
     package var isStatic = false
+    package var cache: ProseCache?
 
     /// The ids of the footnotes of the text that is being rendered, by number.
     private(set) var footnoteIDs: [Int: String] = [:]
@@ -48,9 +49,11 @@ package struct ProseMarkup {
     }
 
     package func blocks(_ markdown: String) -> Markup {
-        let blocks = values.blocks(of: markdown)
-        guard gathered.texts.contains(markdown) else { return numberingFootnotes(in: blocks).container(blocks) }
-        return container(blocks.withoutFootnotes)
+        cached(.blocks(markdown)) {
+            let blocks = values.blocks(of: markdown)
+            guard gathered.texts.contains(markdown) else { return numberingFootnotes(in: blocks).container(blocks) }
+            return container(blocks.withoutFootnotes)
+        }
     }
 
     /// Renders parsed blocks of a text whose footnotes were gathered.
@@ -68,7 +71,9 @@ package struct ProseMarkup {
     package var footnotes: Markup { gathered.notes.isEmpty ? "" : container([.footnotes(gathered.notes)]) }
 
     /// Renders a short text, such as a quiz option, inline.
-    package func inline(_ markdown: String) -> Markup { inline(values.texts(of: markdown)) }
+    package func inline(_ markdown: String) -> Markup {
+        cached(.inline(markdown)) { inline(values.texts(of: markdown)) }
+    }
 
     /// Texts in which the variables have been replaced.
     package func inline(_ texts: [ProseText]) -> Markup { markup(texts).marked(language: language) }
@@ -77,7 +82,7 @@ package struct ProseMarkup {
     package func title(_ markdown: String, allowsLinks: Bool = true) -> Markup {
         var prose = self
         prose.allowsLinks = allowsLinks
-        return prose.inline(values.title(of: markdown))
+        return prose.cached(.title(markdown)) { prose.inline(values.title(of: markdown)) }
     }
 
     /// A short text or a title without its markup, for an attribute.

@@ -12,7 +12,7 @@ extension HostedAttempt {
     package func submit(_ inputs: [TypedInput], version: PageVersion) async throws(HostingError) -> LiveAttempt {
         let pending = PendingInput(text: inputs.last?.text ?? "", version: version, count: inputs.count)
         slot.state.withLock { $0.pending.append(pending) }
-        let watcher: Task<Void, Never> = Task { await watch(pending) }
+        let watcher: Task<Void, Never> = Task.immediate { await watch(pending) }
         let result: Result<LiveAttempt, HostingError>
         do throws(HostingError) {
             result = .success(try await handle(inputs, of: pending))

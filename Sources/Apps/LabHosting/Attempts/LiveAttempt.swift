@@ -17,6 +17,7 @@ package struct LiveAttempt: Sendable {
     package internal(set) var editionOffer: String?
     /// The learner's other attempts at this lab in this mode, oldest first.
     package internal(set) var otherAttempts: [OtherAttempt] = []
+    package let pageCache = PageCache()
     private var storedBox = CopyOnWrite(Stored())
 
     /// The state that is compared with the store, in addition to its journals.

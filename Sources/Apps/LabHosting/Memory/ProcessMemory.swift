@@ -6,7 +6,8 @@ package enum ProcessMemory {
 
     /// Resident memory without mapped files; 0 if the process has ended.
     package static func bytes(of process: Int32) -> Int {
-        let pages = ProcFile.text("/proc/\(process)/statm").split(separator: " ").compactMap { Int($0) }
+        let pages = ProcFile.text("/proc/\(process)/statm").utf8.split(separator: UInt8(ascii: " "), maxSplits: 3)
+            .compactMap { Int(Substring($0)) }
         return pages.count > 2 ? (pages[1] - pages[2]) * pageBytes : 0
     }
 

@@ -18,7 +18,7 @@ final class Computations: Sendable {
     static let maxCPUMinutes = 5
     /// A single database command does not notice an interruption, but ends at the step limit well before this.
     static let maxSecondsToStop = 60
-    /// The interval between scheduling decisions and memory checks. An input can allocate about 20 MB in this time.
+    /// The interval between scheduling decisions.
     private static let tickMs = 10
 
     private let pool: FairPool
@@ -159,7 +159,8 @@ final class Computations: Sendable {
         timer.asyncAfter(deadline: .now() + .milliseconds(Self.tickMs)) { [self, ticks = state.ticks] in
             // Trimming the heap and measuring threads are too slow for every tick.
             let isThorough = ticks % 25 == 0
-            if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
+            // An input can allocate about 40 MB in two ticks.
+            if isThorough || ticks % 2 == 0 && memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
             self.state.withLock { state in
                 for index in state.running.values.indices where state.running.values[index].isActive {

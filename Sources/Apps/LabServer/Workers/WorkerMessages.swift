@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabHosting
 import NIOCore
 import Storage
 
@@ -21,12 +22,19 @@ struct WorkerRequest: Sendable {
     var body: ByteBuffer
     var facts: Facts
 
+    /// A visitor's rules are most of a request and rarely change, so their JSON is cached on both sides.
+    private static let encodedVisitors = BoundedCache<Visitor?, [UInt8]>(lifetime: .seconds(60))
+    private static let decodedVisitors = BoundedCache<[UInt8], Visitor?>(lifetime: .seconds(60))
+
     func encoded() throws -> ByteBuffer {
+        var facts = facts
+        let visitor = facts.visitor.take()
         var bytes = ByteBuffer()
         bytes.reserveCapacity(1_024 + body.readableBytes)
         bytes.writePart(head.method.rawValue.utf8)
         bytes.writePart((head.path ?? "/").utf8)
         bytes.writePart(try JSONEncoder().encode(facts))
+        bytes.writePart(try Self.encodedVisitors.value(for: visitor) { Array(try JSONEncoder().encode(visitor)) })
         bytes.writeFields(head.headerFields)
         bytes.writeImmutableBuffer(body)
         return bytes
@@ -39,6 +47,10 @@ extension WorkerRequest {
         let method = HTTPRequest.Method(String(buffer: try bytes.readPart())) ?? .get
         let path = String(buffer: try bytes.readPart())
         facts = try JSONDecoder().decode(Facts.self, from: Data(try bytes.readPart().readableBytesView))
+        let visitor = Array(buffer: try bytes.readPart())
+        facts.visitor = try Self.decodedVisitors.value(for: visitor) {
+            try JSONDecoder().decode(Visitor?.self, from: Data(visitor))
+        }
         head = HTTPRequest(
             method: method, scheme: nil, authority: nil, path: path, headerFields: try bytes.readFields())
         body = bytes

@@ -5,7 +5,7 @@ import NIOCore
 import Storage
 
 /// Who has sent a request.
-struct Visitor: Sendable, Codable {
+struct Visitor: Sendable, Hashable, Codable {
     let person: Person
     /// Whether the server has only this one user, and no classes.
     let isOwner: Bool

@@ -142,10 +142,18 @@ final class LabPage {
 
     private(set) lazy var links = PageLinks(self)
 
+    private(set) lazy var preparedStep: PreparedStep = {
+        let key = PreparedStep.Key(
+            number: earlierStep ?? live.session.stepNumber, names: PartNames(renderedScene.parts),
+            isReadOnly: isReadOnly)
+        return live.pageCache.value(where: { $0.key == key }, make: { PreparedStep(key, of: live.session.plan) })
+    }()
+
     /// Renders the lab's texts.
     private(set) lazy var prose: ProseMarkup = {
         var prose = ProseMarkup(live.session.plan)
-        prose.names = PartNames(renderedScene.parts)
+        prose.names = preparedStep.key.names
+        prose.cache = preparedStep.texts
         prose.hasSpotlight = !isReadOnly
         prose.address = links.address(of:)
         prose.image = images.lookup()

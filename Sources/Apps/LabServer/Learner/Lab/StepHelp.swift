@@ -69,7 +69,15 @@ struct StepHelp {
 
     private var debrief: Markup {
         let title = session.isFinished ? "Lab complete" : "Step \(session.stepNumber) passed"
-        return callout(title, id: "debrief", style: "callout debrief", session.closingText.map(prose.blocks) ?? "")
+        return callout(title, id: "debrief", style: "callout debrief", closingText.map(prose.blocks) ?? "")
+    }
+
+    /// Its values can take a simulation, so the text from the check that has just passed is reused.
+    private var closingText: String? {
+        for case .passed(session.stepNumber, let words) in page.live.exchanges.last?.effects ?? [] {
+            return words.first
+        }
+        return session.closingText
     }
 
     private func callout(_ title: String, id: String, style: String = "callout", _ content: Markup) -> Markup {

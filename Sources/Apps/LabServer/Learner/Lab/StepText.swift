@@ -54,25 +54,15 @@ struct StepText {
 
     private var author: Markup? { plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" } }
 
-    private var introduction: [PlannedNode] {
-        plan.lab.intro.compactMap { node in
-            switch node {
-            case .prose(let text): .prose(text)
-            case .code(let block): .code(block)
-            case .view(let block): .picture(block)
-            default: nil
-            }
-        }
-    }
-
     private func cards(_ prose: ProseMarkup) -> Markup {
         let step: StepPlan = step
-        let cards: [Card] =
-            CardCutter(introduction: number == 1 ? introduction : [], nodes: step.shownNodes, values: plan.values).cards
-        var contents = cards.map { card -> Markup in
-            let pieces = card.pieces.map { piece -> Markup in
+        let cards = page.preparedStep.cards
+        var contents = cards.enumerated().map { position, card -> Markup in
+            let pieces = card.pieces.enumerated().map { index, piece -> Markup in
                 switch piece {
-                case .prose(let blocks): prose.blocks(blocks)
+                case .prose(let blocks): prose.cached(.piece(card: position, index: index)) { prose.blocks(blocks) }
+                case .node(let other) where other.isFixedText:
+                    prose.cached(.piece(card: position, index: index)) { node(other) }
                 case .node(let other): node(other)
                 }
             }
@@ -183,5 +173,14 @@ struct StepText {
             "<dt>\(page.prose.inline($0.term))</dt><dd>\(page.prose.inline($0.means))</dd>"
         }
         return rows.isEmpty ? nil : "<details id=\"terms\"><summary>Terms</summary><dl>\(rows)</dl></details>"
+    }
+}
+
+extension PlannedNode {
+    fileprivate var isFixedText: Bool {
+        switch self {
+        case .code, .given: true
+        default: false
+        }
     }
 }

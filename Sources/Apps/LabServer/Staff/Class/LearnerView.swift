@@ -4,7 +4,7 @@ import LabViews
 import Storage
 
 /// The class whose catalogue and labs a member of its staff sees, as its learners do.
-struct LearnerView: Sendable, Codable {
+struct LearnerView: Sendable, Hashable, Codable {
     let classID: ClassID
     let className: String
 
