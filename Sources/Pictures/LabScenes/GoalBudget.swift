@@ -1,5 +1,3 @@
-import Glibc
-
 /// Decides in which frames of a playback the step's checks run. The others repeat the last values.
 ///
 /// Quick checks run in every frame. Half of a budget is available at the start, and the rest accrues as the playback
@@ -16,15 +14,10 @@ struct GoalBudget {
     mutating func measure(at progress: Double, _ body: () -> Void) {
         let budget = progress - lastProgress >= 1 / 8 ? Self.maxSeconds : Self.secondsForAllFrames
         guard progress == 1 || spentSeconds < budget * (1 + progress) / 2 else { return }
-        let start = Self.threadSeconds
+        let clock = ThreadClock()
         body()
-        spentSeconds += Self.threadSeconds - start
+        spentSeconds += clock.elapsed / .seconds(1)
         lastProgress = progress
     }
 
-    private static var threadSeconds: Double {
-        var time = timespec()
-        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
-        return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
-    }
 }

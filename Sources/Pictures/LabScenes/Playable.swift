@@ -84,7 +84,8 @@ package struct Playable: Sendable {
                 if run.fork == forksEnded { result = recorder.finish(copy sandbox) }
                 forksEnded += 1
             }
-            if result != nil || run.fork == nil && moment == .second && sandbox.now.inSeconds >= lastSecond {
+            let now = sandbox.now.inSeconds
+            if result != nil || run.fork == nil && moment == .second && now >= lastSecond {
                 _ = stop.make()
             }
         }

@@ -37,10 +37,12 @@ struct LongQueueTests {
         #expect(waited.isSet.load(ordering: .relaxed) == true)
     }
 
-    @Test("They queue, a short one is answered meanwhile, and all of them finish")
+    @Test("Long computations queue without blocking a short one")
     func overload() async throws {
         let pool = FairPool(width: 2, timeSlice: .milliseconds(1), maxLongJobs: FairPool.maxLongComputations)
-        let computations = Computations(pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max)) {}
+        let computations = Computations(
+            pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max), longAfter: .zero
+        ) {}
         let (release, owners) = (Flag(), (1...70).map(String.init))
         defer { release.isSet.store(true, ordering: .relaxed) }
         let tasks = owners.map { owner in

@@ -3,7 +3,7 @@
 import pytest
 from support.browser import LEARNER
 
-# Sends a form as forms.js does, and loads the page afresh.
+# Sends a form as forms.js does, and loads the page again.
 SEND = """async (fields) => {
   const script = document.querySelector('script[src$="/lab.js"]').src
   const { completePage, partsHeader } = await import(new URL('partial.js', script))
@@ -12,7 +12,11 @@ SEND = """async (fields) => {
   const request = { method: 'POST', body: new URLSearchParams({ n, ...fields }) }
   const reply = await (await fetch(location.href, { ...request, headers: { 'X-Fetched': '1', ...partsHeader() } })).text()
   const [built, fresh] = [completePage(reply), await load()].map(text => new DOMParser().parseFromString(text, 'text/html'))
-  for (const entry of built.querySelectorAll('#entries > [data-keep]')) entry.replaceWith(window.last.getElementById(entry.id))
+  for (const entry of built.querySelectorAll('#entries > [data-keep]')) {
+    // An earlier entry keeps the colours that its names had.
+    const [kept, loaded] = [window.last, fresh].map(page => page.getElementById(entry.id))
+    entry.replaceWith(kept.textContent === loaded.textContent ? loaded.cloneNode(true) : kept)
+  }
   window.last = built
   return { reply, built: built.documentElement.outerHTML, fresh: fresh.documentElement.outerHTML }
 }"""

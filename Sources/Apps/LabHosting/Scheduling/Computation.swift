@@ -1,5 +1,6 @@
 import Dispatch
 import Foundation
+import LabScenes
 import LabShell
 import Synchronization
 
@@ -49,6 +50,7 @@ struct ComputationRun: Sendable {
     struct Start: Sendable {
         let thread = ThreadUsage.currentID
         let usage = ThreadUsage.current
+        let clock = ThreadClock()
         let time = ContinuousClock.now
     }
 
@@ -56,7 +58,7 @@ struct ComputationRun: Sendable {
     /// Only one such run is admitted at a time, and it is never postponed.
     var isExclusive = false
     let stop: StopRequest
-    /// The number of the scheduler's ticks during which it had a thread and was not paused.
+    /// The number of the scheduler's ticks for which it has run as a long computation.
     var activeTicks = 0
     private let resumed = DispatchSemaphore(value: 0)
     /// Nil until it has a thread.
@@ -71,7 +73,8 @@ struct ComputationRun: Sendable {
     }
 
     var isActive: Bool { start != nil && !stop.isPaused }
-    var isLong: Bool { activeTicks >= LongQueue.minTicks }
+    var cpuTime: Duration { start?.clock.elapsed ?? .zero }
+    var isLong: Bool { activeTicks > 0 }
 
     func setPaused(_ isPaused: Bool) {
         guard stop.isPaused != isPaused else { return }

@@ -1,4 +1,5 @@
 import Dispatch
+import LabScenes
 import LabShell
 import Synchronization
 
@@ -22,6 +23,8 @@ final class Computations: Sendable {
     private static let tickMs = 10
 
     private let pool: FairPool
+    /// The CPU time after which a computation counts as long.
+    private let longAfter: Duration
     private let cache: AttemptCache
     private let memory: MemoryBudget
     private let whenStuck: @Sendable () -> Void
@@ -29,8 +32,12 @@ final class Computations: Sendable {
     private let timer = DispatchQueue(label: "limits")
 
     /// `whenStuck` is called if a computation ignores its interruption.
-    init(pool: FairPool, cache: AttemptCache, memory: MemoryBudget, whenStuck: @escaping @Sendable () -> Void) {
+    init(
+        pool: FairPool, cache: AttemptCache, memory: MemoryBudget, longAfter: Duration = .milliseconds(10),
+        whenStuck: @escaping @Sendable () -> Void
+    ) {
         self.pool = pool
+        self.longAfter = longAfter
         self.cache = cache
         self.memory = memory
         self.whenStuck = whenStuck
@@ -59,7 +66,7 @@ final class Computations: Sendable {
         }
     }
 
-    /// Whether the owner has computations, and all of them are waiting for those of others.
+    /// Whether the owner has computations, and all of them are queued behind other learners' inputs.
     func isQueued(_ owner: String) -> Bool {
         state.withLock { state in
             state.counts[owner] != nil
@@ -130,14 +137,16 @@ final class Computations: Sendable {
 
     // MARK: Limits
 
-    /// Interrupts the computations that have taken the most memory. Returns whether any is about to free its memory.
+    /// Interrupts the computations that have taken the most memory, and the paused ones.
+    ///
+    /// Returns whether any is about to free its memory.
     func postponeLargest() -> Bool {
         state.withLock { state in
             let sizes = state.running.compactMapValues { $0.usage?.touchedBytes }
             let threshold = (sizes.values.max() ?? 0) / 8
             var isShrinking = false
-            for (id, bytes) in sizes where bytes >= threshold {
-                guard let run = state.running[id] else { continue }
+            for (id, bytes) in sizes {
+                guard let run = state.running[id], bytes >= threshold || !run.isActive else { continue }
                 if run.isInterruptible, !run.isExclusive { state.running[id]?.interrupt(.postponed) }
                 if run.stop.isMade { isShrinking = true }
             }
@@ -163,8 +172,8 @@ final class Computations: Sendable {
             if isThorough || ticks % 2 == 0 && memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
             self.state.withLock { state in
-                for index in state.running.values.indices where state.running.values[index].isActive {
-                    state.running.values[index].activeTicks += 1
+                for (id, run) in state.running.filter(\.value.isActive) where run.cpuTime >= longAfter {
+                    state.running[id]?.activeTicks += 1
                 }
                 pauseExcess(in: state)
                 if state.running.isEmpty { state.isTimerSet = false } else { setTimer(&state) }
@@ -174,8 +183,8 @@ final class Computations: Sendable {
 
     private func enforceCPULimits() {
         let isStuck = state.withLock { state in
-            for (id, run) in state.running where run.isInterruptible && run.isActive {
-                guard let seconds = run.usage?.cpuSeconds, seconds >= Self.maxCPUMinutes * 60 else { continue }
+            for (id, run) in state.running where run.isInterruptible && run.cpuTime >= .seconds(Self.maxCPUMinutes * 60)
+            {
                 state.running[id]?.interrupt(.failed(.timedOut))
             }
             return state.running.values.contains { $0.cpuSecondsSinceInterruption >= Self.maxSecondsToStop }

@@ -19,8 +19,8 @@ package final class FairPool: Sendable {
         let since = ContinuousClock.now
         /// Zero until its thread has started.
         var thread: pid_t = 0
-        /// Whether it has given up its slot.
-        var isLong = false
+
+        var hasLowPriority = false
     }
 
     /// A thread that waits for its next job.
@@ -45,12 +45,12 @@ package final class FairPool: Sendable {
         /// The number of running jobs by owner.
         var counts: [String: Int] = [:]
 
-        /// Returns whether the job was long.
+        /// Returns whether the priority of the job's thread was lowered.
         mutating func remove(job number: Int) -> Bool {
             guard let job = running.removeValue(forKey: number) else { return false }
             counts[job.owner] = counts[job.owner].flatMap { $0 > 1 ? $0 - 1 : nil }
             slots.removeAll { $0 == number }
-            return job.isLong
+            return job.hasLowPriority
         }
 
         func canStartJob(of owner: String) -> Bool {
@@ -68,23 +68,26 @@ package final class FairPool: Sendable {
     /// Each long job has its own thread. Beyond this limit, long jobs keep their slots, and other jobs wait for them.
     private let maxLongJobs: Int
     private let timeSlice: Duration
+    /// How long a job keeps its priority after it has given up its slot.
+    private let gracePeriod: Duration
     private let cpuLimit: CPULimit?
     private let state = Mutex(State())
     private let timer = DispatchQueue(label: "time slices")
 
     package init(
         width: Int = ProcessInfo.processInfo.activeProcessorCount, timeSlice: Duration = .milliseconds(100),
-        maxLongJobs: Int = 64, cpuLimit: CPULimit? = nil
+        gracePeriod: Duration = .zero, maxLongJobs: Int = 64, cpuLimit: CPULimit? = nil
     ) {
         self.maxLongJobs = maxLongJobs
         self.cpuLimit = cpuLimit
         self.width = max(width, 1)
         self.timeSlice = timeSlice
+        self.gracePeriod = gracePeriod
     }
 
     /// The pool for `Computations`.
     package static func forComputations() -> FairPool {
-        FairPool(timeSlice: .milliseconds(10), maxLongJobs: maxLongComputations)
+        FairPool(timeSlice: .milliseconds(10), gracePeriod: .milliseconds(90), maxLongJobs: maxLongComputations)
     }
 
     /// Runs `body` on one of the pool's threads when it is the owner's turn.
@@ -146,7 +149,7 @@ package final class FairPool: Sendable {
         while let number = next?.number {
             state.withLock { state in
                 state.running[number]?.thread = thread
-                if state.running[number]?.isLong == true { Self.lowerPriority(of: thread) }
+                if state.running[number]?.hasLowPriority == true { Self.lowerPriority(of: thread) }
             }
             // Taking the job releases its captured values before the thread goes idle.
             next.take()?.body()
@@ -170,6 +173,14 @@ package final class FairPool: Sendable {
             if wasIdle { return nil }
         }
         return idle.job.withLock { $0.take() }
+    }
+
+    private func lowerPriority(ofJob number: Int) {
+        state.withLock { state in
+            state.running[number]?.hasLowPriority = true
+            // The thread still exists: it takes this lock before it ends.
+            if let job = state.running[number] { Self.lowerPriority(of: job.thread) }
+        }
     }
 
     private static func lowerPriority(of thread: pid_t) {
@@ -203,9 +214,8 @@ package final class FairPool: Sendable {
                 state.running.count - state.slots.count < maxLongJobs, ContinuousClock.now - job.since >= timeSlice
             {
                 state.slots.removeFirst()
-                state.running[number]?.isLong = true
-                // The thread still exists: it takes this lock before it ends.
-                Self.lowerPriority(of: job.thread)
+                timer.asyncAfter(deadline: .now() + gracePeriod / .seconds(1)) { [self] in lowerPriority(ofJob: number)
+                }
                 watchCPUTime(ofJob: number, since: nil)
             }
             if !state.slots.isEmpty { setTimer(&state) }

@@ -12,9 +12,6 @@ struct LongQueue {
         fileprivate var level: Int { (Int.bitWidth - (activeTicks / 8).leadingZeroBitCount) / 2 }
     }
 
-    /// A computation counts as long from its second tick.
-    static let minTicks = 2
-
     var entries: [Entry] = []
 
     /// The oldest always runs, so that none waits forever. The other slots go to those that have run the least, so

@@ -12,6 +12,7 @@ const content = document.getElementById('content')
 
 // Inputs that have no response yet, in order. The first one is in flight.
 const queue = []
+let stopWatching = () => {}
 
 document.addEventListener('submit', (event) => {
   const form = event.target
@@ -63,7 +64,7 @@ async function send({ action, data, typed }) {
     document.body.classList.add('running')
     if (queue.length === 1) setStatus('Running…')
   }, 700)
-  const stopWatching = watchServerQueue(action)
+  stopWatching = watchServerQueue(action)
   const body = new URLSearchParams([...data, ['n', content.dataset.version]])
   try {
     const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1', ...partsHeader() } })
@@ -88,6 +89,7 @@ async function send({ action, data, typed }) {
 async function stop(action) {
   const isOwnInput = queue.length > 0
   const body = new URLSearchParams({ do: 'stop', n: content.dataset.version })
+  stopWatching()
   setStatus('Stopping…')
   field.focus({ preventScroll: true })
   try {

@@ -1,4 +1,4 @@
-// Tells the learner when their input is waiting for those of others.
+// Tells the learner when their input is queued behind other learners' inputs.
 import { setStatus } from './status.js'
 
 const INTERVAL_MS = 2000

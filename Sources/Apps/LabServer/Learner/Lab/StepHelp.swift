@@ -72,7 +72,7 @@ struct StepHelp {
         return callout(title, id: "debrief", style: "callout debrief", closingText.map(prose.blocks) ?? "")
     }
 
-    /// Its values can take a simulation, so the text from the check that has just passed is reused.
+    /// Computing its values can require a simulation, so this reuses the text of a check that has just passed.
     private var closingText: String? {
         for case .passed(session.stepNumber, let words) in page.live.exchanges.last?.effects ?? [] {
             return words.first

@@ -20,7 +20,7 @@ struct Lesson {
 
     static let ordinaryInputs = "inserts, queries, short waits and checks"
     static let secondsBetweenRequests = 2.0
-    /// No learner gets to send more inputs.
+    /// The maximum number of inputs per learner.
     static let maxInputs = 11
     private static let seconds = 30.0
     private static let secondsBetweenUpdates = 1.0
