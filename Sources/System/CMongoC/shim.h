@@ -81,9 +81,10 @@ typedef struct {
 #undef F
 } shardlab_mongoc_library;
 
-/* Returns false if libmongoc is not installed, or is too old. */
+/* Returns false if libmongoc is not installed, or is too old. Versions 1 and 2 agree on all of the above. */
 static inline bool shardlab_mongoc_load(shardlab_mongoc_library *library) {
     void *handle = dlopen("libmongoc-1.0.so.0", RTLD_NOW | RTLD_LOCAL);
+    if (!handle) handle = dlopen("libmongoc2.so.2", RTLD_NOW | RTLD_LOCAL);
     if (!handle) return false;
 #define F(result, name, ...) if (!(*(void **)&library->name = dlsym(handle, #name))) return false;
     SHARDLAB_CMONGOC_FUNCTIONS(F)

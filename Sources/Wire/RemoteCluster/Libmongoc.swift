@@ -30,8 +30,8 @@ extension Libmongoc {
     static func load() throws(RemoteError) -> Libmongoc {
         guard let shared else {
             throw RemoteError(
-                "--uri needs libmongoc, the MongoDB C driver, in a version from 1.21 to 1.30. "
-                    + "On Debian, install libmongoc-1.0-0.")
+                "--uri needs libmongoc, the MongoDB C driver, in version 1.21 to 2.x. "
+                    + "On Debian, install libmongoc-1.0-0 or libmongoc2-2.")
         }
         return shared
     }

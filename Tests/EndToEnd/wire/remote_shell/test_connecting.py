@@ -47,7 +47,17 @@ def test_declarations_match_the_headers():
 def test_missing_library(program, closed_port, tmp_path):
     shell = Shell(program, closed_port)
     (tmp_path / "libmongoc-1.0.so.0").touch()
+    (tmp_path / "libmongoc2.so.2").touch()
     assert_refused(shell, shell.uri(), "install libmongoc-1.0-0", LD_LIBRARY_PATH=str(tmp_path))
+
+
+def test_falls_back_to_the_library_name_of_version_2(program, sandbox, tmp_path):
+    """Debian 12 has only version 1, which stands in for it here."""
+    call = [require("clang"), "-print-file-name=libmongoc-1.0.so.0"]
+    (tmp_path / "libmongoc2.so.2").symlink_to(subprocess.check_output(call, text=True, timeout=TIMEOUT).strip())
+    (tmp_path / "libmongoc-1.0.so.0").touch()
+    done = Shell(program, sandbox.port).run("db.runCommand({ping: 1})", LD_LIBRARY_PATH=str(tmp_path))
+    assert done.returncode == 0 and "ok: 1" in done.stdout, done.stderr
 
 
 def test_bad_addresses(program, closed_port):
