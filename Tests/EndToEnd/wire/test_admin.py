@@ -108,6 +108,13 @@ def test_lists_what_has_happened(sandbox, client):
     assert sandbox.admin("cluster.rollbacks") == []
 
 
+def test_help_lists_the_methods_of_a_namespace(sandbox):
+    assert "oneWayPartition(" in sandbox.admin("faults.help")
+    assert "start(" in sandbox.admin("load.help")
+    with pytest.raises(OperationFailure, match="no such method"):
+        sandbox.admin("Math.help")
+
+
 def test_a_fixed_date(start):
     client = start("--date", "2030-05-06").client()
     assert str(server_time(client).date()) == "2030-05-06"

@@ -3,6 +3,7 @@ import BSON
 import Foundation
 import LabSandbox
 import LabServer
+import LabShell
 import SystemIO
 import WireServer
 
@@ -52,7 +53,8 @@ struct SandboxCommand: ParsableCommand {
         let owner = SandboxOwner(
             sandbox,
             options: SandboxOwner.Options(
-                includesMembers: members, hasFixedDate: cluster.date != nil, warn: Console.printError))
+                includesMembers: members, hasFixedDate: cluster.date != nil, warn: Console.printError,
+                help: HelpText.topic))
         let listener: WireListener = try listen(owner)
         guard let stop else { return try servePage(of: owner, listener) }
         try Console.print(greeting(listener, page: nil))

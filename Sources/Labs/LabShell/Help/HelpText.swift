@@ -1,7 +1,7 @@
 import ShellSyntax
 
 /// The shell's help, generated from the method tables.
-enum HelpText {
+package enum HelpText {
     /// Names that `help(...)` knows.
     static let topics: [String] = Tables.all.map(\.name) + Array(aliases.keys) + CommandHelp.examples.keys.sorted()
 
@@ -27,7 +27,7 @@ enum HelpText {
     }()
 
     /// The methods of a namespace or a kind of value; nil for an unknown name.
-    static func topic(_ name: String) -> String? {
+    package static func topic(_ name: String) -> String? {
         guard let table = Tables.byName[aliases[name] ?? name] else {
             return method(name) ?? CommandHelp.text(name)
         }

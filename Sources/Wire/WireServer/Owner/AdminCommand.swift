@@ -66,7 +66,7 @@ extension LiveSandbox {
     }
 
     private static let methods =
-        "Available: wait, save, restore, discard, and methods of the simulation such as faults.kill and faults.list."
+        "Available: wait, save, restore, discard, and methods of the simulation such as faults.kill and faults.help."
 
     private mutating func perform(_ method: String, _ arguments: [BSONValue]) throws(CommandError) -> BSONValue {
         switch method {
@@ -75,12 +75,19 @@ extension LiveSandbox {
         case "restore": try restore(try Self.snapshotName(method, arguments))
         case "discard": try discard(try Self.snapshotName(method, arguments))
         case _ where method.contains("."):
-            guard let records = history(method) else { return try current.sandbox.callForClient(method, arguments) }
+            guard let result = shellResult(method) else { return try current.sandbox.callForClient(method, arguments) }
             guard arguments.isEmpty else { throw .badValue("\(method) takes no arguments in the admin command.") }
-            return .array(records.map { .document($0) })
+            return result
         default: throw .commandNotFound("shardlab has no method \"\(method)\". \(Self.methods)")
         }
         return .null
+    }
+
+    /// The result of a method that the shell implements itself; nil for other methods.
+    private func shellResult(_ method: String) -> BSONValue? {
+        if let records = history(method) { return .array(records.map { .document($0) }) }
+        let namespaces = ["faults"] + Platform.namespaces.map(\.name)
+        return namespaces.first { method == "\($0).help" }.flatMap(help).map(BSONValue.string)
     }
 
     /// The result of a shell method that lists what has happened; nil for other methods.

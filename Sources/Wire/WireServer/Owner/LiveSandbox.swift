@@ -29,6 +29,7 @@ struct LiveSandbox {
     var current: ClockedSandbox
     /// Whether a saved copy's clock is paused until it is restored.
     let hasFixedDate: Bool
+    let help: (String) -> String?
     private var snapshots: [String: ClockedSandbox] = [:]
     private var hasEverRestored = false
     /// Output that has yet to be passed to the listener.
@@ -36,9 +37,10 @@ struct LiveSandbox {
     var mayHaveChangedNodes = false
     var hasRewound = false
 
-    init(_ sandbox: Sandbox, hasFixedDate: Bool) {
+    init(_ sandbox: Sandbox, hasFixedDate: Bool, help: @escaping (String) -> String?) {
         current = ClockedSandbox(sandbox: sandbox, clock: WallClock(at: sandbox.now))
         self.hasFixedDate = hasFixedDate
+        self.help = help
     }
 
     mutating func catchUp() {

@@ -16,14 +16,17 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         package var hasFixedDate: Bool
         /// Called once when the sandbox reaches a limit that stops its clock.
         package var warn: @Sendable (String) -> Void
+        /// The shell's help for a namespace such as `faults`.
+        package var help: @Sendable (String) -> String?
 
         package init(
             includesMembers: Bool = false, hasFixedDate: Bool = false,
-            warn: @escaping @Sendable (String) -> Void = { _ in }
+            warn: @escaping @Sendable (String) -> Void = { _ in }, help: @escaping @Sendable (String) -> String?
         ) {
             self.includesMembers = includesMembers
             self.hasFixedDate = hasFixedDate
             self.warn = warn
+            self.help = help
         }
     }
 
@@ -39,9 +42,9 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
     private var failsHello = false
     private var hasWarned = false
 
-    package init(_ sandbox: Sandbox, options: Options = Options()) {
+    package init(_ sandbox: Sandbox, options: Options) {
         self.options = options
-        live = LiveSandbox(sandbox, hasFixedDate: options.hasFixedDate)
+        live = LiveSandbox(sandbox, hasFixedDate: options.hasFixedDate, help: options.help)
         timer = DispatchSource.makeTimerSource(queue: queue)
         timer.setEventHandler { [weak self] in self?.tick() }
         timer.activate()
