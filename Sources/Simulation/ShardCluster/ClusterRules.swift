@@ -101,7 +101,7 @@ package struct ClusterRules: Sendable, Hashable {
     /// Whether a two-phase commit continues soon after a majority has each step, and is acknowledged without locks.
     /// Otherwise it checks every 500 ms while a member is down.
     var commitsWithMajority: Bool { behaviour >= 14 }
-    /// Whether a change of a collection or its indexes can make a transaction's write fail.
+    /// Whether a change of a collection or its indexes can make a transaction fail.
     var conflictsWithCatalogChanges: Bool { behaviour >= 14 }
     /// Whether dropping a user logs out their connections.
     var logsOutDroppedUsers: Bool { behaviour >= 14 }

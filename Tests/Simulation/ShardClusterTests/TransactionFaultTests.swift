@@ -44,7 +44,7 @@ struct TransactionFaultTests {
         bank.send(["find": "other"], starts: true)
         bank.plain(Self.index.setting("createIndexes", "new"))
         let reply = bank.send(["insert": "new", "documents": [["_id": 1]]])
-        #expect(reply["code"]?.int64 == 112, "\(reply)")
+        #expect(reply["code"]?.int64 == 246, "\(reply)")
     }
 
     @Test mutating func documentsOutsideASparseUniqueIndexDoNotConflict() {

@@ -87,7 +87,9 @@ extension Cluster {
             var record = TransactionsSnapshot.Record(
                 namespace: change.namespace, id: id, shard: shard, outside: stored?.document(withID: id),
                 change: change, writer: entry.transaction)
-            let holder: UInt32? = stored.flatMap { transactions.holder(of: $0.idKey(id, on: shard)) }
+            let holder: UInt32? = stored.flatMap {
+                transactions.holder(of: $0.idKey(id, in: change.namespace, on: shard))
+            }
             record.isLocked = holder != nil && holder == entry.transaction
             let known = records.firstIndex { $0.namespace == change.namespace && BSONValue.compare($0.id, id) == 0 }
             if let known { records[known] = record } else { records.append(record) }

@@ -1,22 +1,30 @@
 import BSON
 import QueryLanguage
 
-/// Conflicts between a transaction's writes and changes to a collection or its indexes.
+/// Conflicts between a transaction and changes to a collection or its indexes.
 extension Cluster {
+    /// What has happened to a collection since a transaction's snapshot.
+    private enum CatalogChange { case unchanged, created, modified }
+
+    /// Enters the running transaction's view of a shard for a statement, which fails if the collection has changed,
+    /// whether or not a document matches.
+    mutating func enter(_ shard: ShardID, for name: Namespace, _ request: CommandRequest) throws(CommandError) {
+        guard active != nil else { return }
+        try enter(shard, for: name)
+        let conflict = request.traits.contains(.changesDocuments) ? catalogConflict(writing: name, on: shard) : nil
+        guard let error = conflict ?? snapshotError(using: name, on: shard, request) else { return }
+        active?.failure = error
+        throw error
+    }
+
     /// The error of a write by the running transaction; nil if it may proceed.
     ///
     /// WriteConflict (112) if the collection has changed since the transaction's snapshot. LockTimeout (24) if a change
     /// is waiting for another transaction, because later writers queue behind it.
     func catalogConflict(writing name: Namespace, on shard: ShardID) -> CommandError? {
-        guard rules.conflictsWithCatalogChanges, let active, let transaction = transactions[active.serial],
-            let participant = transaction.participants.first(where: { $0.shard == shard }),
-            !participant.written.contains(name),
-            let displaced = active.displaced.first(where: { $0.shard == shard })
-        else { return nil }
-        let (seen, current) = (participant.base[name], displaced.collections[name])
-        if seen?.uuid != current?.uuid || seen?.indexes != current?.indexes
-            || seen?.options?.document != current?.options?.document
-        {
+        guard let (change, transaction) = catalogChange(of: name, on: shard) else { return nil }
+        // A transaction creates its own copy of a new unsharded collection, and so fails only at its commit.
+        if change == .modified || change == .created && catalog.collections.contains(name) {
             return CommandError.writeConflict(
                 "Unable to write to collection '\(name)' due to catalog changes; please retry the operation"
             ).labelled(.transient)
@@ -26,6 +34,44 @@ extension Cluster {
         return CommandError(
             code: 24, codeName: "LockTimeout", message: "Unable to acquire IX lock on '\(name)' within \(timeout)ms."
         ).labelled(.transient)
+    }
+
+    /// SnapshotUnavailable (246): a routed statement needs the latest definition of an unsharded collection.
+    private func snapshotError(using name: Namespace, on shard: ShardID, _ request: CommandRequest) -> CommandError? {
+        guard request.isOnRouter, topology.sharded, !catalog.collections.contains(name),
+            let (change, transaction) = catalogChange(of: name, on: shard),
+            change == .modified || change == .created && transaction.level != .snapshot
+        else { return nil }
+        return CommandError(
+            code: 246, codeName: "SnapshotUnavailable",
+            message: "Collection \(name) has undergone a catalog change and no longer satisfies the requirements for "
+                + "the current transaction."
+        ).labelled(.transient)
+    }
+
+    /// Nil outside of transactions, and once the running one has locked the collection by writing to it.
+    private func catalogChange(of name: Namespace, on shard: ShardID) -> (CatalogChange, Transaction)? {
+        guard rules.conflictsWithCatalogChanges, let active, let transaction = transactions[active.serial],
+            let participant = transaction.participants.first(where: { $0.shard == shard }),
+            !participant.written.contains(name),
+            let displaced = active.displaced.first(where: { $0.shard == shard })
+        else { return nil }
+        let (seen, current) = (participant.base[name], displaced.collections[name])
+        guard let seen else { return (current == nil ? .unchanged : .created, transaction) }
+        guard let current, seen.uuid == current.uuid, seen.indexes == current.indexes,
+            seen.options?.document == current.options?.document
+        else { return (.modified, transaction) }
+        return (.unchanged, transaction)
+    }
+
+    /// - Throws: WriteConflict (112) if another client has created a collection that the participant creates.
+    func requireUnusedNames(for participant: Participant) throws(CommandError) {
+        guard rules.conflictsWithCatalogChanges else { return }
+        for change in participant.operations
+        where change.createsCollection && self[participant.shard].collections[change.namespace] != nil {
+            throw CommandError.writeConflict("Collection namespace '\(change.namespace)' is already in use.")
+                .labelled(.transient)
+        }
     }
 
     /// Whether a command changes the definition of a collection that an open transaction has written to.

@@ -111,6 +111,7 @@ extension Cluster {
         guard let transaction = transactions[serial], transaction.participants.indices.contains(place) else { return }
         let participant = transaction.participants[place]
         let shard = participant.shard
+        try requireUnusedNames(for: participant)
         var staged = self[shard].collections
         for change in participant.operations {
             try Self.apply(change, to: &staged, of: participant)

@@ -20,11 +20,11 @@ extension Cluster {
         else { return collectCreation(operation, in: name, object, record, on: shard) }
         let real = active?.displaced.first { $0.shard == shard }?.collections[name]
         let before = base.document(withID: id)
-        var keys = base.uniqueKeys(of: before, on: shard, rules)
+        var keys = base.uniqueKeys(of: before, in: name, on: shard, rules)
         if operation != .delete {
-            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, on: shard, rules)
+            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, in: name, on: shard, rules)
         } else if keys.isEmpty {
-            keys = [base.idKey(id, on: shard)]
+            keys = [base.idKey(id, in: name, on: shard)]
         }
         let change = TransactionOperation(
             operation: operation, namespace: name, object: object, target: target, before: before, record: record)
@@ -46,10 +46,10 @@ extension Cluster {
         guard let serial = active?.serial, operation != .noop, active?.failure == nil else { return }
         var keys: [LockKey] = []
         if operation == .command {
-            keys = [LockKey(shard: shard, namespace: name.text, index: "", key: IndexKey(Int64(0)))]
+            keys = [LockKey(shard: shard, namespace: name, index: "", key: IndexKey(Int64(0)))]
         } else {
             // No other transaction can see its new collection.
-            keys = self[shard].collections[name]?.uniqueKeys(of: object, on: shard, rules) ?? []
+            keys = self[shard].collections[name]?.uniqueKeys(of: object, in: name, on: shard, rules) ?? []
         }
         let change = TransactionOperation(
             operation: operation, namespace: name, object: object, target: nil, before: nil, record: record)
@@ -87,7 +87,8 @@ extension Cluster {
             let stored = self[shard].collections[name]
         else { return }
         let keys =
-            operation == .delete ? [stored.idKey(id, on: shard)] : stored.uniqueKeys(of: object, on: shard, rules)
+            operation == .delete
+            ? [stored.idKey(id, in: name, on: shard)] : stored.uniqueKeys(of: object, in: name, on: shard, rules)
         if keys.contains(where: { transactions.holder(of: $0) != nil }) { conflictsWithTransaction = true }
     }
 
@@ -125,12 +126,14 @@ extension Cluster {
 extension StoredCollection {
     func document(withID id: BSONValue) -> BSONDocument? { record(withID: id).flatMap(document) }
 
-    func idKey(_ id: BSONValue, on shard: ShardID) -> LockKey {
-        LockKey(shard: shard, namespace: namespace, index: IndexSpec.id.name, key: key(ofID: id))
+    func idKey(_ id: BSONValue, in name: Namespace, on shard: ShardID) -> LockKey {
+        LockKey(shard: shard, namespace: name, index: IndexSpec.id.name, key: key(ofID: id))
     }
 
     /// A document's keys in the unique indexes.
-    func uniqueKeys(of document: BSONDocument?, on shard: ShardID, _ rules: ClusterRules) -> [LockKey] {
+    func uniqueKeys(
+        of document: BSONDocument?, in name: Namespace, on shard: ShardID, _ rules: ClusterRules
+    ) -> [LockKey] {
         guard let document else { return [] }
         var found: [LockKey] = []
         for index in storedIndexes where index.isUnique {
@@ -143,7 +146,7 @@ extension StoredCollection {
                 case .many(let keys, _): keys
                 }
             for key in all {
-                found.append(LockKey(shard: shard, namespace: namespace, index: index.spec.name, key: key))
+                found.append(LockKey(shard: shard, namespace: name, index: index.spec.name, key: key))
             }
         }
         return found

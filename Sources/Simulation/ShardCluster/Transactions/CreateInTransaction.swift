@@ -5,10 +5,12 @@ import QueryLanguage
 extension Cluster {
     /// Enters the transaction's view of the database's primary shard, where its own new collections are.
     mutating func enterPrimary(of name: Namespace) throws(CommandError) {
-        guard active != nil, !catalog.collections.contains(name),
-            let primary = catalog.database(name.database)?.primary
-        else { return }
-        try enter(primary, for: name)
+        if let primary = primaryInTransaction(of: name) { try enter(primary, for: name) }
+    }
+
+    /// The primary shard of an unsharded collection's database; nil outside of transactions.
+    func primaryInTransaction(of name: Namespace) -> ShardID? {
+        active == nil || catalog.collections.contains(name) ? nil : catalog.database(name.database)?.primary
     }
 
     /// A transaction can create indexes only on empty collections that it has created.

@@ -95,7 +95,7 @@ package struct TransactionOperation: Sendable {
 /// A lock on a key of a unique index on a shard, usually an `_id`.
 struct LockKey: Sendable, Hashable {
     let shard: ShardID
-    let namespace: String
+    let namespace: Namespace
     let index: String
     let key: IndexKey
 }

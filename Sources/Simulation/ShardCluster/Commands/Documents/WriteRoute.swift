@@ -26,6 +26,7 @@ extension Cluster {
         try requireWritable(name)
         switch request.node {
         case .router(let router):
+            if let primary = primaryInTransaction(of: name) { try enter(primary, for: name, request) }
             try createImplicitly(name)
             _ = try shardsOwning(name, nil, router: router)
             guard let placement = placement(of: name, router: router) else {

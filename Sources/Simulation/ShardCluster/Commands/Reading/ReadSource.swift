@@ -70,7 +70,7 @@ extension Cluster {
         switch request.node {
         case .router(let router): source = try routedSource(of: name, for: matcher, router: router, request)
         case .primary(let shard), .member(let shard, _):
-            try enter(shard, for: name)
+            try enter(shard, for: name, request)
             try requireUnprepared(name, matcher, on: [shard], request)
             source = try directSource(of: name, on: shard, request.node)
         case .config, .configMember, .server, .nowhere: return .empty
@@ -87,7 +87,7 @@ extension Cluster {
         let targets =
             request.omitsUnavailableShards
             ? owners.filter { select(context.preference, on: $0, for: request.node) != nil } : owners
-        for shard in targets { try enter(shard, for: name) }
+        for shard in targets { try enter(shard, for: name, request) }
         try requireUnprepared(name, matcher, on: targets, request)
         for shard in targets { countRouted(request.operationKind, on: shard) }
         let pattern = catalog.collections.read(name) { $0.pattern }
