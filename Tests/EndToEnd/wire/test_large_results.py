@@ -72,3 +72,13 @@ def test_a_list_of_collections_is_cut(database):
     options = {"filter": {"type": "view"}}
     assert len(db.command("listCollections", **options)["cursor"]["firstBatch"]) == 16
     assert sorted(view["name"] for view in db.list_collections(**options)) == names
+
+
+@pytest.mark.parametrize("options", [
+    {"update": {"$set": {"seen": True}}, "fields": {"text": 1, "copy": "$text"}},
+    {"remove": True, "fields": {"text": 1, "copy": "$text"}},
+    {"update": [{"$set": {"copy": "$text"}}]},
+], ids=["updated", "removed", "stored"])
+def test_find_and_modify_refuses_a_document_above_16_mb(fill, options):
+    db = fill(1, 9_000_000).database
+    assert db.command("findAndModify", "documents", query={"_id": 0}, check=False, **options).get("code") == 10334

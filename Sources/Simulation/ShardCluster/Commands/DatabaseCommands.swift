@@ -89,6 +89,7 @@ extension Cluster {
 
     fileprivate func listDatabases(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["filter", "nameOnly", "authorizedDatabases"])
+        _ = try arguments.bool("authorizedDatabases")
         let nameOnly = try arguments.bool("nameOnly") ?? false
         let matcher = try Matcher(try arguments.document("filter") ?? [:])
         var total: Int64 = 0

@@ -8,8 +8,9 @@ extension Cluster {
     mutating func listCollections(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(
             request, fields: ["filter", "nameOnly", "cursor", "authorizedCollections"])
+        _ = try arguments.strictBool("authorizedCollections")
         let matcher = try Matcher(try arguments.document("filter") ?? [:])
-        let nameOnly = try arguments.bool("nameOnly") ?? false
+        let nameOnly = try arguments.strictBool("nameOnly") ?? false
         var found = try listed(in: request.database, at: request.node).map { name, stored in
             var entry: BSONDocument = ["name": .string(name.collection), "type": "collection"]
             appendDetails(of: name, stored, at: request.node, to: &entry)

@@ -21,6 +21,7 @@ extension Cluster {
                     + "is specified")
         }
         let name = try request.namespace()
+        try StorageOptions.check(creating: name, arguments)
         if arguments["viewOn"] != nil || arguments["pipeline"] != nil { return try createView(name, arguments) }
         let options = try CollectionOptions(creating: arguments)
         try enterPrimary(of: name)

@@ -25,6 +25,11 @@ extension Cluster {
     }
 
     private mutating func explain(_ request: CommandRequest, executes: Bool) throws(CommandError) -> CommandOutcome {
+        if request.name == "aggregate", request.target.int64 == 1,
+            let stages = request.document["pipeline"]?.array, Pipeline.startsWithDocuments(stages)
+        {
+            return try explainDocuments(stages, request, executes: executes)
+        }
         let query = try explainedQuery(request)
         let name = try request.namespace()
         let source = try source(of: name, for: query.matcher, request)

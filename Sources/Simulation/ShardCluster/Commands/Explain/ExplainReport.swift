@@ -31,9 +31,12 @@ struct ExplainReport {
     func document(executes: Bool, latency: Micros) -> BSONDocument {
         var report: BSONDocument = ["queryPlanner": .document(planner)]
         if executes { report.append("executionStats", .document(statistics(latency: latency))) }
-        report.append("command", .document(command))
-        report.append("serverInfo", .document(["version": .string(ServerVersion.text)]))
+        report.append(fieldsOf: Self.footer(for: command))
         return report
+    }
+
+    static func footer(for command: BSONDocument) -> BSONDocument {
+        ["command": .document(command), "serverInfo": ["version": .string(ServerVersion.text)]]
     }
 
     /// What a router adds for an aggregation. With several shards, they run only the leading `$match` stages.

@@ -39,6 +39,7 @@ extension CommandTable {
 extension Cluster {
     fileprivate mutating func listIndexes(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["cursor", "includeBuildUUIDs"])
+        _ = try arguments.bool("includeBuildUUIDs")
         let name = try request.namespace()
         var specs =
             name.database == "config" ? ConfigView(rawValue: name.collection)?.indexes : firstShare(of: name)?.indexes

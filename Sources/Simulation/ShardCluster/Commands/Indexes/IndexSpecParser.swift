@@ -105,9 +105,11 @@ struct IndexSpecParser {
                             + version.serverText))
             }
         }
-        if let engine = document["storageEngine"], engine.document == nil {
-            throw wrapped(.typeMismatch(Self.mustBe("storageEngine", "an object", engine)))
+        guard let value = document["storageEngine"] else { return }
+        guard let engines = value.document else {
+            throw wrapped(.cannotCreateIndex(Self.mustBe("storageEngine", "an object", value)))
         }
+        do throws(CommandError) { try StorageOptions.check(engines: engines) } catch { throw wrapped(error, versioned) }
     }
 
     private func key() throws(CommandError) -> BSONDocument {
@@ -230,7 +232,7 @@ struct IndexSpecParser {
         return "TTL index 'expireAfterSeconds' must be within the range of a 32-bit integer"
     }
 
-    private static func mustBe(_ field: String, _ kind: String, _ value: BSONValue) -> String {
+    static func mustBe(_ field: String, _ kind: String, _ value: BSONValue) -> String {
         "The field '\(field)' must be \(kind), but got \(value.typeName)"
     }
 

@@ -12,10 +12,7 @@ struct SpecialIndexParser {
         "max", "wildcardProjection",
     ]
 
-    private static let numericOptions: [(name: String, range: ClosedRange<Double>)] = [
-        ("textIndexVersion", 1...3), ("2dsphereIndexVersion", 1...3), ("bits", 1...32),
-        ("min", -Double.infinity...Double.infinity), ("max", -Double.infinity...Double.infinity),
-    ]
+    private static let versionOptions = ["textIndexVersion", "2dsphereIndexVersion"]
 
     private static let languages: [Substring] = """
         none danish da dutch nl english en finnish fi french fr german de hungarian hu italian it norwegian nb \
@@ -29,7 +26,8 @@ struct SpecialIndexParser {
             throw .cannotCreateIndex("Can't use more than one index plugin for a single index.")
         }
         guard kinds.count == 1 || kind == .text || kind == .sphere else {
-            throw .cannotCreateIndex("An index can have only one \(kind.rawValue) field")
+            if kind == .plane { throw .location(16800, "can't have 2 geo fields") }
+            throw .cannotCreateIndex("An index can have only one wildcard field")
         }
         try checkOptions()
         if kind == .text || kind == .plane, !spec.collation.isSimple {
@@ -41,19 +39,19 @@ struct SpecialIndexParser {
             spec.key = try textKey()
             spec.specialOptions = try textOptions()
         case .sphere: spec.specialOptions = ["2dsphereIndexVersion": document["2dsphereIndexVersion"] ?? 3]
-        case .plane:
-            guard key.first?.value == "2d" else { throw .location(16801, "2d has to be first in index") }
-            spec.specialOptions["bits"] = document["bits"]
-            for bound in ["min", "max"] { spec.specialOptions[bound] = document[bound]?.double.map(BSONValue.double) }
+        case .plane: spec.specialOptions = try planeOptions()
         case .wildcard: spec.specialOptions["wildcardProjection"] = try wildcardProjection(spec)
         }
         guard !spec.unique, !spec.prepareUnique else { throw kind.uniqueIsUnavailable }
     }
 
     private func checkOptions() throws(CommandError) {
-        for (name, range) in Self.numericOptions {
+        for name in Self.versionOptions + ["bits", "min", "max"] {
             guard let value = document[name] else { continue }
-            guard let number = value.double, range.contains(number) else {
+            guard let number = value.double else {
+                throw .typeMismatch(IndexSpecParser.mustBe(name, "a number", value))
+            }
+            guard !Self.versionOptions.contains(name) || (1.0...3.0).contains(number) else {
                 throw .cannotCreateIndex("invalid value for '\(name)': \(value.serverText)")
             }
         }
@@ -62,13 +60,21 @@ struct SpecialIndexParser {
             throw .typeMismatch("The field '\(name)' must be of type \(type), but got \(value.typeName)")
         }
         if let weights = document["weights"], weights.document == nil, weights != "$**" {
-            throw .cannotCreateIndex("text index option 'weights' must be an object")
+            throw .typeMismatch(IndexSpecParser.mustBe("weights", "an object", weights))
         }
-        let included: Set<Bool> = Set(
-            (document["wildcardProjection"]?.document ?? [:]).filter { $0.key != "_id" }.map { $0.value.truthy })
-        guard included.count <= 1 else {
-            throw .failedToParse("The field 'wildcardProjection' cannot both include and exclude fields")
+    }
+
+    private func planeOptions() throws(CommandError) -> BSONDocument {
+        guard key.first?.value == "2d" else { throw .location(16801, "2d has to be first in index") }
+        guard (1.0...32.0).contains(document["bits"]?.double ?? 26) else {
+            throw .invalidOptions("bits for hash must be > 0 and <= 32")
         }
+        let (low, high) = (document["min"]?.double ?? -180, document["max"]?.double ?? 180)
+        guard low < high else { throw .invalidOptions("region for hash must be valid and have positive area") }
+        var options = BSONDocument()
+        options["bits"] = document["bits"]
+        for bound in ["min", "max"] { options[bound] = document[bound]?.double.map(BSONValue.double) }
+        return options
     }
 
     /// `_fts` and `_ftsx` replace the text fields.
@@ -124,10 +130,15 @@ struct SpecialIndexParser {
         for (option, isSet) in refused where isSet {
             throw .cannotCreateIndex("Index type 'wildcard' does not support the '\(option)' option")
         }
-        guard document["wildcardProjection"] == nil || key["$**"] != nil else {
+        guard let projection = document["wildcardProjection"]?.document else { return nil }
+        guard key["$**"] != nil else {
             throw .failedToParse("The field 'wildcardProjection' is only allowed when 'key' is {\"$**\": ±1}")
         }
-        return document["wildcardProjection"]
+        guard !projection.isEmpty else {
+            throw .failedToParse("The 'wildcardProjection' field can't be an empty object")
+        }
+        _ = try Projection(find: projection, variables: [])
+        return .document(projection)
     }
 }
 
