@@ -44,7 +44,9 @@ extension Cluster {
     /// The constants of a command on a collection: its collation, and the values of its `let`.
     func constants(_ arguments: CommandArguments, on name: Namespace?) throws(CommandError) -> ExpressionConstants {
         var constants = constants()
-        constants.collation = try arguments.collation() ?? name.map(defaultCollation) ?? .simple
+        // `name.map(defaultCollation)` would copy the cluster into a closure.
+        let standard: Collation = if let name { defaultCollation(of: name) } else { .simple }
+        constants.collation = try arguments.collation() ?? standard
         guard let variables = try arguments.document("let") else { return constants }
         return try constants.evaluating(variables)
     }
