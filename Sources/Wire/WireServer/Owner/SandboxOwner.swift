@@ -132,20 +132,22 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         live.mayHaveChangedNodes = false
         live.hasRewound = false
         listener?.send(answers, publishing: nodes)
-        scheduleTimer()
+        scheduleTimer(for: &live.current)
         jobs.subtract(1, ordering: .relaxed)
         return value
     }
 
-    private func scheduleTimer() {
-        if let reason = live.current.sandbox.reasonToStopClock {
+    /// Takes the sandbox `inout`, because reading it from a class's property copies all of its fields.
+    @inline(never)
+    private func scheduleTimer(for current: inout ClockedSandbox) {
+        if let reason = current.sandbox.reasonToStopClock {
             if !hasWarned { options.warn(reason) }
             hasWarned = true
             return
         }
         hasWarned = false
-        guard let next = live.current.sandbox.nextClientEventTime else { return }
-        let deadline: DispatchTime = .now() + .microseconds(Int(max(0, next - live.current.clock.now)))
+        guard let next = current.sandbox.nextClientEventTime else { return }
+        let deadline: DispatchTime = .now() + .microseconds(Int(max(0, next - current.clock.now)))
         // A timer that fires too early does no harm, and moving it costs a system call.
         guard deadline + .microseconds(200) < timerDeadline else { return }
         timerDeadline = deadline
