@@ -16,14 +16,17 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         package var hasFixedDate: Bool
         /// Called once when the sandbox reaches a limit that stops its clock.
         package var warn: @Sendable (String) -> Void
+        /// The shell's help for a namespace such as `faults`.
+        package var help: @Sendable (String) -> String?
 
         package init(
             includesMembers: Bool = false, hasFixedDate: Bool = false,
-            warn: @escaping @Sendable (String) -> Void = { _ in }
+            warn: @escaping @Sendable (String) -> Void = { _ in }, help: @escaping @Sendable (String) -> String?
         ) {
             self.includesMembers = includesMembers
             self.hasFixedDate = hasFixedDate
             self.warn = warn
+            self.help = help
         }
     }
 
@@ -39,9 +42,9 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
     private var failsHello = false
     private var hasWarned = false
 
-    package init(_ sandbox: Sandbox, options: Options = Options()) {
+    package init(_ sandbox: Sandbox, options: Options) {
         self.options = options
-        live = LiveSandbox(sandbox, hasFixedDate: options.hasFixedDate)
+        live = LiveSandbox(sandbox, hasFixedDate: options.hasFixedDate, help: options.help)
         timer = DispatchSource.makeTimerSource(queue: queue)
         timer.setEventHandler { [weak self] in self?.tick() }
         timer.activate()
@@ -129,20 +132,22 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         live.mayHaveChangedNodes = false
         live.hasRewound = false
         listener?.send(answers, publishing: nodes)
-        scheduleTimer()
+        scheduleTimer(for: &live.current)
         jobs.subtract(1, ordering: .relaxed)
         return value
     }
 
-    private func scheduleTimer() {
-        if let reason = live.current.sandbox.reasonToStopClock {
+    /// Takes the sandbox `inout`, because reading it from a class's property copies all of its fields.
+    @inline(never)
+    private func scheduleTimer(for current: inout ClockedSandbox) {
+        if let reason = current.sandbox.reasonToStopClock {
             if !hasWarned { options.warn(reason) }
             hasWarned = true
             return
         }
         hasWarned = false
-        guard let next = live.current.sandbox.nextClientEventTime else { return }
-        let deadline: DispatchTime = .now() + .microseconds(Int(max(0, next - live.current.clock.now)))
+        guard let next = current.sandbox.nextClientEventTime else { return }
+        let deadline: DispatchTime = .now() + .microseconds(Int(max(0, next - current.clock.now)))
         // A timer that fires too early does no harm, and moving it costs a system call.
         guard deadline + .microseconds(200) < timerDeadline else { return }
         timerDeadline = deadline
