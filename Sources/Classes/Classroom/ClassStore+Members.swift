@@ -9,12 +9,15 @@ package struct Member: Sendable, Hashable {
     package let joined: Int64
     /// The person's row of the roster, if somebody has chosen it.
     package let rosterKey: String?
+    /// The ID number or e-mail address that the class's platform has sent. It is only for staff.
+    package let identifier: String?
 
     fileprivate init(_ row: Row) throws {
         person = try Person(row)
         role = Role(rawValue: try row.decode(forColumn: "role")) ?? .learner
         joined = try row.decode(forColumn: "joined")
         rosterKey = try row.decode(forColumn: "roster_key")
+        identifier = try row.decode(forColumn: "identifier")
     }
 }
 
@@ -36,7 +39,8 @@ package struct Membership: Sendable, Hashable {
 }
 
 extension ClassStore {
-    private static let members = "SELECT * FROM member JOIN learner USING (person) WHERE class = ?"
+    private static let members =
+        "SELECT * FROM member JOIN learner USING (person) LEFT JOIN platform_member USING (class, person) WHERE class = ?"
 
     /// All members, or only the given people. Sorted by name.
     package func members(of classID: ClassID, people: [PersonID]? = nil) throws(ProgressError) -> [Member] {

@@ -29,6 +29,8 @@ package struct LabClass: Sendable, Hashable {
     /// Whether new assignments follow the due dates of a platform. Classes from Open edX, and from releases that
     /// ignored those dates, do not.
     package internal(set) var adoptsDates: Bool
+    /// Its course on a platform looks like a copy, so learners wait until an instructor has chosen its rules.
+    package internal(set) var awaitsRules: Bool
     /// In seconds since 1970.
     package let created: Int64
     private let secret: String
@@ -42,6 +44,7 @@ package struct LabClass: Sendable, Hashable {
         countsHomeWork = try row.decode(forColumn: "counts_home_work")
         timeZone = try row.decode(forColumn: "time_zone")
         (ended, adoptsDates) = (try row.decode(forColumn: "ended"), try row.decode(forColumn: "adopts_dates"))
+        awaitsRules = try row.decode(forColumn: "awaits_rules")
         created = try row.decode(forColumn: "created")
         secret = try row.decode(forColumn: "secret")
     }

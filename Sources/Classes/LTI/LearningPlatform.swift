@@ -30,9 +30,11 @@ package struct LearningPlatform: Sendable, Hashable {
 
     package var origins: [Origin] { ([issuer, authURL, tokenURL, jwksURL] + serviceOrigins).compactMap(Origin.init) }
 
-    /// Open edX copies a due date to a column only when it creates the column. Its launches do not name the product,
-    /// so it is recognised by its URLs.
-    package var updatesDueDates: Bool { !tokenURL.contains("/lti_consumer/") }
+    /// Open edX's launches do not name the product, so it is recognised by its URLs.
+    package var isOpenEdX: Bool { tokenURL.contains("/lti_consumer/") }
+
+    /// Open edX copies a due date to a column only when it creates the column.
+    package var updatesDueDates: Bool { !isOpenEdX }
 
     package func accepts(deployment: String) -> Bool {
         deployments.contains(deployment)

@@ -49,6 +49,23 @@ def test_whole_path(world, browser, tmp_path, screenshot):
         return [text.count(f"Learner {number:02}") for number in range(1, 31)]
 
     eventually(lambda: listed() == [1] * 30, "each learner to be listed once", interval=0.1)
+
+    # Open edX lists a late score as a result, although it has kept it out of the gradebook.
+    edx.get("pass-due-date")
+    path = instructor.page.url.removesuffix("/people")
+    instructor.page.get_by_role("link", name="Learner 07").click()
+    instructor.page.get_by_title("See the grade").click()
+    instructor.page.get_by_label("Grade of 25").fill("20")
+    instructor.page.get_by_label("Reason").fill("Finished in class")
+    instructor.press("Set grade")
+
+    def is_logged() -> bool:
+        instructor.open(f"{path}/platform")
+        return "20 of 25" in instructor.text
+
+    eventually(is_logged, "the late score", interval=0.1)
+    assert edx.get("grades") == {"u7": 10} and "Accept grades after due date" in instructor.text
+    screenshot(instructor, "open-edx-grades")
     assert instructor.faults + framed.faults + learner.faults + direct.faults == []
 
     with closing(sqlite3.connect(server.program.folder / "data/progress.sqlite")) as db:

@@ -62,14 +62,42 @@ def test_override_in_moodle(world):
 
 
 def test_multiplier(world):
-    """A grade that Moodle has multiplied is still updated."""
+    """A grade that Moodle has multiplied is still updated, even if the multiplier is set later."""
     lesson = Class(world, Moodle())
-    lesson.column.multiplier = 0.8
     learner = lesson.learner()
-    for grade in (20, 40):
+    for multiplier, grade in ((1, 25), (0.8, 40), (0.8, 60)):
+        lesson.instructor.wait_until_idle()
+        lesson.column.set_multiplier(multiplier)
         learner.solve_steps()
         lesson.wait_for_grade(learner, grade)
     lesson.instructor.wait_for_text("shows it as 40 of 100")
+
+
+def test_excuse_in_canvas(world):
+    """An excuse stays until the instructor replaces it."""
+    lesson = Class(world, Canvas())
+    learner = lesson.learner()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 25)
+    lesson.instructor.wait_until_idle()
+    lesson.column.excuse(learner.user)
+    learner.solve_steps()
+    lesson.instructor.wait_for_text("was excused")
+    assert lesson.column.results[learner.user.id].is_excused
+    lesson.instructor.press("replace-all")
+    lesson.wait_for_grade(learner, 50)
+
+
+def test_late_policy_in_canvas(world):
+    """Late work loses ShardLab's penalty, and not Canvas's as well."""
+    lesson = Class(world, Canvas())
+    lesson.column.due, lesson.column.late_penalty = "2020-01-01T12:00:00Z", 0.1
+    learner = lesson.learner()
+    lesson.instructor.wait_until_idle()
+    rules = {"graded": "on", "mode": "lab", "due": "2020-02-01T12:00", "closes": "2090-01-01T12:00", "late-percent": 50}
+    lesson.instructor.post(f"{lesson.instructor.path}/labs/{LAB}", do="save", **rules)
+    learner.solve_steps(2)
+    lesson.wait_for_grade(learner, 25)
 
 
 def test_later_timestamp(world, kind):

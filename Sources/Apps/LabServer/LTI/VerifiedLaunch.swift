@@ -26,7 +26,9 @@ struct VerifiedLaunch: Sendable {
     init(_ launch: Launch, from platform: RegisteredPlatform, _ accepted: AcceptedLaunch, labs: LabProvider) throws {
         (self.launch, self.platform) = (launch, platform)
         (person, labClass, role) = (accepted.person, accepted.labClass, accepted.role)
-        guard launch.message == .resourceLink, launch.lab != nil || launch.course != nil else { return }
+        guard launch.message == .resourceLink, !labClass.awaitsRules, launch.lab != nil || launch.course != nil else {
+            return
+        }
         let classes = ClassStore(labs.store)
         let schedule: Schedule = try classes.schedule(of: labClass)
         let catalogue: Catalogue = try labs.including(schedule.packs.map { [$0] } ?? []).catalogue()
@@ -72,19 +74,30 @@ struct VerifiedLaunch: Sendable {
 
     /// Where the browser goes once it is signed in. The staff see a lab as its learners do, or else the dashboard.
     func destination(_ context: SiteContext) -> Response {
+        if labClass.awaitsRules { return awaitingRules }
         if path == nil, let missing = launch.lab ?? launch.course { return notFound(missing, context) }
         guard role > .learner else { return .seeOther(path ?? "/", setting: LearnerView.leaving(context)) }
         let address = ClassAddress(labClass)
         return .seeOther(path.map { address.path(LearnerView.part, [(ReturnPath.field, $0)]) } ?? address.path())
     }
 
-    /// A copied course keeps its links, but its new class does not have the uploaded packs.
+    private var awaitingRules: Response {
+        if role >= .instructor { return .seeOther(ClassAddress(labClass).path(CopyRulesForm.part)) }
+        let content: Markup = """
+            <p class="lead" role="alert">Your instructor has not opened the labs of <bdi>\(labClass.name)</bdi> yet.</p>
+            <p class="dim">If they should be open by now, ask your instructor to follow this link in the course.</p>
+            """
+        return .page(LTIPage.page("Not open yet", content: content), status: .forbidden)
+    }
+
     private func notFound(_ id: String, _ context: SiteContext) -> Response {
         let kind: String = launch.lab == nil ? "course" : "lab"
         context.logger.warning("LTI launch into class \(labClass.id) links to the unknown \(kind) \(id.quoted).")
         let isInstructor: Bool = role >= .instructor
         let advice: String =
-            isInstructor ? "Upload its pack to the class, or change the link." : "Please tell your instructor."
+            isInstructor
+            ? "Upload its pack to the class, copy it from an earlier class under Settings, or change the link."
+            : "Please tell your instructor."
         let (target, label): (String, String) =
             isInstructor ? (ClassAddress(labClass).path("labs"), "Assignments") : ("/", "All labs")
         let content: Markup = """

@@ -17,7 +17,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// When the last exam on this lab closes for everybody.
     private var lastExamCloses: Int64?
     private var hintsWithheldUntil = Int64.min
-    /// Set by an exam in another of their classes, or by a pack that hides the lab.
+    /// Set by an exam in another of their classes, a pack that hides the lab, or a class that awaits its rules.
     private var block: Block?
 
     private var attendsClass = false
@@ -37,6 +37,10 @@ package struct LabAccess: Sendable, Hashable, Codable {
             attendsClass = true
             if enrolment == nil, other.schedule.hides(lab) {
                 block = Block(reason: "This lab has not been assigned yet.", until: .max)
+            }
+            if other.labClass.awaitsRules, !other.hasEnded, enrolment == nil || enrolment?.classID == other.labClass.id
+            {
+                block = Block(reason: "Your instructor has not opened \(other.labClass.name) yet.", until: .max)
             }
             guard let rules = other.schedule.assignment(of: lab), !other.hasEnded || !isChosen else { continue }
             let withheld: Int64 = other.schedule.solutionsWithheldUntil(for: lab) ?? .min

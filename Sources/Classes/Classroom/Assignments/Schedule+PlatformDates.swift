@@ -5,6 +5,11 @@ extension Schedule {
     /// In `platformDues`, it marks a learner who has no due date although the class has one.
     static let noDueDate = Int64.max
 
+    /// When the platform considers a person's work late. If it has reported no date, the class's is assumed.
+    package func platformDue(of lab: String, for person: PersonID) -> Int64? {
+        platformDues[person]?[lab] ?? assignments[lab].flatMap { $0.platformDue ?? $0.due }
+    }
+
     /// Sets the class's due date, as reported by a column of the platform's gradebook.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String) {
         guard var rules = assignments[lab], rules.platformDue != due else { return }

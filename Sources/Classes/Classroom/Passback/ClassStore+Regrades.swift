@@ -18,7 +18,7 @@ package struct GradeToSend: Sendable {
     package let points: Double
     /// Zero if the learner is excused, or their work cannot be graded. The platform then keeps what it has.
     package let maxPoints: Double
-    /// When the points were reached, in seconds since 1970.
+    /// The time of submission that the platform is told, in seconds since 1970.
     package let reached: Int64?
 
     package init(points: Double, maxPoints: Double, reached: Int64?) {

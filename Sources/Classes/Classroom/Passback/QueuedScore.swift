@@ -9,7 +9,7 @@ package enum ScoreState: String, Sendable, CaseIterable {
     case refused
     /// The platform has a grade that we did not send, and keeps it.
     case kept
-    /// Its learner has left or is staff now, or its column is gone.
+    /// Its learner has left, is excused or is staff now, or its column is gone.
     case suspended
 }
 

@@ -16,8 +16,8 @@ struct ScoreUpdate {
 
     private let key: Key
     private let person: PersonID
-    /// Nil if the score must not be sent after all: its learner has left or is staff now, its column is gone, or
-    /// its class has ended.
+    /// Nil if the score must not be sent after all: its learner has left, is excused or is staff now, its column is
+    /// gone, or its class has ended.
     private let grade: GradeToSend?
 
     static func all(
@@ -47,6 +47,7 @@ struct ScoreUpdate {
         for row in try rows(learners) {
             let (person, subject): (PersonID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
             for item in items {
+                if let override = schedule.overrides[person]?[item.lab], override.share == nil { continue }
                 let key = Key(lineItem: item.id, subject: subject)
                 let old: Queued? = queued.removeValue(forKey: key)
                 // If no work counts any more, the platform must not keep the points.

@@ -63,15 +63,16 @@ extension ClassStore {
         var labClass: LabClass = try addClass(named: name, admission: .closed, clock: clock, db)
         labClass.hasAllLabs = launch.message == .resourceLink && launch.lab == nil && launch.course == nil
         labClass.adoptsDates = adoptsDates
+        labClass.awaitsRules = try mayHaveLostRules(launch, from: platform, db)
         try db.execute(
             sql: """
-                UPDATE class SET has_all_labs = :all, adopts_dates = :dates WHERE id = :class;
+                UPDATE class SET has_all_labs = :all, adopts_dates = :dates, awaits_rules = :waits WHERE id = :class;
                 INSERT INTO platform_context (class, platform, deployment, context)
                     VALUES (:class, :platform, :deployment, :context)
                 """,
             arguments: [
                 "all": labClass.hasAllLabs, "dates": adoptsDates, "class": labClass.id, "platform": platform,
-                "deployment": launch.deployment, "context": launch.contextID,
+                "deployment": launch.deployment, "context": launch.contextID, "waits": labClass.awaitsRules,
             ])
         return labClass
     }

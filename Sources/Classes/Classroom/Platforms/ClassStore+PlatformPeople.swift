@@ -48,11 +48,15 @@ extension ClassStore {
         if former != role { try set(role, of: person.id, in: classID, clock: clock, db) }
         try db.execute(
             sql: """
-                INSERT INTO platform_member (class, person, subject, launch_role, roster_role) VALUES (?, ?, ?, ?, ?)
+                INSERT INTO platform_member (class, person, subject, launch_role, roster_role, identifier)
+                VALUES (?, ?, ?, ?, ?, ?)
                 ON CONFLICT (class, person) DO UPDATE SET subject = excluded.subject,
-                    launch_role = excluded.launch_role, roster_role = excluded.roster_role
+                    launch_role = excluded.launch_role, roster_role = excluded.roster_role,
+                    identifier = COALESCE(excluded.identifier, platform_member.identifier)
                 """,
-            arguments: [classID, person.id, member.subject, roles.launch?.rawValue, roles.roster?.rawValue])
+            arguments: [
+                classID, person.id, member.subject, roles.launch?.rawValue, roles.roster?.rawValue, member.identifier,
+            ])
         return (person, role)
     }
 

@@ -14,7 +14,8 @@ extension ClassGrades {
         let matches: [RosterMatch]? = roster.map { RosterMatching($0, members: rows.map(\.member)).matches }
         let cells: [[String]] = rows.enumerated().flatMap { index, row -> [[String]] in
             let person: [String] = [
-                row.member.person.name, matches?[index].entry?.identifiers.joined(separator: " ") ?? "",
+                row.member.person.name,
+                matches?[index].entry?.identifiers.joined(separator: " ") ?? row.member.identifier ?? "",
             ]
             return labs.compactMap { lab in
                 guard let grade = row.grades[lab.id], grade.work != nil || grade.override != nil else { return nil }

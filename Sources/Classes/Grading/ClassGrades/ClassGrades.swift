@@ -50,8 +50,10 @@ package struct ClassGrades: Sendable {
                     grade.isExcused ? .excused : grade.points.map { Gradebook.Score(points: $0, of: grade.maximum) }
                 }
                 let member = row.member
-                return Gradebook.Row(
+                var result = Gradebook.Row(
                     id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey, scores: scores)
+                result.identifier = member.identifier
+                return result
             })
     }
 

@@ -5,6 +5,8 @@ package import Storage
 package struct ClassImport: Sendable {
     package struct Learner: Sendable {
         package let person: Person
+        /// See `Namesakes.label`.
+        package let label: String
         package let match: RosterMatch
         package let hasWork: Bool
     }
@@ -30,9 +32,11 @@ package struct ClassImport: Sendable {
     {
         let matches = RosterMatching(roster, members: grades.rows.map(\.member)).matches
         var gradebook = grades.gradebook
+        let people = grades.rows.map(\.member).labelledPeople
         learners = matches.indices.map {
             Learner(
-                person: grades.rows[$0].member.person, match: matches[$0], hasWork: !gradebook.rows[$0].scores.isEmpty)
+                person: grades.rows[$0].member.person, label: people[$0].name, match: matches[$0],
+                hasWork: !gradebook.rows[$0].scores.isEmpty)
         }
         for index in matches.indices { gradebook.rows[index].rosterKey = matches[index].entry?.key ?? Roster.nobody }
         gradebook.rows.removeAll { $0.scores.isEmpty }

@@ -40,6 +40,7 @@ package struct Gradebook: Sendable {
         package let id: String
         package let name: String
         package var rosterKey: String?
+        var identifier: String?
         package let uploader: Uploader?
         /// By lab; none for a lab without work.
         package let scores: [String: Score]
@@ -50,7 +51,9 @@ package struct Gradebook: Sendable {
             (self.id, self.name, self.rosterKey, self.uploader, self.scores) = (id, name, rosterKey, uploader, scores)
         }
 
-        var person: RosterMatching.Person { .init(name: name, rosterKey: rosterKey, uploader: uploader) }
+        var person: RosterMatching.Person {
+            .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier)
+        }
     }
 
     package var labs: [Lab]

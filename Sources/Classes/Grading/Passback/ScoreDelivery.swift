@@ -14,6 +14,8 @@ final class ScoreDelivery: Sendable {
     private enum Existing {
         case unreadable
         case nothing
+        /// A result that has lost our score. That is how Canvas reports an excuse, which any new score would remove.
+        case cleared
         case grade(Score)
 
         var score: Score? { if case .grade(let score) = self { score } else { nil } }
@@ -26,7 +28,7 @@ final class ScoreDelivery: Sendable {
 
     private let client: ServiceClient
     /// Caches grades by line item, for a platform that responds with the grades of all learners.
-    private let wholeColumns = Mutex<[Int64: [String: Score]]>([:])
+    private let wholeColumns = Mutex<[Int64: [String: Score?]]>([:])
 
     init(_ client: ServiceClient) {
         self.client = client
@@ -46,7 +48,7 @@ final class ScoreDelivery: Sendable {
             switch existing {
             case .nothing: !queued.wasSent
             case .unreadable: !queued.wasSent && queued.offered.count == 1
-            case .grade: false
+            case .cleared, .grade: false
             }
         let message = ScoreMessage(
             subject: queued.subject, score: queued.score, timestamp: queued.stamp,
@@ -79,6 +81,12 @@ final class ScoreDelivery: Sendable {
 
     /// Nil if the score has to be sent.
     private static func outcome(of queued: QueuedScore, given existing: Existing) -> ScoreOutcome? {
+        if case .cleared = existing, !queued.replaces {
+            let mayStillAppear = queued.needsReadBack && queued.isConfirmed && queued.previous == nil
+            return mayStillAppear
+                ? notShown(queued, but: nil)
+                : .kept("The learner was excused on the platform, or the grade was deleted there.")
+        }
         guard case .grade(let grade) = existing else { return nil }
         // A difference of one point is never rounding, even in a column with a small maximum.
         let scaled: Double = grade.given / grade.maximum * queued.maxPoints
@@ -91,7 +99,13 @@ final class ScoreDelivery: Sendable {
         }
         if queued.needsReadBack, queued.isConfirmed, grade == queued.previous { return notShown(queued, but: grade) }
         if queued.replaces || queued.offered.contains(where: grade.matches) { return nil }
-        return .kept("The platform has \(text(grade)), which was entered there or is newer.")
+        guard queued.isForMoodle, queued.wasSent else {
+            return .kept("The platform has \(text(grade)), which was entered there or is newer.")
+        }
+        // A new multiplier looks like an override. Moodle protects overrides itself, so the read-back can tell them
+        // apart. It does not protect a better score that we sent before a backup was restored.
+        if !queued.isConfirmed, scaled < queued.points { return nil }
+        return .kept("The platform has \(text(grade)), which was entered there, is newer, or has a new multiplier.")
     }
 
     private static func notShown(_ queued: QueuedScore, but grade: Score?) -> ScoreOutcome {
@@ -107,10 +121,11 @@ final class ScoreDelivery: Sendable {
     private func existingGrade(for queued: QueuedScore, mayBeCached: Bool) throws -> Existing {
         guard queued.scopes.contains(.results) else { return .unreadable }
         do {
-            let cached: [String: Score]? = mayBeCached ? wholeColumns.withLock { $0[queued.lineItem] } : nil
-            let grades: [String: Score] = try cached ?? client.results(in: queued.lineItemURL, of: queued.subject)
+            let cached = mayBeCached ? wholeColumns.withLock { $0[queued.lineItem] } : nil
+            let grades = try cached ?? client.results(in: queued.lineItemURL, of: queued.subject)
             if grades.count > 1 { wholeColumns.withLock { $0[queued.lineItem] = grades } }
-            return grades[queued.subject].map(Existing.grade) ?? .nothing
+            guard let result = grades[queued.subject] else { return .nothing }
+            return result.map(Existing.grade) ?? (queued.wasSent && !queued.isForMoodle ? .cleared : .nothing)
         } catch let error as ServiceError where error.isRefusal {
             return .unreadable
         }

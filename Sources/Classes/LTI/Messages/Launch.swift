@@ -19,6 +19,10 @@ package struct Launch: Sendable {
     /// The specification's limit for the ids of subjects, contexts and deployments.
     static let maxIDBytes = 255
 
+    /// The custom parameter for `$Context.id.history`.
+    static let historyParameter = "copied_from"
+    private static let maxEarlierContexts = 20
+
     package let claims: JSON
 
     package init(verified claims: JSON) {
@@ -34,6 +38,12 @@ package struct Launch: Sendable {
 
     /// The id of the platform's course.
     package var contextID: String { self[core: "context"]["id"].identifier ?? "" }
+
+    /// The ids of the courses that this one was copied from. Instructors can edit them, so they grant no access.
+    package var earlierContextIDs: [String] {
+        (custom(Self.historyParameter) ?? "").split(separator: ",").prefix(Self.maxEarlierContexts).map(String.init)
+            .filter { $0.isPlainLine(maxBytes: Self.maxIDBytes) }
+    }
 
     package var contextTitle: String? {
         ["title", "label"].compactMap { self[core: "context"][$0].string }.first { !$0.isEmpty }

@@ -19,6 +19,7 @@ package struct ToolConfiguration: Sendable {
 
     private static let customParameters: JSON = [
         PlatformDate.parameter: PlatformDate.variable, PlatformDate.userParameter: PlatformDate.userVariable,
+        Launch.historyParameter: "$Context.id.history",
     ]
 
     private let urls: ToolURLs

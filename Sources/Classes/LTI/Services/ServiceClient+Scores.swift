@@ -22,7 +22,7 @@ package struct ScoreMessage: Sendable {
     package let score: Score
     /// A platform refuses a score that is older than the one it has.
     package let timestamp: Int64
-    /// When the points were reached.
+    /// The time from which Canvas decides whether the work is late.
     package var submitted: Int64?
     /// In Canvas, it uses up one of the assignment's attempts.
     package var isNewSubmission: Bool
@@ -75,11 +75,12 @@ extension ServiceClient {
         }
     }
 
-    /// The grades in a column, by subject. Open edX ignores `subject`, and lists those of all learners.
-    package func results(in lineItem: String, of subject: String) throws -> [String: Score] {
+    /// The grades in a column, by subject; nil for a result without a score. Open edX ignores `subject`, and lists
+    /// those of all learners.
+    package func results(in lineItem: String, of subject: String) throws -> [String: Score?] {
         let base: String = Self.url(of: "results", in: lineItem)
         let url = "\(base)\(base.contains("?") ? "&" : "?")user_id=\(Self.encoded(subject))"
-        var (scores, count): ([String: Score], Int) = ([:], 0)
+        var (scores, count): ([String: Score?], Int) = ([:], 0)
         try forEachPage(at: url, scope: .results, type: "application/vnd.ims.lis.v2.resultcontainer+json") { page in
             // Anything other than a list counts as a refusal, so that it does not hold up the scores.
             guard case .array = page else {
@@ -87,10 +88,8 @@ extension ServiceClient {
             }
             for result in try Self.list(page, count: &count, limit: Self.maxMembers, of: "grades") {
                 let maximum: Double = Self.number(result["resultMaximum"]) ?? 1
-                guard let subject = Self.subject(result["userId"]), let given = Self.number(result["resultScore"]),
-                    maximum > 0
-                else { continue }
-                scores[subject] = Score(given, of: maximum)
+                guard let subject = Self.subject(result["userId"]), maximum > 0 else { continue }
+                scores.updateValue(Self.number(result["resultScore"]).map { Score($0, of: maximum) }, forKey: subject)
             }
         }
         return scores

@@ -21,6 +21,7 @@ struct GradeModelTests {
     @Test(arguments: UInt64(1)...3)
     func randomTerm(seed: UInt64) async throws {
         let term = try RandomTerm(seed: seed)
+        let platforms = try term.connectPlatforms(seed: seed)
         var grades: Set<Double> = []
         for _ in 0..<70 {
             let before = try term.grades()
@@ -29,8 +30,12 @@ struct GradeModelTests {
                 try #require(term.grades() == before, "\(event)")
             }
             grades.formUnion(try await term.compare(after: event))
+            for (number, platform) in platforms.enumerated() {
+                try platform.playEvent(percentages: term.percentagesToSend(in: number), after: event)
+            }
         }
         #expect(grades.count >= 4, "The term has too few different grades to prove anything.")
+        #expect(platforms.contains { $0.editCount > 0 }, "No grade was edited on a platform.")
     }
 }
 
@@ -254,6 +259,22 @@ private final class RandomTerm {
     }
 
     // MARK: Places
+
+    func connectPlatforms(seed: UInt64) throws -> [ModelledPlatform] {
+        try zip(classes, [SimulatedPlatform.Product.canvas, .moodle]).map {
+            try ModelledPlatform($1, for: $0.id, lab: Self.lab, on: site, seed: seed)
+        }
+    }
+
+    /// Nothing is sent for an excused learner, or by an ended class.
+    func percentagesToSend(in term: Int) -> [PersonID: Double] {
+        var percentages: [PersonID: Double] = [:]
+        for (number, member) in people where model.terms[term].ended == nil {
+            let grade = model.grade(of: number, in: term, now: WallTime.now()) ?? 0
+            if grade >= 0 { percentages[member.person.id] = 100 * grade / model.maximum(in: term) }
+        }
+        return percentages
+    }
 
     func grades() throws -> [String] {
         try site.classStore.classes().flatMap { labClass in

@@ -95,7 +95,7 @@ final class ManagedSite {
         return try classes.progress.person(withLink: String(token))
     }
 
-    private static func signIn(_ person: Person, _ classes: ClassStore) throws -> User {
+    static func signIn(_ person: Person, _ classes: ClassStore) throws -> User {
         let token = try classes.progress.startSession(for: person.id, clock: WallTime.now())
         return User(person: person, headers: ["Cookie": "shardlab-8137=\(token)"])
     }

@@ -4,6 +4,7 @@ import Foundation
 import Grading
 import LTI
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import TestSupport
@@ -153,7 +154,7 @@ struct DeliveryTests {
         #expect(try backup.report.count(.kept) == 1)
     }
 
-    @Test(arguments: Platform.Product.allCases)
+    @Test(arguments: [Platform.Product.canvas, .openEdX])
     func aGradeEnteredOnThePlatformStaysUntilTheInstructorReplacesIt(on product: Platform.Product) throws {
         let course = try PlatformCourse(product)
         let ada: Person = try course.launch("ada")
@@ -176,8 +177,7 @@ struct DeliveryTests {
     func aScoreThatAnOverrideHidesIsNotReportedAsSent(override: Double?, text: String) throws {
         let course = try PlatformCourse(.moodle)
         let ada: Person = try course.launch("ada")
-        course.platform.enter(0, for: "ada")
-        course.platform.state.withLock { $0.overrides["ada"] = .some(override) }
+        course.platform.enter(override, for: "ada")
         try course.solve(as: ada)
         try course.run()
         try course.classes.replaceKeptGrades(in: course.id, only: nil, now: course.platform.now)
@@ -199,7 +199,7 @@ struct DeliveryTests {
             try course.classes.sendAgain(in: course.id, now: course.platform.now)
             try course.run()
         }
-        #expect(try course.log == [.sent, .sent, .sent] && course.platform.percent(of: "ada") == 75)
+        #expect(try course.log == [.sent, .sent, .sent] && course.platform.percent(of: "ada") == 60)
         let entry = try course.classes.scoreLog(of: course.id, before: nil, limit: 1).first
         #expect(entry?.problem == "The platform shows it as 60 of 100.")
         course.platform.enter(10, for: "ada")

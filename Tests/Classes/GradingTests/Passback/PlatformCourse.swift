@@ -63,13 +63,7 @@ final class PlatformCourse: Sendable {
         let text: String = head + (1...4).map { Self.step.replacing("NUMBER", with: "\($0)") }.joined(separator: "\n")
         for name in ["base", "more"] { try root.write(text, to: "labs/t/\(name).md") }
         library = LabSearchPath(from: root)
-        let origin: String = platform.origin
-        platformID = try classes.register(
-            LearningPlatform(
-                name: "Campus", issuer: origin, clientID: "tool", authURL: "\(origin)/auth",
-                tokenURL: "\(origin)/token",
-                jwksURL: "\(origin)/jwks", deployments: ["1"]), clock: 0
-        ).id
+        platformID = try platform.register(in: classes)
     }
 
     private static func newStore() throws -> ProgressStore {

@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import LTI
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import Testing

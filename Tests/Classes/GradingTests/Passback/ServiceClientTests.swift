@@ -1,6 +1,7 @@
 import Classroom
 import LTI
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import Testing

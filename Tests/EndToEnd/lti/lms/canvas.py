@@ -60,9 +60,13 @@ class Canvas(Model):
             if item.allowed_attempts is not None and result.attempts >= item.allowed_attempts:
                 raise self.error(422, "The maximum number of allowed attempts has been reached for this submission")
             result.attempts += 1
+            # Only a new submission sets the time by which lateness is judged.
+            time = datetime.fromisoformat(submitted) if submitted else datetime.now(UTC)
+            due = item.own_dues.get(score["userId"], item.due)
+            result.penalty = item.late_penalty if due and time > datetime.fromisoformat(due) else 0
         if "comment" in score:
             result.comments.append(score["comment"])
         # Despite its name, this option keeps any score, even one that the tool has sent.
         if result.score is None or not options.get("prioritize_non_tool_grade"):
-            result.score, result.is_manual = value, False
+            result.score, result.is_manual, result.is_excused = value, False, False
         return Response({"resultUrl": f"{self.site.address}/results/{item.id}"})

@@ -5,7 +5,7 @@ import uuid
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from .names import DUE_VARIABLE, LEARNER
+from .names import DUE_VARIABLE, HISTORY_VARIABLE, LEARNER
 
 NUMBERS = itertools.count(1)
 
@@ -19,6 +19,7 @@ class User:
     name: str | None
     email: str | None = None
     id: str = field(default_factory=opaque_id)
+    id_number: str | None = None
 
 
 @dataclass
@@ -28,6 +29,9 @@ class Result:
     timestamp: datetime | None = None
     attempts: int = 0
     is_manual: bool = False
+    is_excused: bool = False
+    # The share of the maximum that Canvas deducts for a late submission.
+    penalty: float = 0
     comments: list[str] = field(default_factory=list)
 
 
@@ -42,6 +46,7 @@ class LineItem:
     is_published: bool = True
     is_locked: bool = False
     multiplier: float = 1
+    late_penalty: float = 0
     allowed_attempts: int | None = None
     id: int = field(default_factory=lambda: next(NUMBERS))
     results: dict[str, Result] = field(default_factory=dict)
@@ -52,7 +57,19 @@ class LineItem:
     scores: list[dict] = field(default_factory=list)
 
     def grade(self, user: User) -> float | None:
-        return self.results.get(user.id, Result()).score
+        result = self.results.get(user.id, Result())
+        return result.score and max(result.score - result.penalty * self.maximum, 0)
+
+    def excuse(self, user: User):
+        result = self.results[user.id]
+        result.score, result.is_excused = None, True
+
+    def set_multiplier(self, multiplier: float):
+        """Moodle regrades everything but overrides."""
+        for result in self.results.values():
+            if result.score and not result.is_manual:
+                result.score *= multiplier / self.multiplier
+        self.multiplier = multiplier
 
     def grade_manually(self, user: User, score: float):
         result = self.results.setdefault(user.id, Result())
@@ -71,7 +88,8 @@ class Link:
     def custom_for(self, user: User) -> dict:
         """A variable without a value is sent as it is."""
         due = self.line_item and self.line_item.own_dues.get(user.id, self.line_item.due)
-        return {name: due if due and value == DUE_VARIABLE else value for name, value in self.custom.items()}
+        variables = {DUE_VARIABLE: due, HISTORY_VARIABLE: ",".join(self.course.history)}
+        return {name: variables.get(value) or value for name, value in self.custom.items()}
 
 
 @dataclass(eq=False)
@@ -84,6 +102,8 @@ class Course:
     launch_roles: dict[User, list[str]] = field(default_factory=dict)
     links: list[Link] = field(default_factory=list)
     line_items: list[LineItem] = field(default_factory=list)
+    # The ids of the courses that it was copied from, newest first.
+    history: list[str] = field(default_factory=list)
 
     def enrol(self, user: User | str | None, roles: list[str] = LEARNER, email: str | None = None) -> User:
         user = user if isinstance(user, User) else User(user, email)
@@ -109,7 +129,7 @@ class Course:
 
     def copied(self, title: str) -> "Course":
         """The copy has new ids, no people and no grades, but its links have the old addresses and custom values."""
-        copy = Course(title, self.deployment)
+        copy = Course(title, self.deployment, history=[self.id, *self.history])
         for link in self.links:
             new = replace(link, course=copy, id=opaque_id())
             if link.line_item:

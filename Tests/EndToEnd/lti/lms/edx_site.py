@@ -25,6 +25,7 @@ MEMBERS = {
     for number in range(1, 31)
 }
 grades: dict[str, float] = {}
+past_due = threading.Event()
 urlpatterns = []
 
 
@@ -75,7 +76,8 @@ def replace_the_rest_of_open_edx():
         weight=50,
         display_name="Lab",
         has_score=True,
-        is_past_due=lambda: False,
+        is_past_due=past_due.is_set,
+        accept_grades_past_due=False,
         max_score=lambda: 50,
         scope_ids=SimpleNamespace(usage_id=BLOCK),
         set_user_module_score=lambda user, share, maximum, comment: grades.update({user: share * maximum}),
@@ -138,11 +140,16 @@ def add_routes():
     def links(request):
         return JsonResponse([item.attributes for item in models.LtiDlContentItem.objects.all()], safe=False)
 
+    def pass_due_date(request):
+        past_due.set()
+        return JsonResponse({})
+
     urlpatterns.extend(
         [
             path("api/", include("lti_consumer.plugin.urls")),
             path("install", install),
             path("start", start),
+            path("pass-due-date", pass_due_date),
             path("links", links),
             path("grades", lambda request: JsonResponse(grades)),
             path("favicon.ico", lambda request: HttpResponse(status=204)),

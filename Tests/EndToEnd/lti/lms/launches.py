@@ -131,6 +131,7 @@ class Launches:
             "iat": now,
             "exp": now + 3600,
             **self.personal(launch.user),
+            CORE + "lis": {"person_sourcedid": launch.user.id_number or ""},
             CORE + "version": "1.3.0",
             CORE + "deployment_id": course.deployment,
             CORE + "target_link_uri": self.target(launch),

@@ -32,5 +32,6 @@ INSTITUTION = [
     LIS + "system/person#User",
 ]
 
+HISTORY_VARIABLE = "$Context.id.history"
 DUE_VARIABLE = "$ResourceLink.submission.endDateTime"
 USER_DUE_VARIABLE = "$ResourceLink.submission.user.endDateTime"

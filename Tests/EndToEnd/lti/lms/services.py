@@ -103,6 +103,7 @@ class Services:
         course = self.authorized(request, course_id, names.ROSTER_SCOPE)
         members = [
             {"status": "Active", "user_id": user.id, "roles": self.roster_roles(roles), **self.personal(user)}
+            | {"lis_person_sourcedid": user.id_number or ""}
             for user, roles in course.roles.items()
         ]
         head = {"id": self.service_url(course, "members"), "context": {"id": course.id, "title": course.title}}

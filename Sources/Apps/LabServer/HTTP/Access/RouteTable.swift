@@ -136,6 +136,8 @@ enum RouteTable {
             POST /classes/:class/people/:person
             GET /classes/:class/people/:person/export
             POST /classes/:class/people/:person/grades/:topic/:name
+            GET /classes/:class/copy-rules
+            POST /classes/:class/copy-rules
             GET /classes/:class/platform
             POST /classes/:class/platform
             GET /classes/:class/platform.json

@@ -11,6 +11,7 @@ struct PassbackPage {
 
     let membership: Membership
     let platform: String
+    let isOpenEdX: Bool
     let catalogue: Catalogue
     let report: PassbackReport
     let members: [Member]
@@ -31,9 +32,10 @@ struct PassbackPage {
     ) throws {
         let id: ClassID = membership.labClass.id
         (self.membership, self.platform, self.catalogue) = (membership, platform.platform.name, catalogue)
+        isOpenEdX = platform.platform.isOpenEdX
         report = try classes.passbackReport(of: id)
         members = try classes.members(of: id)
-        names = Dictionary(members.map { ($0.person.id, $0.person.name) }) { first, _ in first }
+        names = members.labels
         schedule = try classes.schedule(of: membership.labClass)
         labs = schedule.labs.union(try classes.activity(in: id, now: 0).keys.filter(schedule.contains))
         log = try classes.scoreLog(of: id, before: before, limit: Self.logPageSize + 1)
@@ -90,6 +92,13 @@ struct PassbackPage {
                   that was entered on the platform.</p>
                 """)
         }
+        if isOpenEdX {
+            warnings.append(
+                """
+                <p class="notice">Keep <b>Accept grades after due date</b> on in each component. Otherwise Open edX drops
+                  later scores without saying so, and they appear here as sent.</p>
+                """)
+        }
         return warnings
     }
 
@@ -116,7 +125,7 @@ struct PassbackPage {
 
     /// The learners for whom nothing is sent.
     private var withoutGrades: [Markup] {
-        let learners: [Person] = members.filter { $0.role == .learner }.map(\.person)
+        let learners: [Person] = members.filter { $0.role == .learner }.labelledPeople
         let groups: [(String, [Person])] = [
             ("Left the course", learners.filter { report.left.contains($0.id) }),
             ("Did not join through the platform", learners.filter { !report.linked.contains($0.id) }),

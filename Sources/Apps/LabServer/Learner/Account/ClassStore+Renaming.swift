@@ -9,8 +9,10 @@ extension ClassStore {
         var matchedByName: [ClassID: Roster.Entry] = [:]
         for classID in try memberships(of: person).filter({ $0.role == .learner }).map(\.labClass.id) {
             guard let index = try IndexedRoster.of(classID, in: self) else { continue }
-            let key: String? = try member(person.id, of: classID)?.rosterKey
-            let own: RosterMatch = index.matcher.match(.init(name: person.name, rosterKey: key))
+            let stored = try member(person.id, of: classID)
+            let key = stored?.rosterKey
+            let own: RosterMatch = index.matcher.match(
+                .init(name: person.name, rosterKey: key, identifier: stored?.identifier))
             let new: RosterMatch = index.nameMatcher.match(.init(name: LearnerName.normalized(name) ?? ""))
             let named: [Roster.Entry] = if case .ambiguous(let all) = new { all } else { new.entry.map { [$0] } ?? [] }
             if !named.isEmpty, own.entry.map({ !named.contains($0) }) ?? (own == .excluded) {

@@ -51,7 +51,9 @@ struct Applicant: Sendable {
             return try add(names: [name], rosterKey: nil, to: labClass, in: classes)
         }
         let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
-        let people = learners.map { RosterMatching.Person(name: $0.person.name, rosterKey: $0.rosterKey) }
+        let people = learners.map {
+            RosterMatching.Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier)
+        }
         let applicant = RosterMatching.Person(name: name)
         var matches = index.nameMatcher.matches(of: people + [applicant])
         let match = matches.removeLast()

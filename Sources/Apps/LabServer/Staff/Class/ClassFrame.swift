@@ -22,6 +22,7 @@ struct ClassFrame {
 
     let membership: Membership
     let tab: Tab
+    var showsWaitingNotice = true
 
     private var labClass: LabClass { membership.labClass }
     private var address: ClassAddress { ClassAddress(labClass) }
@@ -35,7 +36,17 @@ struct ClassFrame {
             \(joining)
             <a class="button small" href="\(address.path(LearnerView.part))">View as a learner</a>
             """
-        return Self.page("\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, content)
+        return Self.page(
+            "\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, "\(waitingNotice)\(content)")
+    }
+
+    private var waitingNotice: Markup? {
+        guard showsWaitingNotice, labClass.awaitsRules, labClass.ended == nil else { return nil }
+        let link: Markup = " <a href=\"\(address.path(CopyRulesForm.part))\">Set up the class</a>"
+        return """
+            <p class="notice">This course looks like a copy, so learners cannot open labs until an instructor has chosen
+              its rules.\(if: membership.role >= .instructor, link)</p>
+            """
     }
 
     /// The bare layout, which is also used for pages that belong to no single class.

@@ -24,7 +24,10 @@ struct ClassPeople {
             self.notJoined = notJoined.indices.map { label(learners.count + $0) }
         } else {
             let keys = learners.map { Self.sortKey($0.name) }
-            sorted = learners.indices.sorted { keys[$0] < keys[$1] }.map { (learners[$0].id, learners[$0].name) }
+            let namesakes = Namesakes(among: learners.map(\.name))
+            sorted = learners.indices.sorted { keys[$0] < keys[$1] }.map {
+                (learners[$0].id, namesakes.label(learners[$0].name, identifier: learners[$0].identifier))
+            }
             self.notJoined = notJoined
         }
         names = Dictionary(sorted) { first, _ in first }
@@ -57,7 +60,9 @@ struct Absentees: Sendable {
         if let known = cache.value(for: classID), known.file == file, known.learners == learners {
             return known.names
         }
-        let people = learners.map { RosterMatching.Person(name: $0.name, rosterKey: $0.rosterKey) }
+        let people = learners.map {
+            RosterMatching.Person(name: $0.name, rosterKey: $0.rosterKey, identifier: $0.identifier)
+        }
         let matching = IndexedRoster.of(file).map { RosterMatching($0.roster, people: people, matcher: $0.matcher) }
         let names: [String] = matching?.absent.map(\.displayName) ?? []
         cache.insert(Entry(file: file, learners: learners, names: names), for: classID)

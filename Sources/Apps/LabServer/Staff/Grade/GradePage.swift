@@ -28,7 +28,7 @@ struct GradePage {
             <div class="columns even">
               <div class="stack">
                 <section class="card box roomy">
-                  <div class="grade-head"><h2><bdi>\(person.name)</bdi></h2>\(breakdown)</div>
+                  <div class="grade-head"><h2><bdi>\(person.name)</bdi>\(try request.member(person.id).identifierNote)</h2>\(breakdown)</div>
                   \(try platformRows())
                   <p class="buttons">\(links)</p>
                 </section>

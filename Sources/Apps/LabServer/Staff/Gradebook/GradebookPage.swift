@@ -60,7 +60,7 @@ struct GradebookPage {
               \(grades.labs.map(heading))
               <th scope="col" class="number">Total<small>\(Points.counted(grades.maxTotal))</small></th>
             </tr></thead>
-            <tbody>\(grades.rows.map(row))</tbody>
+            <tbody>\(zip(grades.rows, grades.rows.map(\.member).labelledPeople).map(row))</tbody>
             <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
           </table>
         </div>
@@ -75,8 +75,7 @@ struct GradebookPage {
         return "<th scope=\"col\">\(lab.title)<small>\(Points.counted(lab.maxPoints))</small>\(due)</th>"
     }
 
-    private func row(_ row: ClassGrades.Row) -> Markup {
-        let person = row.member.person
+    private func row(_ row: ClassGrades.Row, of person: Person) -> Markup {
         let cells: [Markup] = grades.labs.map { lab in
             let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(

@@ -70,7 +70,7 @@ struct MatchList {
             """
         let verb = match.entry == nil ? "Choose" : "Change"
         return """
-            <tr><th scope="row">\(person.name)</th>
+            <tr><th scope="row">\(learner.label)</th>
               <td class="wrap">\(match.entry?.label ?? "") \(remark) \(if: !buttons.isEmpty, suggestions)</td>
               <td class="number"><a href="\(address.path("grades/people/\(person.id)"))"
                 aria-label="\(verb) the match of \(person.name)">\(verb)</a></td></tr>

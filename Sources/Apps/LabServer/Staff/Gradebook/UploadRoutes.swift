@@ -65,7 +65,7 @@ struct UploadRoutes: Sendable {
             let labClass = membership.labClass
             return UploadPage(
                 membership: membership, upload: upload,
-                learners: try classes.members(of: labClass.id).filter { $0.role == .learner }.map(\.person),
+                learners: try classes.members(of: labClass.id).filter { $0.role == .learner }.labelledPeople,
                 schedule: try classes.schedule(of: labClass),
                 catalogue: try labs.includingPacks(of: labClass).catalogue()
             ).html(notice: notice)

@@ -2,7 +2,7 @@
 enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
     case labs, rules, extended, extensionRemoved, allowance, grade, regraded
-    case ended, reopened, copied
+    case ended, reopened, copied, rulesCopied, opened
     case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
     case roster, rosterRemoved, matched
@@ -23,6 +23,8 @@ enum Change: String, FormOutcome {
         case .ended: "The class has ended."
         case .reopened: "The class is open again. Choose who can join."
         case .copied: "This is the copy. Check its dates."
+        case .rulesCopied: "Packs and assignments copied."
+        case .opened: "The class is open to learners."
         case .extended: "Extension saved."
         case .extensionRemoved: "Extension removed."
         case .packChosen: "The labs are now part of the class."

@@ -62,6 +62,11 @@ struct ManagingRoutes: Sendable {
         } form: {
             try SettingsForm(request: ClassRequest($0)).perform()
         }
+        add("\(base)/\(CopyRulesForm.part)", to: router) {
+            try CopyRulesPage(form: CopyRulesForm(ClassRequest($0))).html(notice: $1)
+        } form: {
+            try CopyRulesForm(ClassRequest($0)).perform()
+        }
         router.post("\(base)/roster") { request, context in try await uploadRoster(request, context, page: people) }
         router.get("\(base)/export") { _, context in try await run(context) { try Self.exportClass(ClassRequest($0)) } }
         router.get("\(base)/people/:person/export") { _, context in

@@ -9,6 +9,7 @@ struct RuleChange {
     var schedule: Schedule
     /// The people whose grades it can affect; nil for all.
     var people: [PersonID]?
+    var question: Decision.Question?
     var warnings: [String] = []
 
     init(_ request: ClassRequest) throws {
@@ -28,7 +29,8 @@ struct RuleChange {
     {
         let exposures: [String] = try ExamExposure(request: request, old: old, new: schedule).warnings()
         let decision = Decision(
-            request: request, reason: reason, path: path, tab: tab, people: people, warnings: warnings + exposures)
+            request: request, reason: reason, path: path, tab: tab, people: people, question: question,
+            warnings: warnings + exposures)
         return try decision.make {
             if schedule != old { try request.classes.save(schedule, replacing: old) }
             try more()

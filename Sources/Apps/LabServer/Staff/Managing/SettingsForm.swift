@@ -14,8 +14,6 @@ struct SettingsForm {
         case newCode = "new-code"
     }
 
-    private static let maxMovedDays = 3_660
-
     let request: ClassRequest
 
     private var classes: ClassStore { request.classes }
@@ -119,9 +117,7 @@ struct SettingsForm {
         guard request.visitor.isAdministrator else {
             throw SiteError(.forbidden, "Only an administrator can create classes.")
         }
-        guard let days = request.fields.number("days"), (-Self.maxMovedDays...Self.maxMovedDays).contains(days) else {
-            throw SiteError(.badRequest, "Enter a whole number of days, up to \(Self.maxMovedDays).")
-        }
+        let days = try MovedDays.value(in: request.fields)
         let copy: LabClass = try classes.copy(labClass, named: request.staff.name(), days: days, clock: request.now)
         return .seeOther(ClassAddress(copy).path("labs"), notice: Change.copied)
     }

@@ -9,13 +9,13 @@ struct SettingsPage {
     private var labClass: LabClass { request.labClass }
     private var path: String { request.address.path("settings") }
 
-    func html(notice: Notice?) -> String {
+    func html(notice: Notice?) throws -> String {
         request.frame(.settings).page(
             "Settings", script: "managing.js", notice: notice,
             """
             <div class="page-head"><h1>Settings</h1></div>
             \(TimeZoneChoice.offer(for: labClass, on: .settings))
-            <div class="columns">\(form)<div class="stack">\(if: labClass.ended == nil, joinCode)\(TermBox(request: request).markup)\(data)</div></div>
+            <div class="columns">\(form)<div class="stack">\(if: labClass.ended == nil, joinCode)\(try TermBox(request: request).markup())\(data)</div></div>
             """)
     }
 

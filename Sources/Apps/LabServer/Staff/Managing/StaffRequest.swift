@@ -68,7 +68,10 @@ struct ClassRequest {
         return request
     }
 
-    func frame(_ tab: ClassFrame.Tab) -> ClassFrame { ClassFrame(membership: membership, tab: tab) }
+    func frame(_ tab: ClassFrame.Tab) -> ClassFrame {
+        let isChoosingRules = staff.context.endpointPath?.hasSuffix(CopyRulesForm.part) == true
+        return ClassFrame(membership: membership, tab: tab, showsWaitingNotice: !isChoosingRules)
+    }
 
     /// A member of the class. The error does not reveal whether the person exists outside the class.
     func member(_ id: PersonID?) throws -> Member {

@@ -19,10 +19,7 @@ struct RegradePage {
 
     init(_ request: ClassRequest, edition: LabEdition) throws {
         (self.request, self.edition) = (request, edition)
-        names = Dictionary(
-            uniqueKeysWithValues: try request.classes.members(of: request.labClass.id).map {
-                ($0.person.id, $0.person.name)
-            })
+        names = try request.classes.members(of: request.labClass.id).labels
     }
 
     /// Nil if no replay is waiting.

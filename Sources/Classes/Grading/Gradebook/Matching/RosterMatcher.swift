@@ -54,6 +54,7 @@ package final class RosterMatcher: Sendable {
     private static func match(_ person: Person, in roster: Roster, _ index: NameIndex) -> RosterMatch {
         if person.rosterKey == Roster.nobody { return .excluded }
         if let entry = person.rosterKey.flatMap(roster.entry) { return .chosen(entry) }
+        if let match = RosterMatch(byIdentifierOf: person, in: roster, index) { return match }
         let exact = index.exact(person.name)
         if exact.count == 1 { return .exact(roster.entries[exact[0]]) }
         if person.rosterKey == Roster.declined { return .missing }

@@ -3,7 +3,7 @@ import Storage
 
 /// The result of matching a person to a roster.
 package enum RosterMatch: Sendable, Hashable {
-    /// Matched by the person's roster key.
+    /// Matched by the person's roster key, or by their identifier from a platform.
     case chosen(Roster.Entry)
     /// Matched by an identifier, or by the same name in any word order.
     case exact(Roster.Entry)
@@ -42,9 +42,12 @@ package struct RosterMatching: Sendable {
         let name: String
         let rosterKey: String?
         let uploader: Uploader?
+        /// See `Member.identifier`.
+        let identifier: String?
 
         /// A key that is not on the roster is ignored.
-        package init(name: String, rosterKey: String? = nil, uploader: Uploader? = nil) {
+        package init(name: String, rosterKey: String? = nil, uploader: Uploader? = nil, identifier: String? = nil) {
+            self.identifier = identifier
             (self.name, self.rosterKey, self.uploader) = (name, rosterKey, uploader)
         }
     }
@@ -55,7 +58,9 @@ package struct RosterMatching: Sendable {
     package let absent: [Roster.Entry]
 
     package init(_ roster: Roster, members: [Member], matcher: RosterMatcher? = nil) {
-        let people: [Person] = members.map { Person(name: $0.person.name, rosterKey: $0.rosterKey) }
+        let people: [Person] = members.map {
+            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier)
+        }
         self.init(roster, people: people, matcher: matcher)
     }
 

@@ -12,7 +12,7 @@ struct ExtensionsPage {
     init(_ request: ClassRequest) throws {
         self.request = request
         schedule = try request.classes.schedule(of: request.labClass)
-        learners = try request.classes.members(of: request.labClass.id).filter { $0.role == .learner }.map(\.person)
+        learners = try request.classes.members(of: request.labClass.id).filter { $0.role == .learner }.labelledPeople
     }
 
     func html(notice: Notice?) -> String {

@@ -95,7 +95,7 @@ struct PeoplePage {
     private var memberTable: Markup {
         let shown = members.filter { member in
             (view == .all || roster?.isUnmatched(member) == true)
-                && isFound(member.person.name, roster?.match(of: member)?.entry?.label)
+                && isFound(member.person.name, member.identifier, roster?.match(of: member)?.entry?.label)
         }
         guard !shown.isEmpty else {
             return empty(view == .all ? invitation : "Every learner is matched to the roster.")
@@ -122,7 +122,7 @@ struct PeoplePage {
             activity[person.id].map { Elapsed.ago($0, now: request.now) }
             ?? (member.role == .learner ? "not started" : "")
         return """
-            <tr><th scope="row"><a href="\(request.address.person(person.id))">\(person.name)</a></th>
+            <tr><th scope="row"><a href="\(request.address.person(person.id))">\(person.name)</a>\(member.identifierNote)</th>
               <td>\(member.shownRole.markup)</td>\(cell)
               <td class="dim time">\(last)</td></tr>
             """
@@ -143,6 +143,11 @@ struct PeoplePage {
             """
         return .sheet("Not joined", head: head, rows: rows)
     }
+}
+
+extension Member {
+    /// Follows the name.
+    var identifierNote: Markup? { identifier.map { " <bdi class=\"identifier\">\($0)</bdi>" } }
 }
 
 extension Role {

@@ -67,7 +67,9 @@ struct PersonBoxes {
         }
         let absent = Set(stored.absent)
         let byName: String =
-            member.rosterKey == nil ? match.entry.map { "\($0.label), by name" } ?? "No match" : "Match by name"
+            member.rosterKey == nil
+            ? match.entry.map { "\($0.label), by \(match == .chosen($0) ? "ID" : "name")" } ?? "No match"
+            : "Match by name"
         let all: [Markup] = [
             .option(byName, value: ""),
             member.rosterKey == Roster.declined
@@ -103,7 +105,9 @@ struct PersonBoxes {
     }
 
     private func data() throws -> Markup {
-        let peers: [Person] = members.filter { $0.shownRole == member.shownRole && $0 != member }.map(\.person)
+        let peers: [Person] = members.filter { $0.shownRole == member.shownRole }.labelledPeople.filter {
+            $0.id != person.id
+        }
         let choices: [Markup] = [Markup.option("Choose a person", value: "")] + Markup.options(peers)
         let merge = form(select("Joined twice? Merge into", name: "into", choices, isRequired: true), .merge, "Preview")
         let isOnlyHere = try !person.isAdministrator && request.classes.roles(of: person.id).count == 1

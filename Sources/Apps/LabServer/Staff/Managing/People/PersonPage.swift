@@ -35,7 +35,7 @@ struct PersonPage {
             """
             <div class="page-head">
               <a class="crumb" href="\(request.address.path("people"))">People</a>
-              <h1>\(person.name)</h1>
+              <h1>\(person.name)\(member.identifierNote)</h1>
               <p class="dim">\(member.shownRole.title), joined \(dates.text(member.joined))</p>
             </div>
             \(body)

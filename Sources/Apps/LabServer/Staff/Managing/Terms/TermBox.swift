@@ -8,12 +8,9 @@ struct TermBox {
 
     let request: ClassRequest
 
-    /// 52 weeks, which keeps the days of the week.
-    private static let defaultDays = 364
-
     private var path: String { request.address.path("settings") }
 
-    var markup: Markup {
+    func markup() throws -> Markup {
         let (text, button): (String, Markup) =
             request.labClass.ended.map {
                 ("The class ended on \(request.dates.text($0)).", .submit(Action.reopen, "Reopen class"))
@@ -21,8 +18,16 @@ struct TermBox {
             ?? ("An ended class is read-only, and its grades are final.", .submit(Action.end, "End class"))
         return .box(
             "Term", id: "term",
-            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(Decision.previewField)\(button)</form>\(copy)"
+            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(Decision.previewField)\(button)</form>\(copy)\(try copyRulesLink())"
         )
+    }
+
+    /// A platform creates its classes itself, so they cannot start as copies.
+    private func copyRulesLink() throws -> Markup? {
+        guard request.labClass.ended == nil, try request.classes.platform(of: request.labClass.id) != nil else {
+            return nil
+        }
+        return "<p><a href=\"\(request.address.path(CopyRulesForm.part))\">\(CopyRulesPage.title)</a></p>"
     }
 
     private var copy: Markup {
@@ -31,9 +36,7 @@ struct TermBox {
             <form method="post" action="\(path)">
               <p class="dim">The copy gets the settings, instructors, packs and assignments, but no learners.</p>
               \(Markup.nameField("Name of the copy", value: sent?["name"] ?? ""))
-              <label class="field"><span>Move all dates by <span class="dim">days</span></span>
-                <input type="number" name="days" value="\(sent?["days"] ?? String(Self.defaultDays))" required>
-              </label>
+              \(MovedDays.field(sent: sent))
               \(Markup.submit(Action.copy, "Copy class"))
             </form>
             """

@@ -1,86 +1,112 @@
-import Foundation
-import LTI
-import Synchronization
-import SystemIO
+package import Classroom
+package import Foundation
+package import LTI
+package import Synchronization
+package import SystemIO
 
 /// The services of Canvas, Moodle or Open edX, as far as they differ in what they accept. It has its own clock.
-final class SimulatedPlatform: Sendable {
-    enum Product: CaseIterable {
+package final class SimulatedPlatform: Sendable {
+    package enum Product: CaseIterable, Sendable {
         case canvas, moodle, openEdX
     }
 
-    struct Grade {
-        /// Of 100, as the gradebook shows it.
-        var percent: Double
+    package struct Grade: Sendable {
+        /// Of 100, before Moodle's multiplier and override. Nil if the learner is excused.
+        package var percent: Double?
         /// What the result service reports. Canvas changes it even if it keeps the grade.
-        var result: Double
-        var timestamp: Int64
-        var submissions = 0
+        package var result: Double?
+        package var timestamp: Int64
+        package var submissions = 0
+        /// Canvas sets it only for a new submission, and judges lateness by it.
+        package var submitted: Int64?
     }
 
-    struct Request {
-        let url: String
-        let headers: [String: String]
-        let body: Data?
+    package struct Request: Sendable {
+        package let url: String
+        package let headers: [String: String]
+        package let body: Data?
 
-        var isScore: Bool { url.contains("/scores") }
-        var json: JSON { body.flatMap(JSON.init(data:)) ?? .null }
+        package var isScore: Bool { url.contains("/scores") }
+        package var json: JSON { body.flatMap(JSON.init(data:)) ?? .null }
     }
 
-    struct State {
-        var now: Int64 = 1_790_582_400
-        var scopes = Set<ServiceScope>(ServiceScope.allCases)
+    package struct State: Sendable {
+        package var now: Int64 = 1_790_582_400
+        package var scopes = Set<ServiceScope>(ServiceScope.allCases)
         /// The resource ids of the line items, whose numbers start at 0.
-        var lineItems: [String?] = ["t/base"]
-        var due: String?
-        var members: [JSON] = []
+        package var lineItems: [String?] = ["t/base"]
+        package var due: String?
+        package var members: [JSON] = []
         /// By the line item's number and the subject, such as `0 ada`.
-        var grades: [String: Grade] = [:]
-        var attemptLimit = Int.max
+        package var grades: [String: Grade] = [:]
+        package var attemptLimit = Int.max
         /// Moodle accepts scores for these subjects, and keeps reporting the override, which may be empty.
-        var overrides: [String: Double?] = [:]
-        var multiplier: Double = 1
-        var tokens: [String: (scope: String, expires: Int64)] = [:]
-        var requests: [Request] = []
+        package var overrides: [String: Double?] = [:]
+        package var multiplier: Double = 1
+        package var tokens: [String: (scope: String, expires: Int64)] = [:]
+        package var requests: [Request] = []
     }
 
     /// Gets a request and the platform's own handler.
-    typealias Fault = @Sendable (Request, () -> HTTPClient.Response) throws -> HTTPClient.Response
+    package typealias Fault = @Sendable (Request, () -> HTTPClient.Response) throws -> HTTPClient.Response
 
-    let product: Product
-    let origin: String
-    let state = Mutex(State())
-    let fault = Mutex<Fault?>(nil)
+    package let product: Product
+    package let origin: String
+    package let state = Mutex(State())
+    package let fault = Mutex<Fault?>(nil)
 
-    init(_ product: Product, origin: String = "https://lms.example") {
+    package init(_ product: Product, origin: String = "https://lms.example") {
         (self.product, self.origin) = (product, origin)
     }
 
-    var now: Int64 { state.withLock { $0.now } }
-    var requests: [Request] { state.withLock { $0.requests } }
-    var scores: [JSON] { requests.filter(\.isScore).map(\.json) }
-    var query: String { product == .moodle ? "?type_id=7" : "" }
+    package var now: Int64 { state.withLock { $0.now } }
+    package var requests: [Request] { state.withLock { $0.requests } }
+    package var scores: [JSON] { requests.filter(\.isScore).map(\.json) }
+    package var query: String { product == .moodle ? "?type_id=7" : "" }
 
-    func lineItem(_ number: Int) -> String { "\(origin)/items/\(number)\(query)" }
-
-    func percent(of subject: String, in item: Int = 0) -> Double? {
-        state.withLock { $0.grades["\(item) \(subject)"]?.percent }
+    /// Returns the platform's id.
+    package func register(in classes: ClassStore) throws -> Int64 {
+        let settings = LearningPlatform(
+            name: "Campus", issuer: origin, clientID: "tool", authURL: "\(origin)/auth", tokenURL: "\(origin)/token",
+            jwksURL: "\(origin)/jwks", deployments: ["1"])
+        return try classes.register(settings, clock: 0).id
     }
 
-    func enter(_ percent: Double, for subject: String) {
-        state.withLock { $0.grades["0 \(subject)"] = Grade(percent: percent, result: percent, timestamp: $0.now) }
+    package func lineItem(_ number: Int) -> String { "\(origin)/items/\(number)\(query)" }
+
+    /// What the gradebook shows.
+    package func percent(of subject: String, in item: Int = 0) -> Double? {
+        state.withLock { state in
+            if let override = state.overrides[subject] { return override }
+            return state.grades["\(item) \(subject)"]?.percent.map { $0 * state.multiplier }
+        }
     }
 
-    func setFault(_ new: Fault?) { fault.withLock { $0 = new } }
+    /// Edits the gradebook, which creates an override in Moodle. In Canvas, nil excuses the learner until the next score.
+    package func enter(_ percent: Double?, for subject: String) {
+        state.withLock { state in
+            var grade = state.grades["0 \(subject)"] ?? Grade(timestamp: state.now)
+            if product == .moodle {
+                state.overrides[subject] = .some(percent)
+            } else {
+                (grade.percent, grade.result, grade.timestamp) = (percent, percent, state.now)
+            }
+            state.grades["0 \(subject)"] = grade
+        }
+    }
 
-    func send(_ url: String, _ headers: [String: String], _ body: Data?) throws -> HTTPClient.Response {
+    package func setFault(_ new: Fault?) { fault.withLock { $0 = new } }
+
+    package func send(_ url: String, _ headers: [String: String], _ body: Data?) throws -> HTTPClient.Response {
         let request = Request(url: url, headers: headers, body: body)
         state.withLock { $0.requests.append(request) }
         let handle: () -> HTTPClient.Response = { self.state.withLock { self.answer(request, &$0) } }
         return try fault.withLock { $0 }?(request, handle) ?? handle()
     }
 
-    static func reply(_ status: Int, _ body: JSON = .null, _ headers: [(String, String)] = []) -> HTTPClient.Response {
+    package static func reply(_ status: Int, _ body: JSON = .null, _ headers: [(String, String)] = [])
+        -> HTTPClient.Response
+    {
         HTTPClient.Response(status: status, headers: headers, body: body == .null ? Data() : body.data)
     }
 
@@ -111,8 +137,11 @@ final class SimulatedPlatform: Sendable {
             let results: [JSON] = state.grades.compactMap { key, grade in
                 let (item, subject) = (key.prefix { $0 != " " }, String(key.drop { $0 != " " }.dropFirst()))
                 guard item == path[1], product == .openEdX || subject == parameter("user_id") else { return nil }
-                guard let shown = state.overrides[subject] ?? grade.result * state.multiplier else { return nil }
-                return ["userId": .string(subject), "resultScore": .number(shown), "resultMaximum": .number(100)]
+                let shown: Double? = state.overrides[subject] ?? grade.result.map { $0 * state.multiplier }
+                return [
+                    "userId": .string(subject), "resultScore": shown.map(JSON.number) ?? .null,
+                    "resultMaximum": .number(100),
+                ]
             }
             return Self.reply(200, .array(results))
         case (3, "scores", .scores): return take(request, item: Int(path[1]) ?? 0, &state)
@@ -172,11 +201,15 @@ final class SimulatedPlatform: Sendable {
             if seconds(score["submission"]["submittedAt"]) ?? 0 > state.now + 60 {
                 return canvasError(400, "Provided submitted_at timestamp is in the future")
             }
-            if options["new_submission"] != false { grade.submissions += 1 }
+            grade.submitted = old?.submitted
+            if options["new_submission"] != false {
+                grade.submissions += 1
+                grade.submitted = seconds(score["submission"]["submittedAt"]) ?? state.now
+            }
             guard grade.submissions <= state.attemptLimit else {
                 return canvasError(422, "The maximum number of allowed attempts has been reached")
             }
-            if let old, options["prioritize_non_tool_grade"] == true { grade.percent = old.percent }
+            if let kept = old?.percent, options["prioritize_non_tool_grade"] == true { grade.percent = kept }
         }
         state.grades[key] = grade
         return Self.reply(200)

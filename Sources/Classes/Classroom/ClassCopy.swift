@@ -1,0 +1,72 @@
+import SQLDatabase
+import Storage
+
+/// The packs and assignments that one class takes from another, for a later term.
+package struct ClassCopy: Sendable {
+    /// The source's current packs, except those that share a name, lab or course with one of the target's.
+    package let packs: [UploadedPack]
+    /// By lab, with the dates moved. Solutions that were released for graded work are withheld again.
+    package private(set) var assignments: [String: Assignment] = [:]
+    private let source: LabClass
+    private let target: ClassID
+
+    init(of source: LabClass, into target: ClassID, days: Int, _ db: Database) throws {
+        (self.source, self.target) = (source, target)
+        let current = "class = ? AND state = 'current'"
+        let own = try ClassStore.packs(where: current, [target], db)
+        packs = try ClassStore.packs(where: current, [source.id], db).filter { !own.contains(where: $0.overlaps) }
+        let (schedule, dates) = (try Schedule(source, db), ClassDate(timeZone: source.timeZone))
+        let missing = schedule.uploadedLabs.subtracting((own + packs).flatMap { $0.report?.labs ?? [] })
+        for (lab, var rules) in schedule.assignments where !missing.contains(lab) {
+            for date in [\Assignment.opens, \.due, \.closes] {
+                rules[keyPath: date] = rules[keyPath: date].map { dates.adding(days: days, to: $0) }
+            }
+            rules.platformDue = nil
+            if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
+            assignments[lab] = rules
+        }
+    }
+
+    /// Replaces the rules of the copied labs. A due date that followed the earlier course follows the target's.
+    package func apply(to schedule: inout Schedule) {
+        schedule.labClass.hasAllLabs = source.hasAllLabs
+        schedule.labClass.countsHomeWork = source.countsHomeWork
+        for (lab, var rules) in assignments {
+            rules.platformDue = schedule.assignments[lab]?.platformDue
+            rules.followsPlatform = schedule.labClass.adoptsDates && (rules.followsPlatform || rules.due == nil)
+            if rules.followsPlatform { rules.due = rules.platformDue ?? rules.due }
+            schedule.assignments[lab] = rules
+        }
+    }
+
+    func addPacks(clock: Int64, _ db: Database) throws {
+        let columns = "name, file_name, digest, size, state, uploader_classes, report"
+        for pack in packs {
+            let known = try ClassStore.packs(where: "class = ? AND state <> 'rejected'", [target], db)
+            try ClassStore.checkLimits(adding: pack.sizeBytes, named: pack.name, to: known, db)
+            let copy = try Int64.fetchOne(
+                db,
+                sql:
+                    "INSERT INTO pack (class, uploaded, \(columns)) SELECT ?, ?, \(columns) FROM pack WHERE id = ? RETURNING id",
+                arguments: [target, clock, pack.id])
+            try db.execute(
+                sql: """
+                    INSERT INTO pack_part (pack, n, bytes) SELECT ?1, n, bytes FROM pack_part WHERE pack = ?2;
+                    INSERT INTO pack_item (pack, kind, item, logic) SELECT ?1, kind, item, logic FROM pack_item WHERE pack = ?2
+                    """,
+                arguments: [copy, pack.id])
+        }
+        try ClassStore.makeRoom(in: target, db)
+        for lab in try String.fetchAll(db, sql: "SELECT lab FROM hidden_lab WHERE class = ?", arguments: [source.id]) {
+            try ClassStore.hide(lab, in: target, db)
+        }
+        try ProgressStore.markSchedulesChanged(of: target, db)
+    }
+}
+
+extension UploadedPack {
+    fileprivate func overlaps(_ other: UploadedPack) -> Bool {
+        name == other.name || !Set(report?.labs ?? []).isDisjoint(with: other.report?.labs ?? [])
+            || !Set(report?.courses ?? []).isDisjoint(with: other.report?.courses ?? [])
+    }
+}
