@@ -35,8 +35,8 @@ struct PersonPage {
             """
             <div class="page-head">
               <a class="crumb" href="\(request.address.path("people"))">People</a>
-              <h1>\(person.name)\(member.identifierNote)</h1>
-              <p class="dim">\(member.shownRole.title), joined \(dates.text(member.joined))</p>
+              <h1>\(person.name)</h1>
+              <p class="dim">\(member.shownRole.title)\(member.identifier.map { " \($0)" } ?? ""), joined \(dates.text(member.joined))</p>
             </div>
             \(body)
             """)

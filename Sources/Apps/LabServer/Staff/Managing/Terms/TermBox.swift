@@ -27,7 +27,7 @@ struct TermBox {
         guard request.labClass.ended == nil, try request.classes.platform(of: request.labClass.id) != nil else {
             return nil
         }
-        return "<p><a href=\"\(request.address.path(CopyRulesForm.part))\">\(CopyRulesPage.title)</a></p>"
+        return "<p class=\"dim\"><a href=\"\(request.address.path(CopyRulesForm.part))\">\(CopyRulesPage.title)</a></p>"
     }
 
     private var copy: Markup {
