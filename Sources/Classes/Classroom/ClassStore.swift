@@ -92,7 +92,7 @@ package struct ClassStore: Sendable {
                     VALUES (?, ?, ?, ?, TRUE, FALSE, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
                     """,
                 arguments: [
-                    name, JoinCode.random().characters, Token.random(), admission.rawValue, TimeZone.current.identifier,
+                    name, JoinCode.random().characters, Token.random(), admission.rawValue, ZoneRules.localName,
                     clock,
                 ])
             if let row { return try LabClass(row) }

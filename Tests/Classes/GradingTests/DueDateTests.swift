@@ -1,4 +1,4 @@
-import Foundation
+import Classroom
 import Grading
 import Testing
 
@@ -7,7 +7,7 @@ struct DueDateTests {
     private static let midnight: Int64 = 1_790_812_800
 
     private func minutes(_ text: String) throws -> Int64 {
-        (try DueDate(text, local: #require(TimeZone(identifier: "Europe/Berlin"))).seconds - Self.midnight) / 60
+        (try DueDate(text, local: ZoneRules(named: "Europe/Berlin")).seconds - Self.midnight) / 60
     }
 
     @Test("Twelve-hour times, fractions of a second and time zones")
@@ -26,6 +26,21 @@ struct DueDateTests {
         #expect(try minutes("2026-03-28 America/Nuuk") == minutes("2026-03-28 22:59:59 -02:00"))
         #expect(try minutes("2026-04-04 America/Santiago") == minutes("2026-04-04 -04:00"))
         #expect(try minutes("2026-09-05 24:00 America/Santiago") == minutes("2026-09-06 00:00 -04:00"))
+    }
+
+    @Test("Reads TZ as the C library does")
+    func zoneVariable() throws {
+        let minutesEast: [String: Int64] = [
+            ":Europe/Berlin": 120, "JST-9": 540, "UTC+3": -180, "<+0530>-5:30": 330, "": 0, "AAA5BBB": -240,
+            "CET-1CEST,M3.5.0,M10.5.0/3": 120, ":/usr/share/zoneinfo/Asia/Tokyo": 540,
+        ]
+        for (value, offset) in minutesEast {
+            let date = try DueDate("2026-10-01 00:00", local: ZoneRules(variable: value))
+            #expect(date.seconds == Self.midnight - offset * 60, "\(value)")
+        }
+        let unknown = ZoneRules(variable: "Mars/Olympus")
+        #expect(failure { try DueDate("2026-10-01", local: unknown) }.hasSuffix("TZ is not valid."))
+        #expect(try DueDate("2026-10-01 00:00Z", local: unknown).seconds == Self.midnight)
     }
 
     @Test("A refusal names its cause")

@@ -33,7 +33,7 @@ struct DaylightSavingRule: Sendable {
     }
 
     private let standardOffset: Int64
-    private let daylightOffset: Int64
+    private var daylightOffset: Int64
     private let start: Change
     private let end: Change
 
@@ -48,6 +48,14 @@ struct DaylightSavingRule: Sendable {
         guard let standard = offsets.first else { return nil }
         (standardOffset, daylightOffset) = (standard, offsets.count > 1 ? offsets[1] : standard + 3_600)
         (self.start, self.end) = (start, end)
+    }
+
+    /// Also reads a fixed offset. Daylight saving time without dates follows the US rules, as in the C library.
+    init?(variable text: String) {
+        let form = #/(?:[A-Za-z]{3,}|<[^>]+>)[+-]?\d\d?(?::\d\d?){0,2}([A-Za-z<][^,]{2,})?(,.+)?/#
+        guard let match = text.wholeMatch(of: form) else { return nil }
+        self.init(match.2 == nil ? text + ",M3.2.0,M11.1.0" : text)
+        if match.1 == nil { daylightOffset = standardOffset }
     }
 
     /// In seconds east of UTC.

@@ -1,4 +1,3 @@
-package import Foundation
 import LabEngine
 import Storage
 package import SystemIO
@@ -21,10 +20,10 @@ package struct Deadlines: Sendable {
     /// - Parameters:
     ///   - due: Each is `LAB=DATE`, or `DATE` for all other labs.
     ///   - extensions: Each is `NAME=LAB=DATE`, or `NAME=DATE` for all labs.
-    package init(due: [String], extensions: [String] = [], local: TimeZone = .current) throws(PlainError) {
+    package init(due: [String], extensions: [String] = []) throws(PlainError) {
         let date = { (text: String, option: String) throws(PlainError) -> DueDate in
             do throws(PlainError) {
-                return try DueDate(text, local: local)
+                return try DueDate(text)
             } catch {
                 throw PlainError("\(option) \(error.message)")
             }

@@ -1,5 +1,5 @@
-import Classroom
-package import Foundation
+package import Classroom
+import Foundation
 package import SystemIO
 
 /// The time until which points count.
@@ -11,7 +11,7 @@ package struct DueDate: Sendable {
 
     /// Reads `2026-10-01 18:00`, `2026-10-01 11:59 PM` and ISO 8601, each with an optional time zone. A date alone is the
     /// end of that day.
-    package init(_ text: String, local: TimeZone = .current) throws(PlainError) {
+    package init(_ text: String, local: ZoneRules? = .local) throws(PlainError) {
         let invalid = { (cause: String) in
             PlainError("\"\(text)\" \(cause). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
         }
@@ -23,7 +23,10 @@ package struct DueDate: Sendable {
         var rest = spaced[date.range.upperBound...]
         guard let time = Self.time(removingFrom: &rest) else { throw invalid("has an invalid time") }
         let zoneName = rest.trimmingCharacters(in: .whitespaces)
-        guard let zone = zoneName.isEmpty ? ZoneRules(local) : Self.zone(zoneName) else {
+        guard let zone = zoneName.isEmpty ? local : Self.zone(zoneName) else {
+            if zoneName.isEmpty {
+                throw PlainError("\"\(text)\" needs a time zone, because the variable TZ is not valid.")
+            }
             let isTime =
                 zoneName.first?.isNumber == true || zoneName.first?.isPunctuation == true && zoneName.first != "-"
             throw invalid(isTime ? "has an invalid time" : "has an unknown time zone")
