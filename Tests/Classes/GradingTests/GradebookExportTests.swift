@@ -1,5 +1,6 @@
 import Grading
 import LabEngine
+import LabFormat
 import Testing
 
 @Suite("The gradebook keeps namesakes apart, and says whom it could not place")
@@ -54,6 +55,21 @@ struct GradebookExportTests {
         #expect(confirmed.table.rows.last == ["Lou, Laptop", "7", "A", "3"])
         #expect(confirmed.remarks.contains { $0.hasPrefix("Combined into one row") })
         #expect(failure { try export(list, GradebookOptions(matches: ["x=8"])) }.hasPrefix("Nobody on the roster"))
+    }
+
+    @Test("Work with different maximums is scaled to one, and the largest share counts")
+    func maximums() throws {
+        let extra = "\n\n## More\n\n```step\nminutes: 1\nmodes: [challenge]\n```\n\nInsert another.\n\n"
+        let check = "```check points=3 \"Two\"\ndb.t.countDocuments() == 2 // Insert it.\n```\n"
+        try room.write(room.read("labs/t/base.md") + extra + check, to: "labs/t/base.md")
+        for (name, mode, hints) in [("Ann", Mode.lab, [Input.hint]), ("Ann", .challenge, []), ("Jan", .challenge, [])] {
+            try room.play(name, hints + Classroom.solved, mode: mode)
+            try room.write(room.prepare(name, mode: mode).text, to: "in/\(name)-\(mode).submission")
+        }
+        let sheet = try export(nil, GradebookOptions(isSpreadsheet: true))
+        #expect(sheet.csv.hasSuffix("Points possible,6,6\nAnn,4,4\nJan,3,3\n"))
+        #expect(sheet.remarks.last?.hasSuffix("has another maximum: Ann (2 of 3).") == true)
+        #expect(try export("Ann,1,A\nJan,2,A").table.rows.dropFirst().map(\.last) == ["6", "4", "3"])
     }
 
     @Test("A spreadsheet has totals, maxima and a byte order mark, and the table for scripts has none")

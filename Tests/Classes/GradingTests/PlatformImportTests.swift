@@ -100,6 +100,44 @@ struct PlatformImportTests {
         #expect(lowered.remarks.contains { $0.hasPrefix("Lowered or replaced grades for t/more: Roy, Al (2.50") })
     }
 
+    @Test("A grade that was lowered on the platform is kept and listed")
+    func penalty() throws {
+        let export = canvas(possible: "10,3", bo: "0.00,", al: ",2.00")
+        let (kept, replaced) = (try table(export), try table(export, overwrites: true))
+        #expect(grades(kept).suffix(2) == [["0.00", ""], ["", "2"]] && grades(replaced)[2] == ["10", ""])
+        for result in [kept, replaced] {
+            #expect(result.remarks.contains { $0.hasSuffix(": Chen, Bo (0.00 in the roster, 10 from the lab).") })
+        }
+    }
+
+    @Test("Finds the assignment that has the lab's title")
+    func labTitle() throws {
+        #expect(
+            try grades(table(canvas("Base (55),t/more (12)", possible: "10,3"))).map(\.first) == [
+                "Base (55)", "10", "10", "",
+            ])
+    }
+
+    @Test(
+        "Warns about an export that cannot be written back",
+        arguments: [
+            ("Last Name,First Name,Username,Lab [Total Pts: 10 Score] |47\nChen,Bo,bchen,", "from Blackboard"),
+            ("Username,Last Name,First Name,End-of-Line Indicator\n#bchen,Chen,Bo,#", "from Brightspace"),
+            ("Identifier,Full name,Email address,Grade,Maximum Grade\nParticipant 7,Bo Chen,b@x.org,,10", "worksheet"),
+            ("ID,Vollständiger Name,Geändert (Abgabe),Geändert (Bewertung)\nTeilnehmer/in7,Bo Chen,-,-", "worksheet"),
+            ("Student ID,Name,Lab 1 [10]\nbchen,Bo Chen,", "not a Canvas or Moodle gradebook"),
+        ])
+    func unsupported(export: String, warning: String) throws {
+        let result = try table(export)
+        #expect(result.remarks.last?.contains(warning) == true && result.table.rows.count == 2)
+    }
+
+    @Test("Names the format of an export without names, and does not warn about a list of people")
+    func withoutNamesOrGrades() throws {
+        #expect(failure { try table("OrgDefinedId,End-of-Line Indicator\n#7,#") }.contains("is from Brightspace"))
+        #expect(try !table("Name,Email\nBo Chen,b@x.org").remarks.contains { $0.hasPrefix("This export") })
+    }
+
     @Test("Grades that an unmapped column could delete are named, and a mapped column keeps them")
     func unmapped() throws {
         let export = moodle("Assignment: Lab 1 (Real),Assignment: Lab 2 (Real)", bo: "-,2.00", al: "-,-")

@@ -42,7 +42,7 @@ struct Verify: ParsableCommand {
     @Option(help: ArgumentHelp("Scale all labs, or one lab, to this maximum. Repeatable.", valueName: "[lab=]points"))
     var maxPoints: [String] = []
 
-    @Flag(help: "Replace grades in the roster even if they are higher or not numbers. EX is always kept.")
+    @Flag(help: "Replace grades that the roster already has. EX is always kept.")
     var overwriteGrades = false
 
     @Option(

@@ -122,8 +122,9 @@ extension ClassReport.Lab {
         self.lab = lab
         learners = work.count
         done = work.count { $0.passed == $0.steps }
-        points = Int(Self.median(work.map { Int64($0.points) }))
-        of = work.map(\.of).max() ?? 0
+        let maximum = work.map(\.of).max() ?? 0
+        points = Int(Self.median(work.map { Int64($0.points * maximum / max($0.of, 1)) }))
+        of = maximum
         workedSeconds = Self.median(work.map(\.workedSeconds))
         tookHelp = work.count {
             $0.hints + $0.revealedBlanks + $0.solutions > 0 || $0.givenUpSteps != nil || !$0.otherHelp.isEmpty

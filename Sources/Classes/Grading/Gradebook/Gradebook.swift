@@ -29,8 +29,8 @@ package struct Gradebook: Sendable {
             (self.points, self.of) = (points, of)
         }
 
-        func scaled(to maximum: Double?) -> Double? {
-            guard let points, let maximum, of > 0 else { return points }
+        func scaled(to maximum: Double) -> Double? {
+            guard let points, of > 0 else { return points }
             return Points.rounded(points * maximum / of)
         }
     }
@@ -101,7 +101,7 @@ package struct Gradebook: Sendable {
     }
 
     private func points(of row: Row, _ choices: ImportChoices) -> [Double?] {
-        labs.map { row.scores[$0.id]?.scaled(to: choices.maximum(of: $0.id)) }
+        labs.map { row.scores[$0.id]?.scaled(to: choices.maximum(of: $0.id) ?? $0.maxPoints) }
     }
 
     private func cells(of row: Row, _ choices: ImportChoices) -> [String] {

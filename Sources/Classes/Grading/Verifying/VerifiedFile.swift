@@ -1,5 +1,6 @@
 import Foundation
 package import LabEngine
+import LabFormat
 import LabLibrary
 import Storage
 import SystemIO
@@ -26,6 +27,8 @@ package struct VerifiedFile: Codable, Sendable {
     package var isUnreadable = false
     /// It was found in a folder or an archive, and is not a submission.
     var isStray = false
+    /// The title of the edition that it was graded by.
+    var labTitle: String?
     private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
@@ -70,10 +73,14 @@ package struct VerifiedFile: Codable, Sendable {
 
     private mutating func grade(_ submission: Submission, _ editions: GradingEditions) {
         var finder = OpenStepFinder(submission.lines)
-        let grading = Grading(submission, find: editions.editions) { finder.watch($0, $1) }
+        var title: String?
+        let grading = Grading(submission, find: editions.editions) { session, event in
+            finder.watch(session, event)
+            if case .begun = event { title = session.plan.lab.withoutValues(session.plan.lab.title) }
+        }
         (verification, gradedBy) = (grading.verification, grading.source)
         guard verification.accepted else { return }
-        openStep = finder.result
+        (openStep, labTitle) = (finder.result, title)
         let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
         if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }
@@ -119,6 +126,14 @@ package struct VerifiedFile: Codable, Sendable {
     }
 
     var score: AttemptScore { counting.score(deadline: deadline) }
+
+    /// The score that counts, and those of attempts with another maximum, where fewer points can be a larger share.
+    var candidateScores: [Gradebook.Score] {
+        let maximum = counting.of ?? 0
+        let others = ([verification] + (otherAttempts ?? [])).filter { $0.accepted && $0.of != maximum }
+        let scores = [(points, maximum)] + others.map { ($0.score(deadline: deadline).points, $0.of ?? 0) }
+        return scores.map { Gradebook.Score(points: Double($0), of: Double($1)) }
+    }
 
     /// The points that count.
     package var points: Int { due?.points ?? verification.points ?? 0 }

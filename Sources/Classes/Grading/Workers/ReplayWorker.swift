@@ -9,11 +9,13 @@ package enum ReplayWorker {
         let file: VerifiedFile
         let isUnreadable: Bool
         let isStray: Bool
+        let labTitle: String?
 
         var result: VerifiedFile {
             var result = file
             result.isUnreadable = isUnreadable
             result.isStray = isStray
+            result.labTitle = labTitle
             return result
         }
     }
@@ -23,7 +25,8 @@ package enum ReplayWorker {
         while let request = readLine() {
             ResourceLimits.applyForNextFile()
             let result = VerifiedFile(try JSONLine.decode(SubmittedFile.self, from: request), reader, editions)
-            let reply = Reply(file: result, isUnreadable: result.isUnreadable, isStray: result.isStray)
+            let reply = Reply(
+                file: result, isUnreadable: result.isUnreadable, isStray: result.isStray, labTitle: result.labTitle)
             try Console.print(JSONLine.encode(reply))
         }
     }

@@ -44,7 +44,7 @@ struct ConflictList {
         return """
             <div class="sheet" tabindex="0" role="region" aria-labelledby="existing-title"><table>
               <thead><tr><th scope="col">Learner</th><th scope="col">Lab</th>
-                <th scope="col" class="number">In \(platform.plan.roster.platform.name)</th>
+                <th scope="col" class="number">In \(platform.plan.roster.platformName)</th>
                 <th scope="col" class="number">Here</th><th scope="col">In the file</th><td></td></tr></thead>
               <tbody>\(platform.conflicts.map { row($0, lab: titles[$0.grade.lab] ?? "") })</tbody>
             </table></div>

@@ -22,12 +22,17 @@ struct ExportPage {
             """
             \(address.backLink())
             <div class="page-head"><h1>Download grades</h1>\(forms)\(if: hasWork, "<p class=\"buttons\">\(button)</p>")</div>
-            \(GradeWarnings(grades: export.grades, labClass: membership.labClass).markup)\(passbackWarning)
+            \(GradeWarnings(grades: export.grades, labClass: membership.labClass).markup)\(passbackWarning)\(formatWarning)
             <div class="columns">
               <div class="stack">\(hasWork ? "\(export.platform.map(corrections))\(export.table.map(file))" : empty)</div>
               \(rosterCard)
             </div>
             """)
+    }
+
+    private var formatWarning: Markup? {
+        guard let format = export.platform?.plan.roster.unsupportedFormat else { return nil }
+        return "<p class=\"notice bad\">\(format.warning)</p>"
     }
 
     private var passbackWarning: Markup? {
@@ -40,7 +45,8 @@ struct ExportPage {
 
     private var forms: Markup {
         let all: [(GradeExport.Format, String?)] = [
-            (.platform, export.roster.map { "For \($0.platform.name)" }), (.plain, "Plain table"),
+            (.platform, export.roster.map { $0.unsupportedFormat == nil ? "For \($0.platformName)" : "By roster" }),
+            (.plain, "Plain table"),
             (.details, "Details"),
         ]
         let links: [Markup] = all.compactMap { form, title in
@@ -104,10 +110,13 @@ struct ExportPage {
                 """
         }
         let uploaded = ClassDate(timeZone: membership.labClass.timeZone).text(file.uploaded)
+        let advice: Markup = """
+            <p class="dim">If you have changed grades in \(roster.platformName) since, upload a newer export so that they are kept.</p>
+            """
         return """
-            <h2>Export from \(roster.platform.name)</h2>
+            <h2>Export from \(roster.platformName)</h2>
             <p class="dim">\(file.name), \(counted(roster.entries.count, "person", plural: "people"))<br>Uploaded \(uploaded)</p>
-            <p class="dim">If you have changed grades in \(roster.platform.name) since, upload a newer export so that they are kept.</p>
+            \(if: roster.unsupportedFormat == nil, advice)
             """
     }
 }

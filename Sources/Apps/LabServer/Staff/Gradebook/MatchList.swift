@@ -53,7 +53,7 @@ struct MatchList {
     private func table(_ rows: [Markup], label: String) -> Markup {
         """
         <div class="sheet" tabindex="0" role="region" aria-label="\(label)"><table>
-          <thead><tr><th scope="col">Learner</th><th scope="col">In \(platform.plan.roster.platform.name)</th><td></td></tr></thead>
+          <thead><tr><th scope="col">Learner</th><th scope="col">In \(platform.plan.roster.platformName)</th><td></td></tr></thead>
           <tbody>\(rows)</tbody>
         </table></div>
         """

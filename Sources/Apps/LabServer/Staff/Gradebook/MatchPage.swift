@@ -14,7 +14,7 @@ struct MatchPage {
 
     var html: String {
         let (address, free) = (ClassAddress(membership.labClass), Set(absent))
-        let title = "Who is \(person.name) in \(roster.platform.name)?"
+        let title = "Who is \(person.name) in \(roster.platformName)?"
         return ClassFrame(membership: membership, tab: .gradebook).page(
             title,
             """

@@ -51,9 +51,10 @@ package struct GradebookExport {
             return
         }
         let text = ImportPlanText(plan: ImportPlan(gradebook, roster: roster, choices: options.choices), label: label)
-        if let problem = text.firstProblem { throw PlainError(problem) }
+        let warnings = roster.unsupportedFormat.map { [$0.warning] } ?? []
+        if let problem = text.firstProblem { throw PlainError(([problem] + warnings).joined(separator: " ")) }
         table = try text.plan.table()
-        self.remarks = remarks + text.remarks
+        self.remarks = remarks + text.remarks + warnings
     }
 
     private static func remarks(

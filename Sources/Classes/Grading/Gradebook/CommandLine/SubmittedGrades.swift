@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import Storage
 
@@ -10,7 +11,9 @@ struct SubmittedGrades {
     init(_ results: [VerifiedFile], rosterKeys: [String: String] = [:]) {
         let accepted = results.filter(\.verification.accepted)
         let labs = Dictionary(grouping: accepted, by: \.lab).sorted { $0.key < $1.key }.map { id, files in
-            Gradebook.Lab(id: id, maxPoints: Double(files.compactMap(\.verification.of).max() ?? 0))
+            let latest = files.max { $0.verification.lastInput ?? .min < $1.verification.lastInput ?? .min }
+            let maximum = files.compactMap(\.verification.of).max() ?? 0
+            return Gradebook.Lab(id: id, title: latest?.labTitle, maxPoints: Double(maximum))
         }
         let isUnnamed = { (file: VerifiedFile) in file.learner == SessionIdentity.unnamed }
         let rosterKey = { (file: VerifiedFile) in
@@ -30,6 +33,17 @@ struct SubmittedGrades {
             remark("Skipped, submitted without a name", accepted.filter(isUnnamed).map(\.file))
             + remark("Counted, but recorded without a name", claimed.map { "\($0.learner) (\($0.file))" })
             + remark("Counted as one learner, but these attempts were started separately under the same name", doubtful)
+            + labs.flatMap { Self.scalingRemark(on: $0, rows) }
+    }
+
+    private static func scalingRemark(on lab: Gradebook.Lab, _ rows: [Gradebook.Row]) -> [String] {
+        let scaled = rows.compactMap { row -> String? in
+            guard let score = row.scores[lab.id], let points = score.points, score.of != lab.maxPoints else {
+                return nil
+            }
+            return "\(row.name) (\(Points.text(points)) of \(Points.text(score.of)))"
+        }
+        return remark("Scaled, because their edition or mode of \(lab.id) has another maximum", scaled)
     }
 
     /// Splits files with the same name into different people if their Canvas IDs or `--match` keys differ.
@@ -48,7 +62,7 @@ struct SubmittedGrades {
 
     private static func scores(of files: [VerifiedFile]) -> [String: Gradebook.Score] {
         Dictionary(grouping: files, by: \.lab).compactMapValues { files in
-            files.best(by: \.score).map { Gradebook.Score(points: Double($0.points), of: Double($0.counting.of ?? 0)) }
+            files.flatMap(\.candidateScores).max { ($0.share, $0.of) < ($1.share, $1.of) }
         }
     }
 
@@ -63,6 +77,10 @@ struct SubmittedGrades {
         let names = separate.joined().map(\.file).sorted()
         return names.isEmpty ? nil : "\(files[0].learner) (\(names.joined(separator: ", ")))"
     }
+}
+
+extension Gradebook.Score {
+    fileprivate var share: Double { (points ?? 0) / max(of, 1) }
 }
 
 extension VerifiedFile {

@@ -38,7 +38,7 @@ package struct GradeConflict: Sendable, Hashable {
         _ entry: Roster.Entry, row: String, lab: String, old: String, new: (points: Double?, text: String)?,
         choices: ImportChoices
     ) {
-        let own: [String]? = choices.ownGrades.map { $0[row]?[lab] ?? [] }
+        let own = choices.ownGrades[row]?[lab] ?? []
         guard let kind = Self.kind(of: old, new: new, own: own) else { return nil }
         (id, self.entry, self.lab, self.old, self.new) = ("\(lab) \(entry.key)", entry, lab, old, new?.text)
         (self.row, self.kind) = (row, kind)
@@ -46,16 +46,15 @@ package struct GradeConflict: Sendable, Hashable {
         isOverwritten = kind == .formula || kind == .ours || isChosen && kind != .excused
     }
 
-    private static func kind(of old: String, new: (points: Double?, text: String)?, own: [String]?) -> Kind? {
+    private static func kind(of old: String, new: (points: Double?, text: String)?, own: [String]) -> Kind? {
         let oldPoints: Double? = Points.value(old)
         if oldPoints == nil, CSVText.isFormula(old) { return .formula }
         let isSame = { (text: String) -> Bool in
             oldPoints.map { $0 == Points.value(text) } ?? (old.uppercased() == text)
         }
         guard let new, !isSame(new.text) else { return nil }
-        if own?.contains(where: isSame) == true { return .ours }
+        if own.contains(where: isSame) { return .ours }
         guard let oldPoints else { return old.uppercased() == Gradebook.Score.excusedText ? .excused : .notANumber }
-        if oldPoints > new.points ?? -.infinity { return .higher }
-        return own == nil ? nil : .lower
+        return oldPoints > new.points ?? -.infinity ? .higher : .lower
     }
 }

@@ -1,6 +1,6 @@
 import Classroom
 
-/// What an instructor has decided about an import. Without choices, columns are found by title and no grade is lowered.
+/// What an instructor has decided about an import. Without choices, columns are found by title and existing grades are kept.
 package struct ImportChoices: Sendable {
     package enum Column: Sendable, Hashable {
         /// The index of one of the roster's grade columns.
@@ -23,9 +23,8 @@ package struct ImportChoices: Sendable {
     package var overwritesGrades = false
     /// The ids of the conflicts in which the lab's points replace the roster's grade.
     package var overwritten: Set<String> = []
-    /// The grades that ShardLab itself has written, by the gradebook's row and lab. Any other grade is kept. Nil outside
-    /// of a class, where that is not known and only higher grades are kept.
-    var ownGrades: [String: [String: [String]]]?
+    /// The grades that ShardLab itself has written, by the gradebook's row and lab. Any other grade is kept.
+    var ownGrades: [String: [String: [String]]] = [:]
 
     package init() {}
 

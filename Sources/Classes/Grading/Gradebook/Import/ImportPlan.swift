@@ -71,7 +71,7 @@ package struct ImportPlan: Sendable {
         let (lab, existing, decimalComma) = (column.lab.id, column.existing, roster.grades.usesDecimalComma)
         var texts: [String] = []
         for person in graded {
-            let scaled = { (row: Gradebook.Row) in row.scores[lab]?.scaled(to: column.maximum) }
+            let scaled = { (row: Gradebook.Row) in row.scores[lab]?.scaled(to: column.maximum ?? column.lab.maxPoints) }
             let row = person.rows.max { scaled($0) ?? -.infinity < scaled($1) ?? -.infinity } ?? person.rows[0]
             var new: (points: Double?, text: String)? = scaled(row).map {
                 ($0, Points.text($0, decimalComma: decimalComma))

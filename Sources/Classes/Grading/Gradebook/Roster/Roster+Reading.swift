@@ -40,9 +40,10 @@ extension Roster {
                 "\(name) has no Section column, which Canvas requires for the import. Export the gradebook again.")
         }
         guard !header.identifiers.isEmpty else {
-            throw PlainError(
-                "\(name) has names only. Export the gradebook with a column that identifies people, such as their e-mail address."
-            )
+            throw Self.unsupported(name, titles: header.titles)
+                ?? PlainError(
+                    "\(name) has names only. Export the gradebook with a column that identifies people, such as their e-mail address."
+                )
         }
         let possible = rows.prefix(RosterHeader.maxLeadingRows).firstIndex(where: header.isPointsPossible)
         var people = rows
@@ -51,6 +52,13 @@ extension Roster {
         self.init(
             platform: header.platform, entries: entries, identityColumns: header.identityColumns,
             grades: GradeColumns(header, entries: entries, possible: possibleCells ?? []))
+        unsupportedFormat = UnsupportedFormat(header, entries: entries, grades: grades)
+    }
+
+    private static func unsupported(_ name: String, titles: [String]) -> PlainError? {
+        UnsupportedFormat(titles: titles).map {
+            PlainError("\(name) is \($0.summary). To use it as a roster, export it with names and e-mail addresses.")
+        }
     }
 
     private static func utf8(of bytes: [UInt8], name: String) throws(PlainError) -> [UInt8] {
@@ -83,7 +91,8 @@ extension Roster {
         // A wrong separator can also lead to a header, but to one with fewer columns.
         let found = starts.compactMap { start in RosterHeader.find(in: start.rows).map { (start: start, header: $0) } }
         guard let (start, header) = found.max(by: { $0.header.titles.count < $1.header.titles.count }) else {
-            throw firstFailure?.error(in: name) ?? noHeader(in: name, isEmpty: starts.first?.rows.isEmpty == true)
+            throw unsupported(name, titles: starts.flatMap { $0.rows.first ?? [] }) ?? firstFailure?.error(in: name)
+                ?? noHeader(in: name, isEmpty: starts.first?.rows.isEmpty == true)
         }
         var rows = Array(start.rows.dropFirst(header.row + 1))
         var table = start.table

@@ -7,8 +7,6 @@ package struct Roster: Sendable {
         case canvas
         /// Moodle, and any other table with a column that identifies people.
         case moodle
-
-        package var name: String { self == .canvas ? "Canvas" : "Moodle" }
     }
 
     package struct Entry: Sendable, Hashable {
@@ -70,6 +68,7 @@ package struct Roster: Sendable {
     /// The columns that the import identifies people by, with the titles that it expects.
     let identityColumns: [Column]
     let grades: GradeColumns
+    package internal(set) var unsupportedFormat: UnsupportedFormat?
     private let positions: [String: Int]
 
     init(platform: Platform, entries: [Entry], identityColumns: [Column], grades: GradeColumns) {
@@ -95,6 +94,8 @@ package struct Roster: Sendable {
         }
         return Roster(platform: platform, entries: entries, identityColumns: [], grades: GradeColumns())
     }
+
+    package var platformName: String { unsupportedFormat?.platformName ?? (platform == .canvas ? "Canvas" : "Moodle") }
 
     /// The columns that can hold points.
     package var gradeColumns: [Column] { grades.points }

@@ -64,7 +64,7 @@ struct PeopleBoxes {
                 """)
         }
         let contents: String =
-            stored.roster.map { "\($0.platform.name), \(counted($0.entries.count, "person", plural: "people"))" }
+            stored.roster.map { "\($0.platformName), \(counted($0.entries.count, "person", plural: "people"))" }
             ?? "This file cannot be read. Upload a new export"
         return .box(
             "Roster",
