@@ -166,6 +166,23 @@ struct JoinTests {
         }
     }
 
+    @Test(
+        "A learner without their link gets a second account, which staff are asked to merge", arguments: [true, false])
+    func lostLink(hasCode: Bool) async throws {
+        let (site, link) = try withRoster()
+        let (path, labClass) = (hasCode ? link : "/name", try site.changeFirstClass())
+        #expect(try await site.post(link, ["name": "Robert Smith"]).status == 303)
+        #expect(try await site.post(path, ["name": "Robert Smith"]).body.contains("value=\"lost-link\""))
+        let second = try await site.post(path, ["name": "Robert Smith", "listed": "lost-link"]).cookie
+        #expect(try await site.get("/account", headers: second).body.contains("Robert Smith (lost link)"))
+        #expect(try keys(on: site) == ["Robert Smith": "101", "Robert Smith (lost link)": "none"])
+        let staff = try site.session(of: site.newMember("Teacher", .instructor, of: labClass))
+        for page in ["people", "gradebook", "grades"] {
+            let body = try await site.get("/classes/\(labClass.id)/\(page)", headers: staff).body
+            #expect(body.contains("Joined a second time"), "\(page)")
+        }
+    }
+
     @Test("A link to a lab leads there after joining")
     func returning() async throws {
         let site = try Site.shared()

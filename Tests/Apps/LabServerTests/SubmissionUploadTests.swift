@@ -104,6 +104,26 @@ import Testing
         #expect(try await graded.post(path, ["do": "delete", "confirmed": "1"]).status == 404)
     }
 
+    @Test func peopleOnTheRosterAreAddedWithTheirFilesAtOnce() async throws {
+        let graded = try await GradedClass()
+        try graded.classes.changeClass(graded.id) { $0.countsHomeWork = true }
+        let roster = "Student,ID,Section\n\"Wang, Wei\",31,A\n\"Wang, Wei\",32,A\n\"Roy, Al\",33,A\n\"Ek, Bo\",34,A"
+        try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster")
+        let files = [
+            ("wangwei_31_1_a.submission", "Wei Wang", "shop"), ("wangwei_32_2_a.submission", "Wei Wang", "two"),
+            ("a", "Al Roy", "shop"), ("b", "Al Roy", "two"), ("ambiguous", "Wei Wang", "three"),
+        ]
+        try await graded.upload(files.map { ($0, try graded.submission(by: $1, lab: "sample/\($2)")) })
+        #expect(try await graded.get("uploads").body.contains("Add 3 learners"))
+        for _ in 1...2 { #expect(try await graded.post("uploads/learners").status == 303) }
+        let table = try await graded.csv("grades.csv?form=titled")
+        #expect(table[0].hasPrefix("learner,roster IDs,") && table[0].hasSuffix(",Lab two,total"))
+        #expect(
+            table.dropFirst(2).filter { !$0.hasPrefix("Learner") } == [
+                "Al Roy,33,4,4,8", "Wei Wang,31,4,,4", "Wei Wang (32),32,,4,4",
+            ])
+    }
+
     @Test func aRefusedUploadStoresNothing() async throws {
         let graded = try await GradedClass()
         let work = try graded.submission(by: "Learner 08")

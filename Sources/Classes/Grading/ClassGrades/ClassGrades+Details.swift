@@ -11,10 +11,10 @@ extension ClassGrades {
             "learner", "roster IDs", "lab", "title", "grade", "maximum", "points on time", "of which not checked",
             "late points", "late credit", "lab maximum", "reason for override", "help used",
         ]
-        let matches: [RosterMatch]? = roster.map { RosterMatching($0, members: rows.map(\.member)).matches }
+        let ids = roster.map(identifiers)
         let cells: [[String]] = rows.enumerated().flatMap { index, row -> [[String]] in
             let person: [String] = [
-                row.member.person.name, matches?[index].entry?.identifiers.joined(separator: " ") ?? "",
+                row.member.person.name, ids?[index] ?? "",
             ]
             return labs.compactMap { lab in
                 guard let grade = row.grades[lab.id], grade.work != nil || grade.override != nil else { return nil }

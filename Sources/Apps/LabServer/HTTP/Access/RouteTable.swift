@@ -117,6 +117,7 @@ enum RouteTable {
             POST /classes/:class/grades/roster
             POST /classes/:class/uploads
             POST /classes/:class/uploads/refused
+            POST /classes/:class/uploads/learners
             POST /classes/:class/uploads/:upload
             GET /classes/:class/uploads/:upload/file
             POST /classes/:class/verify

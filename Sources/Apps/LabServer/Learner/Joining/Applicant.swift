@@ -14,6 +14,8 @@ struct Applicant: Sendable {
         /// A student number, a login or an e-mail address.
         case identifier(String)
         case notListed
+        /// They have joined before; see `SecondAccount`.
+        case lostLink
     }
 
     struct Candidate: Sendable {
@@ -47,6 +49,9 @@ struct Applicant: Sendable {
     /// - Throws: `SiteError` if the name is not valid or is taken.
     func join(_ labClass: LabClass, in classes: ClassStore) throws -> Outcome {
         let name = try Self.validName(name)
+        if choice == .lostLink {
+            return try add(names: SecondAccount.names(for: name), rosterKey: nil, to: labClass, in: classes)
+        }
         guard hasCode, let index = try IndexedRoster.of(labClass.id, in: classes) else {
             return try add(names: [name], rosterKey: nil, to: labClass, in: classes)
         }
@@ -76,7 +81,7 @@ struct Applicant: Sendable {
         case .entry(let position):
             return offered.first { index.roster.position(ofKey: $0.key) == position }
         case .identifier(let text): return offered.first { $0.hasIdentifier(text) && index.hasNamesake(of: $0) }
-        case .notListed, nil: return nil
+        case .notListed, .lostLink, nil: return nil
         }
     }
 
@@ -118,7 +123,7 @@ struct Applicant: Sendable {
             if let rosterKey { try classes.setRosterKey(rosterKey, of: added.id, in: labClass.id) }
             return .joined(session: try classes.progress.startSessionWithLink(for: added.id))
         }
-        throw Self.nameTaken(names[0], advice: " Otherwise, add your last name.")
+        throw Self.nameTaken(names.first ?? name, advice: " Otherwise, add your last name.")
     }
 
     private static func nameTaken(_ name: String, advice: String) -> SiteError {
@@ -133,12 +138,15 @@ extension Applicant.Choice {
     static let field = "listed"
     static let identifierField = "identifier"
     static let notListedValue = "no"
+    static let lostLinkValue = "lost-link"
 
     init?(in fields: FormFields) {
         if let position = fields.number(Self.field) {
             self = .entry(position)
         } else if fields[Self.field] == Self.notListedValue {
             self = .notListed
+        } else if fields[Self.field] == Self.lostLinkValue {
+            self = .lostLink
         } else if let text = fields[Self.identifierField] {
             self = .identifier(text.abridged(maxBytes: LearnerName.maxBytes).trimmingCharacters(in: .whitespaces))
         } else {

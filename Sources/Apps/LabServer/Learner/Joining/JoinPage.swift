@@ -26,6 +26,9 @@ struct JoinPage: Sendable {
     var visitor: Visitor?
     /// Why the form was refused.
     var problem: String?
+    var isNameTaken = false
+    /// The open class that the form was sent for.
+    var chosenClass: ClassID?
     /// Whether this page is shown instead of the one that was asked for.
     var isInterruption = false
     /// Whether the visitor may be a learner from a platform, whose work would not be graded if they joined here.
@@ -93,6 +96,7 @@ struct JoinPage: Sendable {
             """
             \(nameForm("/name", button: "Join", fields: Self.choice(of: classes)))
             \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
+            \(secondAccountOffer("/name"))
             \(alternatives("<a href=\"\(JoinRoutes.path + next.query)\">Enter a join code</a>"))
             """
         case .code(let classes): "\(codeForm)\(alternatives(withoutCode(classes)))"
@@ -120,6 +124,13 @@ struct JoinPage: Sendable {
           <button\(class: isMain ? "main" : "")>\(button)</button>
         </form>
         """
+    }
+
+    private func secondAccountOffer(_ action: String) -> Markup? {
+        guard isNameTaken else { return nil }
+        let classField = chosenClass.map { Markup.hidden("class", String($0)) }
+        return SecondAccount.offer(
+            action: action, fields: "\(next.hiddenField)\(Markup.hidden("name", text))\(classField)")
     }
 
     private var codeForm: Markup {
@@ -168,6 +179,7 @@ struct JoinPage: Sendable {
             return """
                 \(nameForm(Self.path(of: labClass), button: "Join"))
                 \(Self.hint("Enter your full name. You will get a personal link for returning to your work."))
+                \(secondAccountOffer(Self.path(of: labClass)))
                 <div class="alternatives"><span>In another class here? Open your personal link first.</span></div>
                 """
         }

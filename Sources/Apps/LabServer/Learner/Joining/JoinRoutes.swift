@@ -59,11 +59,11 @@ struct JoinRoutes: Sendable {
             guard let labClass = open.first(where: { $0.id == chosen }) else {
                 throw SiteError(.forbidden, "Enter the join code of your class.")
             }
-            page.text = name
-            let applicant = Applicant(person: person, name: name, hasCode: false, choice: nil)
+            (page.text, page.chosenClass) = (name, labClass.id)
+            let applicant = Applicant(person: person, name: name, hasCode: false, choice: Applicant.Choice(in: fields))
             return try await join(applicant, labClass, page, request, context)
         } catch let error as SiteError where person == nil {
-            page.problem = error.message
+            (page.problem, page.isNameTaken) = (error.message, error.status == .conflict)
             return await respond(page, status: error.status)
         }
     }
@@ -121,7 +121,7 @@ struct JoinRoutes: Sendable {
             let applicant = Applicant(person: account?.person, name: page.text, hasCode: true, choice: choice)
             return try await join(applicant, labClass, page, request, context)
         } catch let error as SiteError {
-            page.problem = error.message
+            (page.problem, page.isNameTaken) = (error.message, error.status == .conflict)
             return await respond(page, status: error.status)
         }
     }

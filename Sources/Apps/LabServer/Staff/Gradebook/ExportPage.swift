@@ -47,7 +47,7 @@ struct ExportPage {
         let all: [(GradeExport.Format, String?)] = [
             (.platform, export.roster.map { $0.unsupportedFormat == nil ? "For \($0.platformName)" : "By roster" }),
             (.plain, "Plain table"),
-            (.details, "Details"),
+            (.titled, export.roster == nil ? "With titles" : "With titles and IDs"), (.details, "Details"),
         ]
         let links: [Markup] = all.compactMap { form, title in
             let path: String = address.path("grades", GradeExport.query(form))

@@ -8,7 +8,7 @@ struct GradeExport: Sendable {
     enum Format: String {
         /// Falls back to the plain table without a roster.
         case platform
-        case plain, details
+        case plain, titled, details
     }
 
     let form: Format
@@ -45,7 +45,11 @@ struct GradeExport: Sendable {
             }.map(\.title)
         } else {
             (platform, passbackColumns) = (nil, [])
-            table = form == .details ? grades.details(roster: roster) : grades.gradebook.spreadsheet()
+            switch form {
+            case .details: table = grades.details(roster: roster)
+            case .titled: table = grades.titledTable(roster: roster)
+            case .plain, .platform: table = grades.gradebook.spreadsheet()
+            }
         }
     }
 }

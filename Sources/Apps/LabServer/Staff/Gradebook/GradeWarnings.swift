@@ -27,6 +27,7 @@ struct GradeWarnings {
         let files: Markup = """
             <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(address.path("uploads"))">Review uploads</a></p>
             """
-        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)"
+        let accounts = SecondAccount.notice(among: grades.rows.map(\.member), at: address)
+        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(accounts)"
     }
 }

@@ -36,6 +36,7 @@ struct UploadRoutes: Sendable {
         }
         router.post("\(route)") { request, context in try await receive(request, context.membership) }
         router.post("\(route)/refused") { request, context in try await deleteRefused(request, context) }
+        router.post("\(route)/learners") { request, context in try await addLearners(request, context) }
         router.get("\(route)/:upload") { request, context in
             .page(try await page(upload(context), context.membership, notice: Notice(Outcome.self, in: request)))
                 as Response
@@ -52,8 +53,10 @@ struct UploadRoutes: Sendable {
             let names: [(PersonID, String)] = try classes.members(of: labClass.id).map {
                 ($0.person.id, $0.person.name)
             }
+            let uploads = try classes.uploads(in: labClass.id)
             return UploadsPage(
-                membership: membership, uploads: try classes.uploads(in: labClass.id),
+                membership: membership, uploads: uploads,
+                absent: try Self.absentUploaders(of: uploads, in: labClass.id, classes)?.entries ?? [],
                 names: Dictionary(uniqueKeysWithValues: names), schedule: try classes.schedule(of: labClass),
                 progress: progress, catalogue: try labs.includingPacks(of: labClass).catalogue()
             ).html(notice: notice)
@@ -141,6 +144,27 @@ struct UploadRoutes: Sendable {
         } catch let error as SiteError {
             return .page(
                 try await page(upload, membership, notice: Notice(problem: error.message)), status: error.status)
+        }
+    }
+
+    private static func absentUploaders(of uploads: [Upload], in classID: ClassID, _ classes: ClassStore) throws
+        -> AbsentUploaders?
+    {
+        try IndexedRoster.of(classID, in: classes).map {
+            AbsentUploaders(uploads, members: try classes.members(of: classID), roster: $0.roster, matcher: $0.matcher)
+        }
+    }
+
+    private func addLearners(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let fields = try await services.forms.fields(of: request)
+        return try await services.handle(context, labs: labs, fields: fields) { request in
+            let (classes, classID, list) = (request.classes, request.labClass.id, request.address.path("uploads"))
+            let decision = Decision(
+                request: request, reason: "Upload reviewed", path: list + "/learners", tab: .gradebook)
+            return try decision.make {
+                try Self.absentUploaders(of: classes.uploads(in: classID), in: classID, classes)?
+                    .add(to: classID, in: classes, clock: request.now)
+            } ?? .seeOther(list, notice: Outcome.saved)
         }
     }
 

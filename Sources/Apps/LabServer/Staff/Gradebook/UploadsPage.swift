@@ -9,6 +9,8 @@ import Wording
 struct UploadsPage {
     let membership: Membership
     let uploads: [Upload]
+    /// The people on the roster who have files here, but have not joined.
+    let absent: [Roster.Entry]
     let names: [PersonID: String]
     let schedule: Schedule
     let progress: ReplayProgress
@@ -26,6 +28,7 @@ struct UploadsPage {
             <div class="page-head"><h1>Uploads</h1></div>
             <p class="lede">For work that was done elsewhere. Work on this server needs no upload.</p>
             \(meter?.card ?? (membership.canGrade ? form : ""))
+            \(if: membership.canGrade && meter == nil && !absent.isEmpty, absentForm)
             \(uploads.isEmpty ? "<p class=\"card empty\">No uploads yet.</p>" : list)
             """)
     }
@@ -42,6 +45,16 @@ struct UploadsPage {
                 (\(UploadUnpacker.maxUnpackedBytes >> 20) MiB unpacked) and \(UploadUnpacker.maxFiles) files.</p>
             </form>
             """
+    }
+
+    private var absentForm: Markup {
+        """
+        <form class="card box" method="post" action="\(address.path("uploads/learners"))">
+          <h2>On the roster, but not in the class</h2>
+          <p class="dim">\(absent.map(\.label).joined(separator: ", "))</p>
+          <button>Add \(counted(absent.count, "learner")) and assign their files</button>
+        </form>
+        """
     }
 
     private var list: Markup {

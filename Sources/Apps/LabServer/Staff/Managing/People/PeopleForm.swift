@@ -56,19 +56,15 @@ struct PeopleForm {
         return person
     }
 
-    /// If the name is taken, the person's login or e-mail address is added to it.
     private func addEntry() throws -> Response {
         let entry = try request.rosterEntry()
         let members = try classes.members(of: classID)
         guard try ClassRoster(of: request, members: members)?.absent.contains(entry) == true else {
             throw SiteError(.conflict, "\(entry.displayName) has already joined.")
         }
-        let isTaken = members.contains { LearnerName.key($0.person.name) == LearnerName.key(entry.displayName) }
-        let name = LearnerName.normalized(
-            String((isTaken ? entry.label : entry.displayName).prefix(LearnerName.maxLength)))
-        guard let name else { throw SiteError(.badRequest, "This roster entry has no name.") }
-        let person = try add(named: name, as: .learner)
-        try classes.setRosterKey(entry.key, of: person.id, in: classID)
+        guard let person = try classes.addLearner(entry, to: classID, clock: request.now) else {
+            throw SiteError(.conflict, "The name of this roster entry is taken or not valid.")
+        }
         return try IssuedLink(for: person, request.staff).response(to: request, back: list(.absent))
     }
 

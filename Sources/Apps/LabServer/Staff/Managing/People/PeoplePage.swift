@@ -49,7 +49,7 @@ struct PeoplePage {
             "People", notice: notice,
             """
             <div class="page-head"><h1>People</h1><p class="dim">\(counted(learners, "learner"))\(staff)</p></div>
-            \(body)
+            \(SecondAccount.notice(among: members, at: request.address))\(body)
             """)
     }
 
