@@ -110,6 +110,30 @@ import Testing
         #expect(try await graded.csv() == before)
     }
 
+    @Test func anExportThatCannotBeWrittenBackGetsAWarning() async throws {
+        let graded = try await finishedClass(roster: "Name,Username,Lab [Total Pts: 4 Score] |47\nLearner 08,l08,")
+        let page = try await graded.get("grades").body
+        #expect(page.contains("from Blackboard, whose format ShardLab cannot write") && !page.contains("For Moodle"))
+    }
+
+    @Test func signsOfCopyingLinkToTheReplaysAndChangeNoGrade() async throws {
+        let graded = try await finishedClass()
+        let before = try await graded.csv()
+        for learner in [graded.room.first, graded.room.second] {
+            for number in 1...5 {
+                try await graded.site.type("print('<u>Ann \(number)')", at: SmallClass.lab, headers: learner.headers)
+            }
+        }
+        try await graded.post("verify")
+        try await graded.finishReplays()
+        let page = try await graded.get("verify")
+        #expect(page.body.contains("The same 5 unusual commands") && page.body.contains("&lt;u&gt;Ann 1"))
+        let link = try #require(page.link("Learner 08"))
+        #expect(link.contains("/people/\(graded.room.second.id)/") && link.hasSuffix("input=3"))
+        #expect(try await graded.get(link).body.contains("Ann 1"))
+        #expect(try await graded.csv() == before)
+    }
+
     @Test func verifiedWorkIsMarkedUntilItChanges() async throws {
         let graded = try await finishedClass()
         try await graded.post("verify")

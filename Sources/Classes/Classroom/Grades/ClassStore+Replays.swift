@@ -61,14 +61,16 @@ extension ClassStore {
     }
 
     /// Nil takes the attempt off the queue without a result.
-    package func finishReplay(ofAttempt id: Int64, in classID: ClassID, check: AttemptCheck?) throws(ProgressError) {
+    package func finishReplay(
+        ofAttempt id: Int64, in classID: ClassID, check: AttemptCheck?, fingerprint: String? = nil
+    ) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE attempt_check SET is_pending = FALSE, inputs = ?, points = ?, problem = ?
+                    UPDATE attempt_check SET is_pending = FALSE, inputs = ?, points = ?, problem = ?, fingerprint = ?
                     WHERE class = ? AND attempt = ?
                     """,
-                arguments: [check?.inputs, check?.points, check?.problem, classID, id])
+                arguments: [check?.inputs, check?.points, check?.problem, fingerprint, classID, id])
             try ProgressStore.recordGradeChange(in: classID, db)
         }
     }

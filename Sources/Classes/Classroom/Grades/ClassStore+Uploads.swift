@@ -70,15 +70,17 @@ extension ClassStore {
     }
 
     /// Stores the result of a replay. `person` is only used if the upload has none yet, and if they are still a member.
-    package func finishReplay(of upload: Upload, result: UploadResult, person: PersonID?) throws(ProgressError) {
+    package func finishReplay(of upload: Upload, result: UploadResult, person: PersonID?, fingerprint: String? = nil)
+        throws(ProgressError)
+    {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE upload SET is_pending = FALSE, result = ?, person = COALESCE(
+                    UPDATE upload SET is_pending = FALSE, result = ?, fingerprint = ?, person = COALESCE(
                         person, (SELECT person FROM member WHERE member.class = upload.class AND member.person = ?))
                     WHERE id = ?
                     """,
-                arguments: [try JSONLine.encode(result), person, upload.id])
+                arguments: [try JSONLine.encode(result), fingerprint, person, upload.id])
             try Self.recordGradeChange(by: upload, db)
         }
     }

@@ -78,7 +78,7 @@ package struct ClassReport: Encodable {
     }
 
     /// The key that identifies a learner. Unnamed work is distinguished by its file name.
-    private static func learner(_ result: VerifiedFile) -> String {
+    static func learner(_ result: VerifiedFile) -> String {
         let name = result.verification.learner ?? ""
         return name == SessionIdentity.unnamed ? "\(name) \(result.file)" : LearnerName.key(name)
     }

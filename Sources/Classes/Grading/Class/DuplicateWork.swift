@@ -6,7 +6,7 @@ package struct DuplicateWork: Encodable {
     private static let minOwnCommands = 3
     private static let minInputs = 6
     /// Fewer inputs than this can have identical times by chance, as when a class follows its instructor.
-    private static let minTimedInputs = 3
+    static let minTimedInputs = 3
 
     package let lab: String
     /// The inputs also arrived at the same times, probably copies of one file.

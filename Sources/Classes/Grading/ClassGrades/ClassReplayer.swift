@@ -16,7 +16,11 @@ package struct ClassReplayer: Sendable {
     /// The job reads the queue only once, so restart it after queueing more replays.
     package func job(for classID: ClassID) -> Job {
         Job("replays \(classID)", pausesAfterCrashes: true) { lease in
-            try QueuedReplays(of: classID, in: classes)?.run(with: grader) { lease.isCancelled }
+            try run(classID) { lease.isCancelled }
         }
+    }
+
+    package func run(_ classID: ClassID, shouldStop: @Sendable () -> Bool = { false }) throws {
+        try QueuedReplays(of: classID, in: classes)?.run(with: grader, shouldStop: shouldStop)
     }
 }

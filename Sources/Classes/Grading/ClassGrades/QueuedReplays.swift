@@ -86,15 +86,18 @@ struct QueuedReplays: Sendable {
 
     private func save(_ reply: QueueWorker.Reply, of item: ReplayItem) throws {
         switch (reply, item) {
-        case (.upload(var result, let person), .upload(let upload)):
+        case (.upload(var result, let person, let fingerprint), .upload(let upload)):
             // Like a stored attempt, an accepted file keeps its points if it stops replaying, as after an edit of its lab.
             if result.isRefused, var accepted = upload.result, !accepted.isRefused {
                 accepted.problem = result.problem
                 result = accepted
             }
-            try classes.finishReplay(of: upload, result: result, person: person)
-        case (.attempt(let check), .attempt(let stored, _)):
-            try classes.finishReplay(ofAttempt: stored.attempt.id, in: labClass.id, check: check)
+            try classes.finishReplay(
+                of: upload, result: result, person: person, fingerprint: fingerprint.map { try JSONLine.encode($0) })
+        case (.attempt(let check, let fingerprint), .attempt(let stored, _)):
+            try classes.finishReplay(
+                ofAttempt: stored.attempt.id, in: labClass.id, check: check,
+                fingerprint: fingerprint.map { try JSONLine.encode($0) })
         case (.storeFailed(let reason), _): throw PlainError(reason)
         default: break
         }

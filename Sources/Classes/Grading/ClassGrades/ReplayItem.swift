@@ -27,6 +27,14 @@ package enum ReplayItem: Sendable {
         }
     }
 
+    /// Empty for an upload whose lab is unknown.
+    var lab: String {
+        switch self {
+        case .attempt(let stored, _): stored.attempt.header.lab
+        case .upload(let upload): upload.result?.lab ?? ""
+        }
+    }
+
     /// Reads the journal or the file. One that cannot be read is refused by `Grader`.
     func file(in classes: ClassStore) -> SubmittedFile {
         switch self {

@@ -69,35 +69,28 @@ struct StoredClass: WorkSource {
     ) throws -> VerifiedBatch {
         let grades: [(person: PersonID, grade: ReportedGrade)] = try reportedGrades(deadlines, lab: lab)
         let byPerson = Dictionary(grouping: grades, by: \.person)
-        let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
+        let chosen = items.filter { lab == nil || $0.lab == lab }
         let schedule: Schedule = schedule(with: deadlines)
         let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)
-            result.grade = byPerson[person]?.first { $0.grade.lab == Self.lab(of: item) }?.grade
+            result.grade = byPerson[person]?.first { $0.grade.lab == item.lab }?.grade
             if case .attempt(let stored, _) = item {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
             }
-            return schedule.deadline(of: Self.lab(of: item), for: person).map(result.applying) ?? result
+            return schedule.deadline(of: item.lab, for: person).map(result.applying) ?? result
         }
         var batch = VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
         batch.grades = grades.map(\.grade)
         return batch
     }
 
-    private static func lab(of item: ReplayItem) -> String {
-        switch item {
-        case .attempt(let stored, _): stored.attempt.header.lab
-        case .upload(let upload): upload.result?.lab ?? ""
-        }
-    }
-
     /// `--due` replaces the class's due date, and extensions still apply.
     private func schedule(with deadlines: Deadlines) -> Schedule {
         var changed: Schedule = schedule
-        for lab in Set(items.map(Self.lab(of:))).union(schedule.labs) {
+        for lab in Set(items.map(\.lab)).union(schedule.labs) {
             guard var assignment = schedule.assignment(of: lab) else { continue }
             if let due = deadlines.due(of: lab) {
                 (assignment.due, assignment.followsPlatform) = (due, false)

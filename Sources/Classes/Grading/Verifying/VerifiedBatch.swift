@@ -31,9 +31,9 @@ package struct VerifiedBatch {
 
     package var refused: [VerifiedFile] { results.filter { !$0.verification.accepted } }
 
-    /// Skipped files, files with the same inputs, and how the deadlines were understood.
+    /// Skipped files, signs of copying, and how the deadlines were understood.
     package var remarks: [String] {
-        [skipped].compactMap(\.self) + DuplicateWork.find(in: results).map(\.line) + deadlines.remarks(on: results)
+        [skipped].compactMap(\.self) + copyingRemarks + deadlines.remarks(on: results)
     }
 
     private var skipped: String? {

@@ -29,6 +29,7 @@ package struct VerifiedFile: Codable, Sendable {
     var isStray = false
     /// The title of the edition that it was graded by.
     var labTitle: String?
+    var fingerprint: Fingerprint?
     private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
@@ -73,14 +74,17 @@ package struct VerifiedFile: Codable, Sendable {
 
     private mutating func grade(_ submission: Submission, _ editions: GradingEditions) {
         var finder = OpenStepFinder(submission.lines)
+        var recorder = FingerprintRecorder()
         var title: String?
         let grading = Grading(submission, find: editions.editions) { session, event in
             finder.watch(session, event)
+            recorder.watch(session, event)
             if case .begun = event { title = session.plan.lab.withoutValues(session.plan.lab.title) }
         }
         (verification, gradedBy) = (grading.verification, grading.source)
         guard verification.accepted else { return }
         (openStep, labTitle) = (finder.result, title)
+        fingerprint = recorder.result(for: verification)
         let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
         if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }

@@ -12,8 +12,8 @@ package final class QueueWorker {
     }
 
     enum Reply: Codable {
-        case upload(UploadResult, PersonID?)
-        case attempt(AttemptCheck)
+        case upload(UploadResult, PersonID?, Fingerprint? = nil)
+        case attempt(AttemptCheck, Fingerprint? = nil)
         case deleted
         case storeFailed(String)
     }
@@ -43,7 +43,8 @@ package final class QueueWorker {
                 guard let stored = attempts.first(where: { $0.attempt.id == id }) else { return .deleted }
                 let file = SubmittedFile(stored.attempt, named: lab, in: classes.progress)
                 if file.content == nil { try checkStore { _ = try classes.progress.lines(of: stored.attempt) } }
-                return .attempt(Self.check(stored.status, file: file, grade(file).verification))
+                let verified = grade(file)
+                return .attempt(Self.check(stored.status, file: file, verified.verification), verified.fingerprint)
             }
         } catch {
             return .storeFailed("\(error)")
@@ -60,7 +61,8 @@ package final class QueueWorker {
         if file.content == nil { try checkStore { _ = try classes.content(of: upload) } }
         let verified: VerifiedFile = grade(file)
         return .upload(
-            UploadResult(verified, in: labClass), matching.person(of: verified.verification, fileName: upload.fileName))
+            UploadResult(verified, in: labClass), matching.person(of: verified.verification, fileName: upload.fileName),
+            verified.fingerprint)
     }
 
     /// Repeats a read that failed. Damaged work is refused, but an outage must leave it queued.

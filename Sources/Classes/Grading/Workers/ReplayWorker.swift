@@ -10,12 +10,14 @@ package enum ReplayWorker {
         let isUnreadable: Bool
         let isStray: Bool
         let labTitle: String?
+        let fingerprint: Fingerprint?
 
         var result: VerifiedFile {
             var result = file
             result.isUnreadable = isUnreadable
             result.isStray = isStray
             result.labTitle = labTitle
+            result.fingerprint = fingerprint
             return result
         }
     }
@@ -26,7 +28,8 @@ package enum ReplayWorker {
             ResourceLimits.applyForNextFile()
             let result = VerifiedFile(try JSONLine.decode(SubmittedFile.self, from: request), reader, editions)
             let reply = Reply(
-                file: result, isUnreadable: result.isUnreadable, isStray: result.isStray, labTitle: result.labTitle)
+                file: result, isUnreadable: result.isUnreadable, isStray: result.isStray, labTitle: result.labTitle,
+                fingerprint: result.fingerprint)
             try Console.print(JSONLine.encode(reply))
         }
     }

@@ -27,8 +27,8 @@ package struct Benchmark: Sendable {
     /// In the order in which they are printed.
     package static let all: [Benchmark] = [
         .proof07, .proof07Billion, .kernel, .traffic, .mm1, .nodes32, .clusterReady, .version, .replayOverview,
-        .replaySetup, .replayExecute, .verify, .regrade, .insert, .insertMajority, .dataFile, .find, .findMajority,
-        .findScale,
+        .replaySetup, .replayExecute, .verify, .regrade, .copying, .insert, .insertMajority, .dataFile, .find,
+        .findMajority, .findScale,
         .fork,
         .balancerRound,
         .elasticDay, .swarm, .elasticSwarm,

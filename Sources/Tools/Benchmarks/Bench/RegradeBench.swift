@@ -52,6 +52,14 @@ extension Benchmark {
         texts.lab.replace(/```check .*\n/, maxReplacements: 1) {
             "\($0.output)db.unused.countDocuments() == 0 // Empty it.\n"
         }
+        try addSolvedAttempts(count, at: texts, to: labClass, classes)
+    }
+
+    /// - Parameter firstInputs: What the learner with this number enters before solving the lab.
+    static func addSolvedAttempts(
+        _ count: Int, at texts: LogicTexts, to labClass: LabClass, _ classes: ClassStore,
+        firstInputs: (Int) -> [Input] = { _ in [] }
+    ) throws {
         let lab: Lab = try PlayableLab.edition(texts).lab
         let store: ProgressStore = classes.progress
         try store.transaction {
@@ -60,6 +68,7 @@ extension Benchmark {
                     continue
                 }
                 var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: person.learner))
+                for input in firstInputs(number) { _ = session.handle(input) }
                 try solve(&session)
                 let attempt: SavedAttempt = try store.begin(session.journal.header, texts: texts, clock: 0)
                 let lines: [JournalLine] = session.journal.lines

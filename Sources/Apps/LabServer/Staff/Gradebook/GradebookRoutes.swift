@@ -53,9 +53,10 @@ struct GradebookRoutes: Sendable {
             let labClass = membership.labClass
             let progress = try classes.replayProgress(in: labClass.id)
             let items = progress.isRunning ? [] : try ReplayItem.all(of: labClass, in: classes)
+            let catalogue = try labs.includingPacks(of: labClass).catalogue()
             return VerifyPage(
                 membership: membership, progress: progress, items: items, checks: try classes.checks(in: labClass.id),
-                catalogue: try labs.includingPacks(of: labClass).catalogue()
+                copying: try CopyingList(items, of: labClass, in: classes, catalogue: catalogue), catalogue: catalogue
             ).html
         }
         return .page(html)

@@ -10,6 +10,7 @@ import Wording
 struct VerifyPage {
     private let membership: Membership
     private let progress: ReplayProgress
+    private let copying: CopyingList
     private var (verified, waiting, refusedUploads) = (0, 0, 0)
     private var differences: [Markup] = []
 
@@ -18,9 +19,9 @@ struct VerifyPage {
 
     init(
         membership: Membership, progress: ReplayProgress, items: [ReplayItem], checks: [Int64: AttemptCheck],
-        catalogue: Catalogue
+        copying: CopyingList, catalogue: Catalogue
     ) {
-        (self.membership, self.progress) = (membership, progress)
+        (self.membership, self.progress, self.copying) = (membership, progress, copying)
         for item in items {
             switch item {
             case .upload(let upload):
@@ -68,7 +69,7 @@ struct VerifyPage {
             """
             \(address.backLink())
             <div class="page-head"><h1>Verify</h1>\(last)\(if: membership.canGrade && hasWork, start)</div>
-            <p class="lede">Replays every attempt and upload from its first input, to confirm that it earns its points.</p>
+            <p class="lede">Replays every attempt and upload to confirm that it earns its points, and looks for signs of copying.</p>
             \(meter?.card ?? results)
             """)
     }
@@ -86,9 +87,11 @@ struct VerifyPage {
               \(Markup.tally(verified, "verified", style: "done"))
               \(Markup.tally(waiting, progress.verified == nil ? "not verified yet" : "new or changed"))
               \(Markup.tally(differences.count, inflected("differs", for: differences.count, plural: "differ"), style: "error"))
+              \(copying.tally)
             </ul>
             \(if: refusedUploads > 0, refused)
             \(if: !differences.isEmpty, table)
+            \(copying.markup)
             """
     }
 
