@@ -1,4 +1,3 @@
-import Foundation
 import SQLDatabase
 package import Storage
 

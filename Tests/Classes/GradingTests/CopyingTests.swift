@@ -15,6 +15,7 @@ struct CopyingTests {
         title: Stock
         difficulty: beginner
         minutes: 20
+        modes: [lab]
         sandbox: { shards: 1 }
         variables:
           depot: { pick: [north, south-2, east, west] }

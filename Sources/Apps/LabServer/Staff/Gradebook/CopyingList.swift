@@ -28,7 +28,7 @@ struct CopyingList {
     var tally: Markup? {
         guard compared > 0 else { return nil }
         return .tally(
-            count, "\(inflected("sign", for: count, plural: "signs")) of copying in \(counted(compared, "attempt"))")
+            count, "\(inflected("sign", for: count, plural: "signs")) of copying (\(compared) compared)")
     }
 
     var markup: Markup? {
