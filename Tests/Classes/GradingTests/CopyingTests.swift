@@ -166,6 +166,6 @@ struct CopyingTests {
         #expect(
             batch.remarks.last?.hasSuffix("(Ann). A wrong answer that was right for 1 other learner: \(answer)") == true
         )
-        #expect(try JSONLine.encode(batch.results[0].fingerprint).utf8.count < 8_000)
+        #expect(try JSONLine.encode(batch.results[0].fingerprint).utf8.count < 10_000)
     }
 }

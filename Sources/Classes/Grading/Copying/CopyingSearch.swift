@@ -58,8 +58,13 @@ struct CopyingSearch {
     /// Pairs each learner with their closest match only, so that a group of ten does not give 45 pairs.
     private var sameCommands: [CopyingSign] {
         let commands = index(\.commands)
+        // If many learners try numbers in the same command, some pick the same ones.
+        var users: [UInt64?: Int] = [:]
+        for occurrences in commands.byLearner {
+            for shape in Set(occurrences.map(\.entry.shape)) { users[shape, default: 0] += 1 }
+        }
         let unusual = commands.byLearner.map {
-            $0.filter { commands.byHash[$0.entry.hash, default: []].count <= maxSharing }
+            $0.filter { users[$0.entry.shape, default: 0] <= maxSharing }
         }
         var listed: Set<Set<Int>> = []
         var found: [(count: Int, sign: CopyingSign)] = []

@@ -7,6 +7,8 @@ struct Fingerprint: Codable, Sendable {
         let input: Int
         /// The start of what was typed.
         let text: String
+        /// Equal for commands that differ only in their numbers; nil for an answer.
+        var shape: UInt64?
     }
 
     /// The limit for each list of entries.

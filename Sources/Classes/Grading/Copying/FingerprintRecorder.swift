@@ -42,8 +42,9 @@ struct FingerprintRecorder {
     }
 
     private mutating func add(command: String, input: Int) {
-        guard let key = own?.key(of: command.abridged(maxBytes: Self.maxCommandBytes)) else { return }
-        let entry = Self.entry(command, key: key, input: input)
+        guard let (key, shape) = own?.forms(of: command.abridged(maxBytes: Self.maxCommandBytes)) else { return }
+        var entry = Self.entry(command, key: key, input: input)
+        entry.shape = Self.hash(shape)
         if commands[entry.hash] == nil { commands[entry.hash] = (entry, key.utf8.count) }
     }
 

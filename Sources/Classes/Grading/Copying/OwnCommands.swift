@@ -14,16 +14,16 @@ struct OwnCommands {
         values = plan.variables.map { Array($0.value.utf8) }.filter { $0.count > 1 }.sorted { $0.count > $1.count }
     }
 
-    /// The form in which a command is compared. Nil if it has no arguments, like `sh.status()`, or if it appears in
-    /// the lab, even with other numbers.
-    mutating func key(of command: String) -> String? {
+    /// The forms in which a command is compared, with and without its numbers. Nil if it has no arguments, like
+    /// `sh.status()`, or if its shape appears in the lab.
+    mutating func forms(of command: String) -> (key: String, shape: String)? {
         let shape = normalized(command, masksNumbers: true)
         let hasArguments = zip(shape.utf8, shape.utf8.dropFirst()).contains {
             $0 == UInt8(ascii: "(") && $1 != UInt8(ascii: ")") || $0 == UInt8(ascii: "=")
         }
         // Unlike `String.contains`, this takes linear time.
         guard hasArguments, strstr(labText, shape) == nil else { return nil }
-        return normalized(command, masksNumbers: false)
+        return (normalized(command, masksNumbers: false), shape)
     }
 
     /// Removes white space, quotes and semicolons, and replaces the learner's values with `#`.

@@ -17,7 +17,9 @@ extension Benchmark {
         let labClass = try classes.addClass(named: "Bench", clock: 0)
         try addSolvedAttempts(count, at: library.texts(of: lab), to: labClass, classes) { learner in
             let author = learner % learnersPerCopy == 1 ? learner - 1 : learner
-            return (0..<20).map { .command("db.notes.findOne({ author: \($0 < 10 ? author : -1), page: \($0) })") }
+            // Commands that differ only in their numbers would not be unusual.
+            let field = String(author, radix: 2).replacing("0", with: "a").replacing("1", with: "b")
+            return (0..<20).map { .command("db.notes.findOne({ \($0 < 10 ? field : "page"): \($0) })") }
         }
         try classes.queueVerification(
             of: classes.attempts(in: labClass.id).map(\.attempt.id), in: labClass.id, clock: 0)
