@@ -1,4 +1,3 @@
-import Foundation
 import SQLDatabase
 package import Storage
 
@@ -92,7 +91,7 @@ package struct ClassStore: Sendable {
                     VALUES (?, ?, ?, ?, TRUE, FALSE, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
                     """,
                 arguments: [
-                    name, JoinCode.random().characters, Token.random(), admission.rawValue, TimeZone.current.identifier,
+                    name, JoinCode.random().characters, Token.random(), admission.rawValue, ZoneRules.localName,
                     clock,
                 ])
             if let row { return try LabClass(row) }

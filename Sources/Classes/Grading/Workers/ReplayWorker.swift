@@ -9,11 +9,15 @@ package enum ReplayWorker {
         let file: VerifiedFile
         let isUnreadable: Bool
         let isStray: Bool
+        let labTitle: String?
+        let fingerprint: Fingerprint?
 
         var result: VerifiedFile {
             var result = file
             result.isUnreadable = isUnreadable
             result.isStray = isStray
+            result.labTitle = labTitle
+            result.fingerprint = fingerprint
             return result
         }
     }
@@ -23,7 +27,9 @@ package enum ReplayWorker {
         while let request = readLine() {
             ResourceLimits.applyForNextFile()
             let result = VerifiedFile(try JSONLine.decode(SubmittedFile.self, from: request), reader, editions)
-            let reply = Reply(file: result, isUnreadable: result.isUnreadable, isStray: result.isStray)
+            let reply = Reply(
+                file: result, isUnreadable: result.isUnreadable, isStray: result.isStray, labTitle: result.labTitle,
+                fingerprint: result.fingerprint)
             try Console.print(JSONLine.encode(reply))
         }
     }
