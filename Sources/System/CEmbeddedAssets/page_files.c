@@ -18,6 +18,7 @@ static const struct page_file files[] = {
         #embed "styles/cards.css" suffix(,)
         #embed "styles/tasks.css" suffix(,)
         #embed "styles/tries.css" suffix(,)
+        #embed "styles/written.css" suffix(,)
         #embed "styles/shell.css" suffix(,)
         #embed "styles/charts.css" suffix(,)
         #embed "styles/stage.css" suffix(,)
@@ -37,6 +38,7 @@ static const struct page_file files[] = {
         #embed "styles/assignments.css" suffix(,)
         #embed "styles/packs.css" suffix(,)
         #embed "styles/dashboard.css" suffix(,)
+        #embed "styles/questions.css" suffix(,)
     0}},
     {"handout.css", CSS, (text){
         #embed "styles/base.css" suffix(,)
@@ -86,6 +88,9 @@ static const struct page_file files[] = {
     }},
     {"forms.js", JS, (text){
         #embed "scripts/forms.js" suffix(, 0)
+    }},
+    {"grading.js", JS, (text){
+        #embed "scripts/grading.js" suffix(, 0)
     }},
     {"help.js", JS, (text){
         #embed "scripts/help.js" suffix(, 0)
@@ -173,6 +178,9 @@ static const struct page_file files[] = {
     }},
     {"tween.js", JS, (text){
         #embed "scripts/tween.js" suffix(, 0)
+    }},
+    {"written.js", JS, (text){
+        #embed "scripts/written.js" suffix(, 0)
     }},
 };
 

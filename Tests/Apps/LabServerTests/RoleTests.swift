@@ -30,15 +30,18 @@ struct RoleTests {
         /// The list has only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"
-        /// An assistant reads work and replies, but changes nothing and exports nothing.
+        /// An assistant reads work, replies and grades written answers, but changes nothing else and exports nothing.
         static let assistants: Set<String> = Set(
             [
                 "", "/projector", "/view", "/gradebook", "/uploads", "/uploads/progress", "/uploads/{upload}",
                 "/verify",
                 "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
-                "/people/{person}/grades/{topic}/{name}",
-            ].map { "GET /classes/{class}\($0)" } + ["POST /classes/{class}/help/{request}"])
+                "/people/{person}/grades/{topic}/{name}", "/questions/{topic}/{name}",
+                "/questions/{topic}/{name}/{question}",
+            ].map { "GET /classes/{class}\($0)" } + [
+                "POST /classes/{class}/help/{request}", "POST /classes/{class}/questions/{topic}/{name}/{question}",
+            ])
 
         /// The status of the refusal; nil if the caller may use the route.
         static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {

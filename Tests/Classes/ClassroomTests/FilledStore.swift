@@ -106,6 +106,8 @@ final class FilledStore {
             INSERT INTO grade_override (class, person, lab, reason) VALUES (:class, :person, 't/base', :text);
             INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)
                 VALUES (:class, :person, 't/base', 1, :person, 'Rules changed', '', '');
+            INSERT INTO answer_grade (class, person, lab, question, digest, share, comment)
+                VALUES (:class, :person, 't/base', '1.1', '', 1, :text);
             INSERT INTO exported_grade (class, person, lab, written) VALUES (:class, :person, 't/base', '1');
             INSERT INTO demo_view (person, lab, watched) VALUES (:person, 't/base', 1) ON CONFLICT DO NOTHING;
             INSERT INTO platform_user (platform, subject, person, name)

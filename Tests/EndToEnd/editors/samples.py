@@ -67,6 +67,7 @@ SAMPLES = [
     ("quiz", "{ ask: Which, predict: true, options: [{ text: A, right: true }, { text: B, why: Late, last: true }] }"),
     ("quiz", "{ ask: How many, answer: cluster.shards().length, within: 0.5 }"),
     ("quiz", "{ ask: Which command, text: [movePrimary] }"),
+    ("quiz", "{ ask: Why, model: Because ranges move. }"),
     (
         "controls",
         """
@@ -107,7 +108,7 @@ def save(project: Project, number: int, kind: str, value) -> str:
         content = f"---\ntitle: A topic\n---\n\n## topic-{number}.text\n\n```{kind}\n{text}```\n"
     else:
         before = {"step": "## Look\n\n", "quantity": '```check "Served"\nload.running\n```\n\n'}.get(kind, "")
-        title = ' "Few shards"' if kind == "goal" else ""
+        title = {"goal": ' "Few shards"', "quiz": " points=0"}.get(kind, "")
         content = f"---\n{LAB}---\n\n{STEP}\n{before}```{kind}{title}\n{text}```\n"
     project.write(path, content)
     return path

@@ -143,6 +143,6 @@ struct EffectText {
             surface.paint(
                 plan.mode.counts ? "The lab is done: \(points) of \(counted(of, "point"))." : "The lab is done.",
                 .boldGreen)
-        ] + SummaryText(prose: prose).lines(plan.lab.summary)
+        ] + WrittenText.reminders(session, on: surface) + SummaryText(prose: prose).lines(plan.lab.summary)
     }
 }

@@ -17,7 +17,7 @@ struct ReachedStep {
             ? StepPage(
                 plan: session.plan, step: step, surface: surface, entered: entered,
                 held: session.hasGivenUp(step: step.number) ? [] : Set(titles),
-                currentStep: session.stepNumber)
+                currentStep: session.stepNumber, writtenAnswer: session.writtenAnswer)
             : StepPage(session, surface: surface, held: CompletedParts.titles(in: session))
         guard session.hasPassed(step: step.number), let words = closingText(isPast: isPast) else { return page.lines() }
         return page.lines() + [""] + ProseView(session, surface: surface).lines(words)

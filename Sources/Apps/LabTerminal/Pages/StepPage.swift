@@ -19,6 +19,7 @@ struct StepPage {
     var costs: [Int: Int] = [:]
     /// The step that the learner is in, if they look back at this one. Then nothing can be run, filled or answered.
     var currentStep: Int?
+    var writtenAnswer: (QuestionID) -> String? = { _ in nil }
 
     private var isPast: Bool { currentStep != nil }
     private var prose: ProseView { ProseView(plan, currentStep: currentStep ?? step.number, surface: surface) }
@@ -50,6 +51,8 @@ struct StepPage {
             case .given(let source, let summary): given(source, summary)
             case .code(let block): prose.code(block.text, language: block.language)
             case .quiz(let quiz): question(quiz)
+            case .written(let question):
+                WrittenText(question: question, prose: prose).lines(answer: writtenAnswer(question.id))
             case .fill(let fill): file(fill)
             case .controls(let block): TryText(plan: plan, surface: surface).controls(block, canRun: !isPast)
             case .picture(let block): ViewNote.lines(block, plan: plan, surface: surface)
@@ -150,6 +153,7 @@ extension StepPage {
     /// The current step of a session.
     init(_ session: Session, surface: Surface, held: Set<String>) {
         self.init(plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
+        writtenAnswer = session.writtenAnswer
         for quiz in step.quizzes { costs[quiz.number] = session.costOfWrongAnswer(quiz: quiz.number) }
         guard step.checks.contains(where: \.hasQuantity) else { return }
         for verdict in session.currentVerdicts.prefix(step.checks.count) {

@@ -30,6 +30,13 @@ struct AssignmentOpening {
     var salt: String? { access.enrolment?.salt }
     var scope: AttemptScope? { access.scope(isPractice: isPractice) }
 
+    /// Practice offers all help, apart from model answers that are withheld.
+    var practiceLimits: InputLimits {
+        var limits = InputLimits()
+        limits.allowsModelAnswers = access.offersModelAnswers(now: WallTime.now())
+        return limits
+    }
+
     /// Records that solutions were shown in an unstored session. Errors are ignored, so a read-only store also works.
     func recordDemo() {
         guard access.learnerEnrolment != nil, let person = try? classes.progress.person(learner: learner) else {
@@ -49,6 +56,7 @@ struct AssignmentOpening {
 
     /// Call it once the attempt has started, because its time limit counts from then. Returns the rules to show.
     func apply(to session: inout PersistedSession) throws -> [String] {
+        session.limits = practiceLimits
         guard !isPractice, access != LabAccess() else { return [] }
         let started: LabAccess = try classes.access(of: learner, to: lab.id, className: className)
         session.limits = started.limits(now: WallTime.now())

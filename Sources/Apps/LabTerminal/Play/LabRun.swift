@@ -75,7 +75,7 @@ package struct LabRun {
         (call.driverPort, call.className) = (driverPort, className)
         guard isStored else {
             assignment.recordDemo()
-            return try playUnstored(edition, identity, player, call)
+            return try playUnstored(edition, identity, player, call, limits: assignment.practiceLimits)
         }
         guard try assignment.confirmStart(canAsk: player.isTyped) else { return .success }
         let opening = AttemptOpening(
@@ -109,11 +109,13 @@ package struct LabRun {
     }
 
     private func playUnstored(
-        _ edition: LabEdition, _ identity: SessionIdentity, _ player: SessionPlayer, _ call: RunCall
+        _ edition: LabEdition, _ identity: SessionIdentity, _ player: SessionPlayer, _ call: RunCall,
+        limits: InputLimits
     ) throws -> PlayResult {
-        let session = try ProgressLine.during("solving the earlier steps", isShown: player.showsProgress) {
+        var session = try ProgressLine.during("solving the earlier steps", isShown: player.showsProgress) {
             try UnstoredSession.opened(edition, identity, mode: mode, step: step)
         }
+        session.limits = limits
         guard mode == .demo else {
             return try player.play(
                 session, player.display(call), resumeCommand: call.text, notice: step.map(UnstoredSession.notice) ?? [])

@@ -196,6 +196,11 @@ struct RunLoop {
         driverPort?.refresh()
         outcome.note(effects, step: step)
         try display.show(effects, in: persisted.session, promptWidth: promptWidth)
+        if limits.allowsModelAnswers,
+            let model = WrittenText.model(after: input, effects, in: persisted.session, on: surface())
+        {
+            try display.tell(model, word: "model")
+        }
         if case .runShown = input {
             let command = effects.lazy.compactMap { if case .echo(let text) = $0 { text } else { nil } }.first
             reader.addToHistory(command ?? input.line())

@@ -20,6 +20,7 @@ package struct SessionHelp {
         (":fill N VALUE", "fill in blank N"),
         (":reveal N", "fill in the answer to blank N (costs points)"),
         (":answer N", "answer the question; :answer 2 1,3 picks options 1 and 3 of question 2"),
+        (":write N.N TEXT", "save or replace a written answer, also of an earlier step"),
         (":solution", "show a solution (halves the step's points); :solution run also runs it"),
         (":give-up", "keep the points earned in this step, and continue with the next"),
         (":try NAME=VALUE", "run the step's controls with these settings"),
@@ -53,7 +54,8 @@ package struct SessionHelp {
 
     private func commands(except omitted: Set<Substring>) -> [String] {
         let hasLab = session.hasLab
-        let omitted = hasLab ? omitted : omitted.union(ClusterShell.labWords)
+        var omitted = hasLab ? omitted : omitted.union(ClusterShell.labWords)
+        if session.plan.lab.writtenQuestions.isEmpty { omitted.insert("write") }
         let words = Self.words
             .filter { !omitted.contains($0.call.prefix { $0 != " " }.dropFirst()) }
             .map { hasLab ? $0 : (call: $0.call, what: $0.what.replacing("; your work is saved", with: "")) }

@@ -58,7 +58,7 @@ package struct Assignment: Sendable, Hashable, Codable {
     }
 
     package func maximum(for lab: Lab) -> Double {
-        maxPoints ?? Double(lab.points(in: (gradedModes(of: lab).first ?? .lab).rawValue))
+        maxPoints ?? Double(lab.classPoints(in: (gradedModes(of: lab).first ?? .lab).rawValue))
     }
 
     /// A lab that a class has only because it has all labs allows every mode. With its first due date it becomes

@@ -21,6 +21,8 @@ package struct LabAccess: Sendable, Hashable, Codable {
     private var block: Block?
 
     private var attendsClass = false
+    /// Whether written answers may be graded without a closing date, now or once the lab is assigned.
+    private var isGradedWithoutEnd = false
 
     /// Unrestricted access.
     package init() {}
@@ -35,6 +37,12 @@ package struct LabAccess: Sendable, Hashable, Codable {
             chosen.map { !$0.hasEnded && ($0.membership.role > .learner || $0.schedule.hasChosen(lab)) } ?? false
         for other in classes where other.membership.role == .learner {
             attendsClass = true
+            if !other.hasEnded {
+                let isEndless = other.schedule.assignment(of: lab).map {
+                    $0.isGraded && $0.due == nil && $0.solutions != .open
+                }
+                if isEndless ?? (enrolment == nil) { isGradedWithoutEnd = true }
+            }
             if enrolment == nil, other.schedule.hides(lab) {
                 block = Block(reason: "This lab has not been assigned yet.", until: .max)
             }
@@ -63,6 +71,9 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     package func offersSolutions(now: Int64) -> Bool { now > solutionsWithheldUntil ?? .min }
 
+    /// Unlike a solution, a model answer costs no points, so it is withheld for as long as copying it could earn some.
+    package func offersModelAnswers(now: Int64) -> Bool { offersSolutions(now: now) && !isGradedWithoutEnd }
+
     /// Whether an exam on the lab has yet to close for everybody. Until then no submission is offered, because it would
     /// reveal its seed.
     package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min }
@@ -75,6 +86,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
     package func limits(now: Int64) -> InputLimits {
         var limits = InputLimits()
         limits.allowsSolutions = offersSolutions(now: now)
+        limits.allowsModelAnswers = offersModelAnswers(now: now)
         limits.allowsHints = now > hintsWithheldUntil
         guard let own = learnerEnrolment else { return limits }
         // Further answers would reveal the right ones.

@@ -55,10 +55,13 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package let isFromHome: Bool
         /// Nil if an earlier release replayed it.
         package let mode: Mode?
+        package let written: WrittenWork?
 
-        package init(maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil)
-        {
-            (self.maxPoints, self.passedSteps) = (maxPoints, passedSteps)
+        package init(
+            maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil,
+            written: WrittenWork? = nil
+        ) {
+            (self.maxPoints, self.passedSteps, self.written) = (maxPoints, passedSteps, written)
             (self.history, self.isFromHome, self.mode) = (history, isFromHome, mode)
         }
 

@@ -75,15 +75,26 @@ extension ClassGrader {
         _ override: GradeOverride?, of lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID,
         now: Int64
     ) throws {
+        let reason = override?.reason ?? "Override removed"
+        try recordingDecision(on: lab, for: person, in: labClass, by: author, reason: reason, now: now) {
+            try classes.setOverride(override, of: lab, for: person, in: labClass.id)
+        }
+    }
+
+    /// Runs `change`, and adds one grade to the history whether or not it differs afterwards.
+    func recordingDecision(
+        on lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID, reason: String, now: Int64,
+        _ change: () throws -> Void
+    ) throws {
         func text() throws(ProgressError) -> String {
             try grade(of: person, lab: lab, in: classes.schedule(of: labClass), now: now)?.text ?? LabGrade.noGrade
         }
         try classes.progress.transaction {
             let old: String = try text()
-            try classes.setOverride(override, of: lab, for: person, in: labClass.id)
+            try change()
             try classes.addToHistory(
                 [GradeChange(person: person, lab: lab, old: old, new: text())], by: author,
-                reason: override?.reason ?? "Override removed", in: labClass.id, clock: now)
+                reason: reason, in: labClass.id, clock: now)
         }
     }
 }

@@ -14,7 +14,7 @@ extension ClassGrader {
         if let stored = assignment.maxPoints { return stored }
         let work = try StoredWork(of: schedule.labClass.id, in: classes, lab: id)
         let played: Int? = try unscaledGrades(for: work, in: schedule, now: now).values.compactMap {
-            $0[id]?.work?.maxPoints
+            $0[id]?.work?.possible
         }.max()
         guard let points = played.map(Double.init) ?? lab(id).map(assignment.maximum) else {
             // The server may have been started without the lab's folder, so nothing is stored.

@@ -59,7 +59,7 @@ package struct ClassGrader: Sendable {
                 var grade = LabGrade(
                     override: schedule.overrides[person]?[id], maximum: 0,
                     cutoffs: schedule.cutoffs(of: id, for: person))
-                try add(part, to: &grade, assignment, in: schedule, checks: work.checks, now: now)
+                try add(part, to: &grade, assignment, in: schedule, from: work, now: now)
                 if grade.work != nil || grade.override != nil || !grade.omissions.isEmpty {
                     grades[person, default: [:]][id] = grade
                 }
@@ -78,7 +78,7 @@ package struct ClassGrader: Sendable {
 
     private func add(
         _ part: StoredWork.Part, to grade: inout LabGrade, _ assignment: Assignment, in schedule: Schedule,
-        checks: [Int64: AttemptCheck], now: Int64
+        from stored: StoredWork, now: Int64
     ) throws(ProgressError) {
         var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
         let untimed: Cutoffs = grade.cutoffs
@@ -96,9 +96,10 @@ package struct ClassGrader: Sendable {
             for attempt in result.attempts where upload.counts(attempt, in: schedule) {
                 // A file that was downloaded from this class must not bypass the caps on its stored attempt.
                 if !attempt.isFromHome, upload.decision == nil, caps != nil { continue }
-                let candidate = GradeCandidate(
+                var candidate = GradeCandidate(
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
                     maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result))
+                candidate.addAnswers(attempt.written, of: upload)
                 candidates.append((candidate, untimed))
             }
         }
@@ -114,7 +115,9 @@ package struct ClassGrader: Sendable {
             guard work.status.inputs > 0 else { continue }
             if let reason, !work.isAccepted {
                 grade.omissions.append(.attempt(work.attempt.id, reason))
-            } else if let candidate = try candidate(caps?.applied(to: work) ?? work, check: checks[work.attempt.id]) {
+            } else if let candidate = try candidate(
+                caps?.applied(to: work) ?? work, check: stored.checks[work.attempt.id])
+            {
                 if caps != nil {
                     grade.cappedPoints = max(
                         grade.cappedPoints, work.status.points - (candidate.history.last?.points ?? 0))
@@ -125,9 +128,12 @@ package struct ClassGrader: Sendable {
             }
         }
         let ended: Int64? = schedule.labClass.ended
+        grade.answers = WrittenAnswer.counting(
+            in: candidates, latePercent: assignment.latePercent, ended: ended, grades: stored.answerGrades)
         // Of equal attempts the last one counts, which prefers stored ones to uploads.
         for (candidate, cutoffs) in candidates {
-            let work = candidate.work(cutoffs: cutoffs, latePercent: assignment.latePercent, ended: ended, now: now)
+            let work = candidate.work(
+                cutoffs: cutoffs, latePercent: assignment.latePercent, ended: ended, now: now, answers: grade.answers)
             if grade.work.map(work.isWorse) != true { grade.work = work }
         }
         let scale: Int = max(grade.work?.maxPoints ?? 0, 1)
@@ -152,6 +158,6 @@ package struct ClassGrader: Sendable {
         let (header, status): (JournalHeader, AttemptStatus) = (work.attempt.header, work.status)
         let state = VerificationState(status, check: check)
         guard try rules.isKnownEdition(header) || state == .verified else { return nil }
-        return GradeCandidate(work, maxPoints: try rules.playedLab(header)?.points(in: header.mode) ?? 0, state: state)
+        return GradeCandidate(work, in: try rules.playedLab(header), state: state)
     }
 }

@@ -11,6 +11,8 @@ extension ClassGrades {
             "learner", "roster IDs", "lab", "title", "grade", "maximum", "points on time", "of which not checked",
             "late points", "late credit", "lab maximum", "reason for override", "help used",
         ]
+        let hasWritten = rows.contains { $0.grades.values.contains { $0.work?.written.isEmpty == false } }
+        let writtenHeader = hasWritten ? ["written points", "written maximum", "answers not graded"] : []
         let matches: [RosterMatch]? = roster.map { RosterMatching($0, members: rows.map(\.member)).matches }
         let cells: [[String]] = rows.enumerated().flatMap { index, row -> [[String]] in
             let person: [String] = [
@@ -23,12 +25,18 @@ extension ClassGrades {
                     grade.maximum, work.map { Double($0.points) }, work.map { Double($0.uncheckedPoints) },
                     Double(grade.latePoints), work?.lateCredit, work.map { Double($0.maxPoints) },
                 ]
-                return (person + [lab.id, lab.title]).map(CSVText.plain)
+                let cells: [String] =
+                    (person + [lab.id, lab.title]).map(CSVText.plain)
                     + [grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText]
                     + numbers.map { $0.map { Points.text($0) } ?? "" }
                     + [grade.override?.reason ?? "", grade.help.text].map(CSVText.plain)
+                guard hasWritten else { return cells }
+                guard let work else { return cells + ["", "", ""] }
+                return cells + [
+                    Points.text(work.writtenPoints), "\(work.possible - work.maxPoints)", "\(grade.ungradedAnswers)",
+                ]
             }
         }
-        return GradebookTable(rows: [header] + cells)
+        return GradebookTable(rows: [header + writtenHeader] + cells)
     }
 }

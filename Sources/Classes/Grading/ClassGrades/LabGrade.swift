@@ -1,4 +1,5 @@
 package import Classroom
+import LabEngine
 package import Storage
 
 /// One learner's grade in one assignment, with its breakdown.
@@ -28,8 +29,13 @@ package struct LabGrade: Sendable, Hashable {
         /// All tasks of its current step hold, but their points are missing from the grade.
         package let awaitsCheck: Bool
         package let state: VerificationState
+        /// The graded written questions of its edition and mode. Their answers may come from other attempts.
+        package let written: [WrittenCredit]
 
-        package var earned: Double { Double(points) + lateCredit }
+        package var writtenPoints: Double { written.reduce(0) { $0 + $1.points } }
+        package var earned: Double { Double(points) + lateCredit + writtenPoints }
+        /// What `earned` is out of.
+        package var possible: Int { written.reduce(maxPoints) { $0 + $1.maxPoints } }
     }
 
     /// Work that does not count, unless an instructor accepts it.
@@ -68,6 +74,9 @@ package struct LabGrade: Sendable, Hashable {
     /// The help taken in all attempts, modes and classes, including practice.
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []
+    var answers: [QuestionID: WrittenAnswer] = [:]
+
+    package var ungradedAnswers: Int { answers.values.count(where: \.awaitsGrade) }
 
     package var isExcused: Bool { override != nil && override?.share == nil }
 
@@ -76,7 +85,7 @@ package struct LabGrade: Sendable, Hashable {
 
     /// What the grade would be without an override.
     package var workPoints: Double? {
-        work.map { Points.rounded($0.maxPoints > 0 ? $0.earned * maximum / Double($0.maxPoints) : $0.earned) }
+        work.map { Points.rounded($0.possible > 0 ? $0.earned * maximum / Double($0.possible) : $0.earned) }
     }
 
     /// Such as "8.5 of 10" or "excused".

@@ -92,6 +92,10 @@ struct QueuedReplays: Sendable {
                 accepted.problem = result.problem
                 result = accepted
             }
+            // A file still replays after its lab's written questions have changed, but must keep its maximum.
+            if let accepted = upload.result, !accepted.isRefused, accepted.writtenPoints != result.writtenPoints {
+                result.attempts = accepted.attempts
+            }
             try classes.finishReplay(of: upload, result: result, person: person)
         case (.attempt(let check), .attempt(let stored, _)):
             try classes.finishReplay(ofAttempt: stored.attempt.id, in: labClass.id, check: check)

@@ -15,6 +15,7 @@ package struct StoredWork: Sendable {
     /// Oldest first.
     package private(set) var attempts: [MemberAttempt]
     let uploads: [Upload]
+    let answerGrades: [AnswerGrade.Key: AnswerGrade]
     private(set) var checks: [Int64: AttemptCheck]
     /// By person and lab.
     private(set) var parts: [PersonID: [String: Part]] = [:]
@@ -31,6 +32,8 @@ package struct StoredWork: Sendable {
         attempts = try classes.attempts(in: classID, lab: lab, people: people)
         checks = try classes.checks(in: classID, attempts: people == nil ? nil : attempts.map(\.attempt.id))
         uploads = try classes.uploads(in: classID, people: people)
+        let mayHaveAnswers = uploads.count + attempts.count { !$0.status.written.isEmpty } > 0
+        answerGrades = mayHaveAnswers ? try classes.answerGrades(in: classID, lab: lab, people: people) : [:]
         for work in attempts {
             parts[work.person, default: [:]][work.attempt.header.lab, default: Part()].attempts.append(work)
         }

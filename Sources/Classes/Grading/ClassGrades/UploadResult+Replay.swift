@@ -12,7 +12,8 @@ extension UploadResult {
             Attempt(
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
-                isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init))
+                isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init),
+                written: attempt.written)
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }

@@ -56,8 +56,7 @@ package struct LabRegrade {
     private mutating func sort(_ attempts: [MemberAttempt], _ grades: ClassGrades) throws -> [MemberAttempt] {
         let current: [RegradeEntry] = try classes.regradeEntries(of: lab, in: classID).filter { $0.logic == logic }
         let entries = Dictionary(uniqueKeysWithValues: current.map { ($0.attempt, $0) })
-        let cutoffs = Dictionary(
-            uniqueKeysWithValues: grades.rows.map { ($0.member.person.id, $0.grades[lab]?.cutoffs) })
+        let byPerson = Dictionary(uniqueKeysWithValues: grades.rows.map { ($0.member.person.id, $0.grades[lab]) })
         let shared: Set<Int64> = try classes.sharedAttempts(in: classID)
         var regraded: [MemberAttempt] = []
         for old in attempts {
@@ -77,7 +76,7 @@ package struct LabRegrade {
                             work: old,
                             reason:
                                 "It also counts in another class. In the new edition it would have \(points) points."))
-                } else if let reason = try loss(from: old, to: new, timed: cutoffs[old.person] ?? nil) {
+                } else if let reason = try loss(from: old, to: new, grade: byPerson[old.person] ?? nil) {
                     staying.append(Stay(work: old, reason: reason))
                 } else {
                     moving.append((old.attempt, journal))
@@ -91,20 +90,21 @@ package struct LabRegrade {
     }
 
     /// Nil if the attempt keeps its share of the points: now and once it is due, with and without the time limit.
-    private func loss(from old: MemberAttempt, to new: MemberAttempt, timed: Cutoffs?) throws -> String? {
+    private func loss(from old: MemberAttempt, to new: MemberAttempt, grade: LabGrade?) throws -> String? {
         let untimed: Cutoffs = schedule.cutoffs(of: lab, for: old.person).ending(at: old.cutoff)
         let candidates: [GradeCandidate] = try [old, new].map { work in
-            let header: JournalHeader = work.attempt.header
-            return GradeCandidate(work, maxPoints: try grader.rules.playedLab(header)?.points(in: header.mode) ?? 0)
+            GradeCandidate(work, in: try grader.rules.playedLab(work.attempt.header))
         }
         let latePercent: Int = schedule.assignments[lab]?.latePercent ?? 0
-        for cutoffs in [timed ?? untimed, untimed, .unlimited] {
+        for cutoffs in [grade?.cutoffs ?? untimed, untimed, .unlimited] {
             for time in [now, .max] {
                 let results: [LabGrade.Work] = candidates.map {
-                    $0.work(cutoffs: cutoffs, latePercent: latePercent, ended: nil, now: time)
+                    $0.work(
+                        cutoffs: cutoffs, latePercent: latePercent, ended: nil, now: time,
+                        answers: grade?.answers ?? [:])
                 }
                 guard results[1].share < results[0].share - 1e-9 else { continue }
-                let texts: [String] = results.map { "\(Points.text($0.earned)) of \($0.maxPoints)" }
+                let texts: [String] = results.map { "\(Points.text($0.earned)) of \($0.possible)" }
                 return "It would have \(texts[1]) points instead of \(texts[0])."
             }
         }

@@ -5,6 +5,7 @@ package struct InputLimits: Sendable, Hashable, Codable {
     /// Also controls revealing the answers to blanks, and the picture of a step's goal.
     package var allowsHints = true
     package var allowsSolutions = true
+    package var allowsModelAnswers = true
     /// The last second in which inputs are accepted.
     package var end: Int64?
 

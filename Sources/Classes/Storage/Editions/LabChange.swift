@@ -34,7 +34,10 @@ extension LabEdition {
     /// Whether a journal also has the same maximum and the same unchecked points as in the edition that it was made with.
     fileprivate func gradesAlike(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
         guard let played, header.isGraded else { return replays(header, lines) }
-        guard played.lab.points(in: header.mode) == lab.points(in: header.mode), let new = replay(header, lines) else {
+        guard played.lab.points(in: header.mode) == lab.points(in: header.mode),
+            played.lab.writtenPoints(in: header.mode) == lab.writtenPoints(in: header.mode),
+            let new = replay(header, lines)
+        else {
             return false
         }
         guard !new.hasPassed(step: new.stepNumber), let old = played.replay(header, lines) else { return true }

@@ -44,7 +44,11 @@ package struct RegradedJournal: Sendable, Codable {
             if case .lab(let cause) = error { throw Obstacle(cause.message) }
             throw Obstacle(error.description)
         }
-        try Self.checkSteps(of: session, against: AttemptStatus(old))
+        let before = AttemptStatus(old)
+        try Self.checkSteps(of: session, against: before)
+        guard status.written.map(\.digest) == before.written.map(\.digest) else {
+            throw Obstacle("Its written answers do not fit the questions of the new edition.")
+        }
         guard status.lines == lines.count else { throw Obstacle("Its journal would exceed the size limit.") }
     }
 

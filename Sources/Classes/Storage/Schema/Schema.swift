@@ -22,7 +22,9 @@ enum Schema {
             sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
             triggers: membershipTriggers, backfill: NameIndex.addEverybody),
         Migration(name: "platform roles and reported grades", sql: platformReplies),
-        Migration(name: "assignments", sql: [assignments, quotas].joined(separator: "\n")),
+        Migration(
+            name: "assignments", sql: [assignments, quotas, writtenAnswers].joined(separator: "\n"),
+            backfill: ProgressStore.addMissingChoices),
     ]
 }
 

@@ -12,6 +12,7 @@ extension AttemptStatus {
     package mutating func add(_ line: JournalLine, _ outcome: InputOutcome?) {
         lines = line.n
         countInput(line)
+        noteAnswer(line)
         if let isError = outcome?.isError { errorsInARow = isError ? errorsInARow &+ 1 : 0 }
         let entersStep = steps.count < min(line.record.step, Self.maxSteps)
         if entersStep {

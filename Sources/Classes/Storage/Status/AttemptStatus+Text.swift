@@ -24,7 +24,15 @@ extension AttemptStatus {
             writer.add(step.tasks.count)
             for task in step.tasks { writer.words += [task.id, String(task.seconds)] }
         }
-        if !uncheckedHistory.isEmpty { writer.add(uncheckedHistory) }
+        writer.add(uncheckedHistory)
+        writer.add(choices.count)
+        for choice in choices { writer.add(choice.step, choice.quiz, choice.bits) }
+        writer.add(written.count)
+        for version in written {
+            writer.add(version.question.step, version.question.number, version.line)
+            writer.add(version.clock)
+            writer.words.append(version.digest)
+        }
         return writer.words.joined(separator: " ")
     }
 
@@ -38,7 +46,12 @@ extension AttemptStatus {
         openTasks = reader.list { $0.word() }
         history = reader.history()
         steps = reader.list { Step(&$0) } ?? []
-        if !reader.hasReadAll { uncheckedHistory = reader.history() }
+        // The statuses of earlier releases end here.
+        if !reader.hasReadAll {
+            uncheckedHistory = reader.history()
+            choices = reader.list { Choice(step: $0.int(), quiz: $0.int(), bits: $0.int()) } ?? []
+            written = reader.list { $0.written() } ?? []
+        }
         guard reader.hasReadAll, !steps.isEmpty else { return nil }
     }
 }
@@ -97,6 +110,10 @@ private struct WordReader {
 
     mutating func history() -> [Activity.Reached] {
         list { Activity.Reached(clock: $0.number(), points: $0.int()) } ?? []
+    }
+
+    mutating func written() -> AttemptStatus.Written {
+        .init(question: QuestionID(step: int(), number: int()), line: int(), clock: number(), digest: word())
     }
 
     mutating func list<Element>(_ element: (inout WordReader) -> Element) -> [Element]? {

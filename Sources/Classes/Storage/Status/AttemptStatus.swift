@@ -54,6 +54,10 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var secondsWithoutProgress: Int64 = 0
     /// Consecutive failed commands and wrong answers.
     package var errorsInARow = 0
+    /// The first answer to each quiz, if it can be read as option numbers.
+    package internal(set) var choices: [Choice] = []
+    /// Oldest first.
+    package internal(set) var written: [Written] = []
 
     package init() {}
 

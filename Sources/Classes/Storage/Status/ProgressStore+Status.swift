@@ -21,13 +21,16 @@ extension ProgressStore {
         let id = pending.attempt.id
         var status = try status(of: id, stored: stored, db)
         if status.lines != pending.line.n - 1 { status = try rebuiltStatus(of: id, db) }
-        let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
+        let graded = { (status: AttemptStatus) in
+            (status.points, status.passedSteps, status.inputs > 0, status.written.count)
+        }
+        let before = graded(status)
         status.add(pending.line, pending.outcome)
         if pending.line.input == .giveUp, pending.areSolutionsWithheld {
             try db.execute(
                 sql: "UPDATE attempt SET capped_steps = ? WHERE id = ?", arguments: [pending.line.record.step, id])
         }
-        if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {
+        if pending.attempt.header.isGraded, before != graded(status) {
             try recordGradeChange(ofAttempt: id, db)
         }
         try store(status, of: id, db)

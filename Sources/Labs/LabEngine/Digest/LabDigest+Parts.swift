@@ -64,6 +64,7 @@ extension LabDigest {
         case .goal(let block):
             digest.add("goal", String(block.points), CodeText.significant(block.value.text), block.better.rawValue)
         case .quiz(let block): add(block, to: &digest)
+        case .written(let block): digest.add("written", String(block.points))
         case .controls(let block):
             digest.add("controls", CodeText.significant(block.run.text))
             for control in block.controls {
@@ -99,6 +100,7 @@ extension LabDigest {
             case .view(let view): digest.add("view", [view.title] + view.settings.flatMap { [$0.key, $0.value] })
             case .check(let check): digest.add("check", check.title, check.source.text)
             case .goal(let goal): digest.add("goal", goal.title)
+            case .written(let block): digest.add("written", block.ask, block.model)
             case .quiz(let quiz):
                 digest.add("ask", quiz.ask)
                 for text in quiz.experiment.texts { digest.add("result", text) }

@@ -2,13 +2,13 @@
 extension Input: Codable {
     private enum Key: String, CodingKey {
         case word = "do"
-        case text, number, run, events
+        case text, number, run, events, step
     }
 
     private enum Word: String, Codable {
         case command, runShown, check, next, giveUp, hint, solution, fill, reveal, answer, undo, replay, external
         case runTry = "try"
-        case restart
+        case restart, write
     }
 
     package init(from decoder: any Decoder) throws {
@@ -26,6 +26,9 @@ extension Input: Codable {
         case .fill: self = .fill(try number(), try text())
         case .reveal: self = .reveal(try number())
         case .answer: self = .answer(try number(), try text())
+        case .write:
+            self = .write(
+                QuestionID(step: try fields.decode(Int.self, forKey: .step), number: try number()), try text())
         case .undo: self = .undo(try number())
         case .runTry: self = .runTry(try text())
         case .restart: self = .restart
@@ -53,6 +56,9 @@ extension Input: Codable {
         case .fill(let number, let text): try put(.fill, number: number, text: text)
         case .reveal(let number): try put(.reveal, number: number)
         case .answer(let number, let text): try put(.answer, number: number, text: text)
+        case .write(let id, let text):
+            try put(.write, number: id.number, text: text)
+            try fields.encode(id.step, forKey: .step)
         case .undo(let number): try put(.undo, number: number)
         case .runTry(let text): try put(.runTry, text: text)
         case .restart: try put(.restart)

@@ -15,6 +15,7 @@ extension Input {
         case .reveal(let number): ":reveal \(number)"
         case .answer(_, let text) where isOnlyQuestion: ":answer \(text)"
         case .answer(let number, let text): ":answer \(number) \(text)"
+        case .write(let id, let text): ":write \(id) \(text)"
         case .undo(1): ":undo"
         case .undo(let count): ":undo \(count)"
         case .runTry(let text): text.isEmpty ? ":try" : ":try \(text)"

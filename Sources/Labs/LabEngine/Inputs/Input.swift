@@ -18,6 +18,8 @@ package enum Input: Sendable, Hashable {
     case reveal(Int)
     /// Answers the step's k-th quiz, from 1: option numbers as "2" or "1,3", or a value.
     case answer(Int, String)
+    /// Saves a written answer of this step or an earlier one.
+    indirect case write(QuestionID, String)
     /// Undoes the last k inputs that changed the sandbox.
     case undo(Int)
     /// Runs the step's controls from the state before the first try, with settings such as `servers=6 cache=true`.

@@ -23,7 +23,7 @@ package enum TypedLine: Sendable, Hashable {
     private static let wordsWithoutArguments = ["status", "topology", "replication", "submit", "quit"]
     /// Colon commands that are inputs of the session.
     package static let inputWords = [
-        "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up", "try", "restart",
+        "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up", "try", "restart", "write",
     ]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
@@ -68,6 +68,7 @@ package enum TypedLine: Sendable, Hashable {
         case ("restart", ""): return .input(.restart)
         case ("fill", _): return fill(rest)
         case ("answer", _): return answer(rest, quizzes: quizzes, openQuiz: openQuiz)
+        case ("write", _): return write(rest)
         case ("wrong", _): return .view(word: word, argument: rest)
         default: break
         }
@@ -108,6 +109,14 @@ package enum TypedLine: Sendable, Hashable {
             return .problem("Usage: :fill N VALUE, where N is the number of a blank.")
         }
         return .input(.fill(number, value))
+    }
+
+    private static func write(_ rest: String) -> TypedLine {
+        let (first, text) = split(rest[...])
+        guard let id = QuestionID(first), !text.isEmpty else {
+            return .problem("Usage: :write N.N TEXT, where N.N is the number of a written answer, such as 2.1.")
+        }
+        return .input(.write(id, text))
     }
 
     /// `:answer 2` answers the open quiz, `:answer 1,3` with two options; the quiz's number may precede the answer.

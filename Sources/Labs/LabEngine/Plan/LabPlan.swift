@@ -94,7 +94,7 @@ extension Enhancement {
         enhancement.nodes.removeAll { node in
             switch node {
             case .code, .shell, .given, .fill, .controls: true
-            case .prose, .quiz, .check, .goal, .view: false
+            case .prose, .quiz, .written, .check, .goal, .view: false
             }
         }
         return enhancement

@@ -18,6 +18,7 @@ package enum PlannedNode: Sendable {
     /// Its variables are replaced when it is shown or run.
     case controls(ControlsBlock)
     case quiz(QuizPlan)
+    case written(WrittenQuestion)
     case check(CheckPlan)
     case goal(GoalPlan)
     /// A live picture of the sandbox.

@@ -17,6 +17,8 @@ struct StepPlanner {
     private var blanks = 0
     private var quizzes = 0
     private var fills = 0
+    /// The step's written questions that have not been planned yet.
+    private var written: [WrittenQuestion]
 
     init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
         self.lab = lab.id
@@ -26,6 +28,8 @@ struct StepPlanner {
         self.mode = mode
         self.words = words
         self.optionSeed = optionSeed
+        written =
+            step.writtenBlocks.isEmpty ? [] : lab.writtenQuestions.filter { step.writtenBlocks.contains($0.block) }
     }
 
     mutating func plan() throws(SessionError) -> StepPlan {
@@ -69,6 +73,7 @@ struct StepPlanner {
         case .given(let block): .given(words.shell(block.fragment.filled), summary: block.summary.map(words.text))
         case .fill(let block): .fill(fill(block))
         case .quiz(let block): .quiz(quiz(block))
+        case .written: .written(written.removeFirst())
         case .check(let block): .check(try check(block))
         case .goal(let block):
             .goal(

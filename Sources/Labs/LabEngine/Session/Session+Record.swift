@@ -44,7 +44,8 @@ extension Journal {
     func refusal(of input: Input, limitBytes: Int = Journal.limitBytes) -> Refusal? {
         let text: String =
             switch input {
-            case .command(let text), .runTry(let text), .fill(_, let text), .answer(_, let text): text
+            case .command(let text), .runTry(let text), .fill(_, let text), .answer(_, let text), .write(_, let text):
+                text
             default: ""
             }
         if text.utf8.count > Self.inputLimitBytes {

@@ -122,6 +122,7 @@ package struct Session: Sendable {
         case .fill(let number, let text): fill(number, text)
         case .reveal(let number): reveal(number)
         case .answer(let number, let text): answer(number, text)
+        case .write(let id, let text): write(text, for: id)
         case .undo(let count): undo(count)
         case .runTry(let text): runTry(text, spectator: spectator)
         case .restart: restart()

@@ -6,6 +6,8 @@ struct StepRecord: Sendable, Hashable {
     /// Numbers of the blanks whose answer was shown.
     var revealed: Set<Int> = []
     var quizzes: [QuizRecord]
+    /// The versions of each written answer, oldest first.
+    var written: [QuestionID: [String]] = [:]
     /// What the best solution reaches at each goal; nil where no solution gives a number.
     var pars: [Double?] = []
     /// The result recorded in a journal of another behaviour, if the step passed there.

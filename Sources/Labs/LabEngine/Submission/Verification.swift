@@ -25,6 +25,7 @@ package struct Verification: Sendable, Hashable, Codable {
     /// Wall time of the last input in seconds since 1970, by the learner's clock.
     package var lastInput: Int64?
     package var activity: Activity?
+    package var written: WrittenWork?
 
     package struct StepResult: Sendable, Hashable, Codable {
         package var id: String
@@ -193,6 +194,7 @@ extension Submission {
             recordedAs: recordedAs, attempt: header.attempt, mode: header.mode, behaviour: header.behaviour,
             logic: header.logic, salt: header.salt,
             inputs: lines.count, points: session.points, of: session.plan.points, steps: steps,
-            lastInput: lines.last?.clock, activity: Activity(lines, shown: session.plan.shownCommands))
+            lastInput: lines.last?.clock, activity: Activity(lines, shown: session.plan.shownCommands),
+            written: WrittenWork(session))
     }
 }

@@ -57,13 +57,14 @@ extension KeySet {
             YAMLKey("options", .list(.mapping(option)), "The answers to choose from."),
             YAMLKey("answer", .expression, "An expression whose value is the right answer."),
             YAMLKey("text", .either([.prose, .list(.prose)]), "The right answer as plain text, or its spellings."),
+            YAMLKey("model", .prose, "A model answer. Learners write a few sentences, which staff grade."),
             YAMLKey("within", .number(atLeast: 0), "How far off a number may be.", appliesTo: "answer"),
             YAMLKey("predict", .flag, "Asks the question before an experiment, and judges it afterwards."),
             YAMLKey("when", .expression, "An expression that becomes true at the event that settles a prediction."),
             YAMLKey("after", .expression, "The command that runs a prediction's experiment."),
             YAMLKey("result", .prose, "A few words on what happened, shown beside the prediction."),
             YAMLKey("explain", .prose, "The explanation of a prediction's result."),
-        ], exactlyOne: ["options", "answer", "text"])
+        ], exactlyOne: ["options", "answer", "text", "model"])
 
     private static let option = KeySet(
         "an option",

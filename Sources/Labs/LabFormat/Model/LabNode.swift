@@ -7,6 +7,7 @@ package enum LabNode: Sendable, Hashable {
     case check(CheckBlock)
     case goal(GoalBlock)
     case quiz(QuizBlock)
+    case written(WrittenBlock)
     case fill(FillBlock)
     case controls(ControlsBlock)
     case view(ViewBlock)

@@ -71,7 +71,7 @@ struct EnhancementReader {
         let info = BlockInfo(fence, kind: kind, findings: findings)
         switch kind {
         case .enhancement: readMetadata(fence, isFirst: isFirst)
-        case .quiz: if let quiz = blocks.quiz(fence, info) { enhancement.nodes.append(.quiz(quiz)) }
+        case .quiz: if let node = blocks.quiz(fence, info) { add(question: node, at: fence) }
         case .fill: if let fill = blocks.fill(fence, info) { enhancement.nodes.append(.fill(fill)) }
         default:
             findings.report(
@@ -83,6 +83,12 @@ struct EnhancementReader {
                 .points, at: fence.offset,
                 "Blocks in an enhancement cannot earn points", "Remove `points=`")
         }
+    }
+
+    private mutating func add(question node: LabNode, at fence: Fence) {
+        guard case .written = node else { return enhancement.nodes.append(node) }
+        findings.report(
+            .blockPlace, at: fence.offset, "A written answer is not allowed in an enhancement", "Move it to a step")
     }
 
     private mutating func readMetadata(_ fence: Fence, isFirst: Bool) {

@@ -27,9 +27,10 @@ package enum PointShares {
         }
         step.points = total
         guard declared <= total, declared == total || !open.isEmpty || parts.isEmpty else {
+            let note = step.writtenBlocks.isEmpty ? "" : " without the written answers"
             return findings.report(
                 .points, at: step.pointsPosition ?? SourcePosition(line: step.line, column: 1),
-                "The step has `points: \(total)`, but its parts add up to \(declared)",
+                "The step has `points: \(total)`, but its parts add up to \(declared)\(note)",
                 "Change the parts, or write `points: \(declared)`")
         }
         for ((index, _), points) in zip(open, even(total - declared, over: open.count)) {

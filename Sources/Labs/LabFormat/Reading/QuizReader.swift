@@ -1,15 +1,28 @@
 extension BlockReader {
-    func quiz(_ fence: Fence, _ info: BlockInfo) -> QuizBlock? {
+    func quiz(_ fence: Fence, _ info: BlockInfo) -> LabNode? {
         guard let fields = fields(fence, of: .quiz) else { return nil }
+        if fields.alternatives.first?.key == "model" { return written(fields, fence, info).map(LabNode.written) }
         let ask = fields.text("ask")
         let predict = fields.flag("predict") ?? false
         let response = response(fields, fence)
         let experiment = experiment(fields, isPrediction: predict)
         guard let ask, let response else { return nil }
-        return QuizBlock(
+        let block = QuizBlock(
             ask: ask.text, response: response, predict: predict, experiment: experiment, points: info.points ?? 0,
             declaredPoints: info.points,
             line: fence.firstLine)
+        return .quiz(block)
+    }
+
+    private func written(_ fields: Fields, _ fence: Fence, _ info: BlockInfo) -> WrittenBlock? {
+        for entry in fields.declared.keys.compactMap({ fields.entry($0.name) })
+        where !["ask", "model"].contains(entry.key) {
+            findings.report(
+                .unknownKey, at: entry.keyOffset, "`\(entry.key)` does not apply to a written answer", "Remove it")
+        }
+        let (ask, model) = (fields.text("ask"), fields.text("model"))
+        guard let ask, let model else { return nil }
+        return WrittenBlock(ask: ask.text, model: model.text, points: info.points ?? 0, line: fence.firstLine)
     }
 
     private func experiment(_ fields: Fields, isPrediction: Bool) -> QuizBlock.Experiment {
@@ -28,8 +41,8 @@ extension BlockReader {
         let entries = fields.alternatives
         guard let entry = entries.first else {
             findings.report(
-                .missingKey, at: fence.offset, "This `quiz` block has no `options`, `answer` or `text`",
-                "Add `options` to choose from, `answer: expression` or `text: plain text`")
+                .missingKey, at: fence.offset, "This `quiz` block has no `options`, `answer`, `text` or `model`",
+                "Add `options` to choose from, `answer: expression`, `text: plain text` or `model: a model answer`")
             return nil
         }
         for other in entries.dropFirst() {

@@ -119,7 +119,7 @@ struct StepReader {
         case .check: step.nodes.append(.check(blocks.check(fence, info)))
         case .quantity: readQuantity(fence)
         case .goal: append(blocks.goal(fence, info).map(LabNode.goal))
-        case .quiz: append(blocks.quiz(fence, info).map(LabNode.quiz))
+        case .quiz: readQuiz(fence, info)
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))
         case .hint: if let hint = blocks.prose(fence, .hint) { step.hints.append(document.help(hint)) }
         case .controls: readControls(fence)
@@ -135,6 +135,15 @@ struct StepReader {
 
     private mutating func append(_ node: LabNode?) {
         if let node { step.nodes.append(node) } else { step.isIncomplete = true }
+    }
+
+    private mutating func readQuiz(_ fence: Fence, _ info: BlockInfo) {
+        let node = blocks.quiz(fence, info)
+        append(node)
+        guard case .written? = node, info.points == nil else { return }
+        findings.report(
+            .points, at: fence.offset, "A written answer gets no share of its step's points",
+            "Add `points=`, or `points=0` if it is not graded")
     }
 
     /// A `given` block is both run and shown to learners as code.

@@ -45,6 +45,8 @@ extension LabNode {
         switch self {
         case .prose(let prose): [LabText(prose, .prose)]
         case .quiz(let quiz): quiz.texts
+        case .written(let block):
+            [LabText(question: block.ask, line: block.line), LabText(block.model, isInline: false, line: block.line)]
         case .check(let check): ([check.title] + check.messages).map { LabText($0, line: check.line) }
         case .goal(let goal): [LabText(goal.title, line: goal.line)]
         case .given(let block): [LabText(block.summary ?? "", line: block.line)]
@@ -53,9 +55,15 @@ extension LabNode {
     }
 }
 
+extension LabText {
+    fileprivate init(question: String, line: Int) {
+        self.init(question, isInline: !question.trimmed.utf8.contains(Byte.newline), line: line)
+    }
+}
+
 extension QuizBlock {
     fileprivate var texts: [LabText] {
-        var texts = [LabText(ask, isInline: !ask.trimmed.utf8.contains(Byte.newline), line: line)]
+        var texts = [LabText(question: ask, line: line)]
         texts += experiment.texts.map { LabText($0, isInline: false, line: line) }
         guard case .options(let options) = response else { return texts }
         for option in options {

@@ -74,6 +74,11 @@ package final class CourseRules: Sendable {
     /// The lab as it is now, or its last version if its pack has been removed.
     package func latestLab(_ id: String) -> Lab? { known.editions(of: id).first?.edition.lab }
 
+    /// An edition that the library has now or had earlier.
+    package func knownLab(_ id: String, logic: String) -> Lab? {
+        known.editions(of: id).first { $0.logic == logic }?.edition.lab
+    }
+
     /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.
     package func isKnownEdition(_ header: JournalHeader) throws(ProgressError) -> Bool { try edition(header).isKnown }
 

@@ -15,6 +15,7 @@ function update() {
     clearInterval(interval)
     return location.reload()
   }
+  if (seconds > 0 && seconds <= 3) document.dispatchEvent(new Event('countdown:ending'))
   const left = Math.max(seconds, 0)
   const pad = (number) => String(number).padStart(2, '0')
   const [hours, minutes] = [Math.floor(left / 3600), Math.floor(left / 60) % 60]

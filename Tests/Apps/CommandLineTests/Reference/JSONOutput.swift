@@ -136,6 +136,8 @@ struct JSONOutput: Sendable {
             "result.attempt": "2 or more if the learner started the lab over",
             "result.points, .of": "the points as replayed, and the maximum",
             "result.steps": "for each step: `id`, `passed`, `points`, `of`, and `gaveUp` if it was given up",
+            "result.written":
+                "if the lab has written questions: its `logic`, the `seed`, and the `questions`, each with an `id`, its points in `of`, and the `versions` of its answer",
             "result.inputs, .lastInput": "the number of inputs; the time of the last one",
             "result.behaviour, .logic":
                 "the version of the simulation; a hash of the parts of the lab that affect scoring",

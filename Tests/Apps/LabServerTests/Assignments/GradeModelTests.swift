@@ -22,7 +22,7 @@ struct GradeModelTests {
     func randomTerm(seed: UInt64) async throws {
         let term = try RandomTerm(seed: seed)
         var grades: Set<Double> = []
-        for _ in 0..<70 {
+        for _ in 0..<90 {
             let before = try term.grades()
             let (kind, event) = try await term.playEvent()
             if ["correct", "open", "preview", "start", "join"].contains(kind) {
@@ -31,12 +31,16 @@ struct GradeModelTests {
             grades.formUnion(try await term.compare(after: event))
         }
         #expect(grades.count >= 4, "The term has too few different grades to prove anything.")
+        #expect(term.gradeSources == ["attempt", "upload", "written"])
     }
 }
 
 /// Two classes with one lab. Rules change through the pages; inputs are stored directly, with times in the past.
 private final class RandomTerm {
     private static let lab = "sample/shop"
+    private static let answerEvents = [
+        "write", "write", "write", "write", "mark", "mark", "mark", "upload", "upload", "decide",
+    ]
     private let site: Site
     private let classes: [LabClass]
     private let staff: [String: String]
@@ -44,6 +48,9 @@ private final class RandomTerm {
     private var generator: Generator
     private var people: [Int: (person: Person, headers: [String: String])] = [:]
     private var sessions: [(session: Session, saved: SavedAttempt)] = []
+    private var uploadIDs: [Int64] = []
+    /// The kinds of work that have earned points.
+    private(set) var gradeSources: Set<String> = []
     /// A whole minute, because the fields of dates have no seconds.
     private var clock = (WallTime.now() - 400 * 86_400) / 60 * 60
 
@@ -60,6 +67,7 @@ private final class RandomTerm {
                 ```check points=\(number * edition.weight) "It is there"
                 db.t.countDocuments() == \(number == edition.faultyStep ? 99 : number)   // It is missing.
                 ```
+                \(number == 1 ? "```quiz points=\(2 * edition.weight)\nask: Why?\nmodel: Because.\n```" : "")
 
                 """
             }.joined()
@@ -70,11 +78,14 @@ private final class RandomTerm {
         let site = try Site(learner: nil, access: .personalLinks(hostNames: []), text: Self.text(model.edition))
         _ = try site.classStore.addClass(named: "Spring", clock: 0)
         for labClass in try site.classStore.classes() {
-            try site.classStore.changeClass(labClass.id) { $0.timeZone = "UTC" }
+            try site.classStore.changeClass(labClass.id) {
+                ($0.timeZone, $0.countsHomeWork) = ("UTC", $0.name == "Spring")
+            }
             try site.classStore.setAssignments([Self.lab: nil], of: labClass.id, hasAllLabs: false)
         }
         (self.site, classes) = (site, try site.classStore.classes())
         staff = try site.session(of: site.classStore.setUp(clock: 0))
+        for term in classes.indices { model.terms[term].countsHomeWork = classes[term].countsHomeWork }
         // Two of them are namesakes in different classes.
         for (number, term, name) in [
             (0, 0, "Learner A"), (1, 0, "Learner B"), (2, 1, "Learner C"), (3, 1, "Learner A"),
@@ -107,12 +118,17 @@ private final class RandomTerm {
         var kind = pick(
             Array(repeating: "work", count: 14)
                 + ["start", "start", "start", "rules", "rules", "rules", "extend", "allowance", "override", "clear"]
-                + ["accept", "join", "end", "merge", "correct", "correct", "regrade", "regrade", "preview", "open"])
+                + ["accept", "join", "end", "merge", "correct", "correct", "regrade", "regrade", "preview", "open"]
+                + Self.answerEvents)
         if model.attempts.isEmpty { kind = "start" }
-        if model.terms[term].ended != nil, !["work", "correct", "open"].contains(kind) { kind = "reopen" }
+        if model.terms[term].ended != nil, !["work", "write", "correct", "open"].contains(kind) { kind = "reopen" }
         switch kind {
         case "start": try start(person, in: term)
         case "work": for _ in 0..<pick([1, 2, 3]) { try work(on: pick(Array(model.attempts.indices.suffix(3)))) }
+        case "write": try write(in: pick(Array(model.attempts.indices.suffix(3))))
+        case "mark": for member in model.terms[term].members.sorted() { try await mark(member, in: term) }
+        case "upload": try await upload(by: person, to: term)
+        case "decide": try await decideUpload(in: term)
         case "rules": try await changeRules(of: term)
         case "correct": try await correctLab()
         case "open": try open(pick(Array(sessions.indices)))
@@ -166,7 +182,7 @@ private final class RandomTerm {
         model.edition = .init(weight: model.edition.weight + 1, faultyStep: pick([model.edition.faultyStep, nil]))
         try site.folder.write(Self.text(model.edition), to: "labs/\(Self.lab).md")
         try await eventually("the new edition") {
-            site.labs.catalogue().labs[Self.lab]?.points(in: "lab") == model.edition.maximum(in: "lab")
+            site.labs.catalogue().labs[Self.lab]?.classPoints(in: "lab") == model.edition.maximum(in: "lab")
         }
     }
 
@@ -243,14 +259,83 @@ private final class RandomTerm {
         guard checked < (attempt.mode == "lab" ? 3 : 4), checked != attempt.edition.faultyStep else { return }
         // After a regrade, the learner may still be in a step that has passed.
         for input in checked == done ? [Input.next, .command("db.t.insertOne({})")] : [.check, .next] {
-            let before = sessions[index].session
-            let effects = sessions[index].session.handle(input, clock: clock)
-            let session = sessions[index].session
-            var line = try #require(PendingLine(after: before, in: session, to: sessions[index].saved))
-            line.outcome = InputOutcome(session: session, effects: effects, verdicts: session.currentVerdicts)
-            try #require(try site.host.store.append([line]) == [nil])
+            try store(input, in: index)
         }
         model.attempts[index].inputs.append((clock, done, checked + 1))
+    }
+
+    private func store(_ input: Input, in index: Int) throws {
+        let before = sessions[index].session
+        let effects = sessions[index].session.handle(input, clock: clock)
+        let session = sessions[index].session
+        var line = try #require(PendingLine(after: before, in: session, to: sessions[index].saved))
+        line.outcome = InputOutcome(session: session, effects: effects, verdicts: session.currentVerdicts)
+        try #require(try site.host.store.append([line]) == [nil])
+    }
+
+    // MARK: Written answers and uploads
+
+    private static let question = QuestionID(step: 1, number: 1)
+
+    /// Texts repeat, so that an earlier grade applies again.
+    private func write(in index: Int) throws {
+        let (text, attempt) = (pick(["A", "B", "C"]), model.attempts[index])
+        try store(.write(Self.question, text), in: index)
+        if attempt.inputs.isEmpty { model.attempts[index].inputs = [(clock, 0, 0)] }
+        if attempt.answers.last?.text != text { model.attempts[index].answers.append((clock, text)) }
+    }
+
+    private func mark(_ person: Int, in term: Int) async throws {
+        let (id, path) = (try #require(people[person]).person.id, "/classes/\(classes[term].id)")
+        let alias = try await site.get("\(path)/people/\(id)/grades/\(Self.lab)", headers: staff).text(
+            after: "?answer=", until: "\"")
+        let expected = model.answer(of: person, in: term)?.text
+        try #require((alias == nil) == (expected == nil))
+        guard let alias, let expected else { return }
+        let part = "questions/\(Self.lab)/\(Self.question)"
+        let page = try await site.get("\(path)/\(part)?answer=\(alias)", headers: staff)
+        try #require(page.text(after: "id=\"written-text\"", ">") == expected)
+        let maximum = try #require(Double(page.text(after: "name=\"points\"", "max=\"", until: "\"") ?? ""))
+        let share = pick([0, 0.25, 0.5, 1, 1])
+        try await post(part, in: term, [("answer", alias), ("points", "\(share * maximum)")])
+        model.terms[term].marks[person, default: [:]][expected] = share
+    }
+
+    /// Work that has passed the first step, with the class's values or from home.
+    private func upload(by person: Int, to term: Int) async throws {
+        let (owner, labClass) = (try #require(people[person]).person, classes[term])
+        let (mode, isFromHome, text) = (pick([Mode.lab, .challenge]), pick([false, true]), pick(["A", "D"]))
+        let salt = isFromHome ? nil : labClass.salt(learner: owner.learner, lab: Self.lab)
+        var session = try Session(
+            site.labs.edition(of: Self.lab).lab,
+            identity: SessionIdentity(lab: Self.lab, learner: owner.learner, salt: salt), mode: mode)
+        for input in [Input.command("db.t.insertOne({})"), .check, .write(Self.question, text)] {
+            _ = session.handle(input, clock: clock)
+        }
+        let file = NewUpload(name: "\(uploadIDs.count).submission", bytes: Array(try Submission.text(of: session).utf8))
+        _ = try site.classStore.add([file], to: labClass.id, clock: clock)
+        try QueuedReplays(of: labClass.id, in: site.classStore)?.run(
+            with: .inProcess(GradingEditions(library: site.labs.library)))
+        let id = try #require(try site.classStore.uploads(in: labClass.id).last).id
+        try await post("uploads/\(id)", in: term, [("do", "assign"), ("person", "\(owner.id)")])
+        uploadIDs.append(id)
+        let work = GradeModel.Attempt(
+            person: person, term: term, isExam: false, mode: mode.rawValue, began: clock, edition: model.edition,
+            inputs: [(clock, 1, 1)], answers: [(clock, text)])
+        model.uploads.append(.init(work: work, isFromHome: isFromHome))
+    }
+
+    private func decideUpload(in term: Int) async throws {
+        guard let index = model.uploads.lastIndex(where: { $0.work.term == term }) else { return }
+        let choice = pick(["yes", "yes", "no", "default"])
+        try await post("uploads/\(uploadIDs[index])", in: term, [("do", "decide"), ("counts", choice)])
+        model.uploads[index].decision = ["yes": true, "no": false][choice]
+    }
+
+    private func noteSources(of grade: LabGrade?) {
+        guard let work = grade?.work, grade?.override == nil, work.earned > 0 else { return }
+        if case .upload = work.source { gradeSources.insert("upload") } else { gradeSources.insert("attempt") }
+        if work.writtenPoints > 0 { gradeSources.insert("written") }
     }
 
     // MARK: Places
@@ -304,6 +389,7 @@ private final class RandomTerm {
                     try #require(answer.status == 200, comment)
                     try #require(shown ?? "no grade" == wanted ?? "no grade", comment)
                 }
+                noteSources(of: entry.grades[Self.lab])
                 all += grade.map { [$0] } ?? []
             }
             try #require(grades.rows.count == model.terms[term].members.count)

@@ -14,6 +14,7 @@ struct InputCodingTests {
         (.reveal(3), #"{"do":"reveal","number":3}"#),
         (.answer(1, "1,3"), #"{"do":"answer","number":1,"text":"1,3"}"#),
         (.runTry("a=1"), #"{"do":"try","text":"a=1"}"#),
+        (.write(QuestionID(step: 2, number: 1), "So."), #"{"do":"write","number":1,"step":2,"text":"So."}"#),
         (.restart, #"{"do":"restart"}"#),
         (.undo(2), #"{"do":"undo","number":2}"#),
     ]

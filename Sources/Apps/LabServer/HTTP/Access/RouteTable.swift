@@ -100,6 +100,9 @@ enum RouteTable {
             GET /classes/:class/people/:person/labs/:topic/:name/film
             GET /classes/:class/people/:person/labs/:topic/:name/output
             GET /classes/:class/gradebook
+            GET /classes/:class/questions/:topic/:name
+            GET /classes/:class/questions/:topic/:name/:question
+            POST /classes/:class/questions/:topic/:name/:question
             GET /classes/:class/uploads
             GET /classes/:class/uploads/progress
             GET /classes/:class/uploads/:upload
@@ -120,6 +123,7 @@ enum RouteTable {
             POST /classes/:class/uploads/:upload
             GET /classes/:class/uploads/:upload/file
             POST /classes/:class/verify
+            GET /classes/:class/answers/:topic/:name
             GET /classes/:class/export
             GET /classes/:class/extensions
             POST /classes/:class/extensions

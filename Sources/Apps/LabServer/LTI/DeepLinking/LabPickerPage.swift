@@ -1,5 +1,6 @@
 import Classroom
 import LTI
+import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
@@ -90,6 +91,6 @@ extension ListedLab {
     /// Uses the points of the mode in which a link opens the lab.
     init(linking lab: Lab) {
         self.init(lab, address: LabAddress(lab, in: nil))
-        if !address.mode.counts { points = 0 }
+        points = address.mode.counts ? lab.classPoints(in: address.mode.rawValue) : 0
     }
 }

@@ -1,5 +1,6 @@
 import Classroom
 import Grading
+import LabEngine
 import LabViews
 import Wording
 
@@ -52,11 +53,21 @@ struct GradeBreakdown {
                 Self.row("Earned after giving up in another attempt", note: counted(grade.cappedPoints, "point"), "+ 0")
             )
         }
-        if Double(work.maxPoints) != grade.maximum, let scaled = grade.workPoints {
-            let title = "\(Points.text(work.earned)) of \(work.maxPoints), scaled to \(Points.text(grade.maximum))"
+        rows += work.written.map(Self.row(for:))
+        if Double(work.possible) != grade.maximum, let scaled = grade.workPoints {
+            let title = "\(Points.text(work.earned)) of \(work.possible), scaled to \(Points.text(grade.maximum))"
             rows.append(Self.row(title, note: "", Points.text(scaled), isTotal: grade.override == nil))
         }
         return rows
+    }
+
+    private static func row(for credit: WrittenCredit) -> Markup {
+        let percent = credit.answer?.creditPercent ?? 100
+        let note = credit.answer.map { percent == 0 ? "too late to count" : $0.grade?.comment ?? "not graded yet" }
+        let points = credit.answer?.awaitsGrade == true ? "\u{2013}" : "+ \(Points.text(credit.points))"
+        return row(
+            "Written answer \(credit.question)" + ((1..<100).contains(percent) ? ", late, at \(percent)%" : ""),
+            note: note ?? "not answered", "\(points) of \(credit.maxPoints)")
     }
 
     static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false) -> Markup {
@@ -72,8 +83,10 @@ extension LabGrade {
     var remark: String? {
         if override != nil { return isExcused ? "Excused" : "Grade: \(text), set by an instructor" }
         guard let work else { return nil }
-        let isScaled: Bool = Double(work.maxPoints) != maximum
-        guard isScaled || cappedPoints > 0 || latePoints > 0 || work.uncheckedPoints > 0 else { return nil }
+        let isScaled: Bool = Double(work.possible) != maximum
+        guard isScaled || cappedPoints > 0 || latePoints > 0 || work.uncheckedPoints > 0 || !work.written.isEmpty else {
+            return nil
+        }
         guard latePoints > 0 else { return "Grade: \(text)" }
         return isScaled || work.latePoints > 0
             ? "Grade: \(text), with late work"

@@ -149,12 +149,13 @@ struct FinishPage {
         let hasPassed = session.hasPassed(step: number)
         let mark: Markup = hasPassed ? "<i role=\"img\" aria-label=\"Passed\">\u{2713}</i>" : "<i>\(number)</i>"
         let link: Markup = "<a href=\"\(address.path("", [("step", String(number))]))\">\(title)</a>"
+        let isUnwritten = number <= session.stepNumber && !session.unwritten(in: step).isEmpty
         let earned = session.points(ofStep: number).points
         let points: Markup = "<span>\(earned) of \(step.points)</span>\(LabCards.bar(earned, of: step.points))"
         return """
             <li\(class: hasPassed ? "complete" : "")>
               \(mark)
-              <p>\(number <= session.stepNumber ? link : title)\(if: session.hasGivenUp(step: number), " <span class=\"tag warn\">given up</span>")</p>
+              <p>\(number <= session.stepNumber ? link : title)\(if: session.hasGivenUp(step: number), " <span class=\"tag warn\">given up</span>")\(if: isUnwritten, " <span class=\"tag warn\">written answer missing</span>")</p>
               \(if: plan.mode.counts && step.points > 0, points)
             </li>
             """

@@ -14,7 +14,7 @@ struct LabAction: Sendable {
         case start, again, resume, replay
         case newEdition = "new-edition"
         case giveUp = "give-up"
-        case exercise, stop, restart
+        case exercise, stop, restart, write
         case runTry = "try"
     }
 
@@ -23,9 +23,11 @@ struct LabAction: Sendable {
         var reply: UnrecordedReply?
         /// The form with the exercises of an enhancement, which the page judges.
         var exerciseAnswers: FormFields?
+        /// The earlier step whose page sent the form.
+        var shownStep: Int?
 
         /// Whether the attempt holds the result, so that a redirect to its page shows it.
-        var isRecorded: Bool { reply == nil && exerciseAnswers == nil }
+        var isRecorded: Bool { reply == nil && exerciseAnswers == nil && shownStep == nil }
     }
 
     let fields: FormFields
@@ -38,6 +40,7 @@ struct LabAction: Sendable {
 
     private var kind: Kind? { fields["do"].flatMap(Kind.init) }
     private var number: Int { fields.number("number") ?? 1 }
+    private var question: QuestionID? { fields["question"].flatMap { QuestionID($0) } }
     /// The version of the page that sent the form; nil if the form has none.
     private var version: PageVersion? { fields["n"].map { PageVersion(number: Int($0) ?? 0) } }
 
@@ -53,6 +56,7 @@ struct LabAction: Sendable {
         case .fill: try await submit(blanks)
         case .reveal: try await submit([TypedInput(.reveal(number))])
         case .answer: try await answerQuestion()
+        case .write: try await write()
         case .check: try await submit([TypedInput(.check)])
         case .hint: try await submit([TypedInput(.hint)])
         case .undo: try await submit([TypedInput(.undo(1))])
@@ -67,7 +71,8 @@ struct LabAction: Sendable {
         case .again: Outcome(live: try await attempt.startOver(version: version, isRepeated: isRepeated))
         case .resume: try await resume(Int64(fields["attempt"] ?? "") ?? 0)
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
-        case .exercise: Outcome(live: try await attempt.view().live, exerciseAnswers: fields)
+        case .exercise:
+            Outcome(live: try await attempt.view().live, exerciseAnswers: fields, shownStep: fields.number("step"))
         case .stop: try await stop()
         case .giveUp: try await giveUp()
         case .newEdition: Outcome(live: try await attempt.moveToNewEdition())
@@ -80,6 +85,7 @@ struct LabAction: Sendable {
         switch kind {
         case .play: "#line-\(number)"
         case .answer: "#question-\(number)"
+        case .write: "#\(question?.anchor ?? "text")"
         case .fill, .reveal: "#text"
         case .check, .hint, .solution: "#feedback"
         case .undo, .restart: "#tasks"
@@ -123,6 +129,15 @@ struct LabAction: Sendable {
         let input = Input.answer(number, text)
         let isOnlyQuestion = try await attempt.state(shownBy: version).session.step.quizzes.count == 1
         return try await submit([TypedInput(input, text: input.line(isOnlyQuestion: isOnlyQuestion))])
+    }
+
+    private func write() async throws(HostingError) -> Outcome {
+        guard let question else { return try await reject("Unknown question.") }
+        // An answer does not depend on the sandbox, so inputs from another window must not get it refused.
+        let current = try await attempt.view().live.pageVersion
+        let base = version?.distance(to: current) != nil ? current : version ?? PageVersion(number: 0)
+        let live = try await attempt.submit([TypedInput(.write(question, fields.message("text")))], version: base)
+        return Outcome(live: live, shownStep: fields.number("step"))
     }
 
     private func giveUp() async throws(HostingError) -> Outcome {

@@ -107,7 +107,7 @@ struct LabRoutes: Sendable {
             return await page(outcome.live, visit) { page in
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
-                page.shownStep = outcome.exerciseAnswers?.number("step")
+                page.shownStep = outcome.shownStep
                 if action.isStop { (page.draft, page.problem) = (draft, outcome.reply?.output.lines.first) }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }

@@ -95,6 +95,7 @@ struct StepText {
         case .quiz(let quiz):
             QuestionBox(page: page, isCurrent: isCurrent).markup(
                 quiz, state: page.live.session.answers(ofStep: number)[quiz.number - 1])
+        case .written(let question): WrittenBox(page: page, question: question).markup()
         case .controls(let block): ControlsForm(page: page, block: block, isCurrent: isCurrent).markup()
         case .picture(let block): picture(block)
         case .prose, .check, .goal: ""

@@ -38,7 +38,13 @@ struct TaskList {
     /// A question is a card, so the list only mentions it when nothing else is missing.
     private var questions: Markup? {
         let open: [Int] = page.shownVerdicts.openQuestions
-        guard let first = open.first, verdicts.allSatisfy({ $0.holds || $0.part == .goal }) else { return nil }
+        guard verdicts.allSatisfy({ $0.holds || $0.part == .goal }) else { return nil }
+        guard let first = open.first else {
+            let unwritten = session.unwritten(in: session.step)
+            return unwritten.first.map {
+                "<a id=\"questions-left\" href=\"#\($0.id.anchor)\">\(counted(unwritten.count, "answer")) to write</a>"
+            }
+        }
         return "<a id=\"questions-left\" href=\"#question-\(first)\">\(counted(open.count, "question")) left</a>"
     }
 

@@ -36,6 +36,7 @@ struct DashboardPage {
 
     private func head(_ live: LiveRegion) -> Markup {
         let names = address.hidesNames ? "Show names" : "Hide names"
+        let questions: Markup = "<a class=\"button\" href=\"\(address.classAddress.questions(of: lab))\">Questions</a>"
         let grades: Markup = "<a class=\"button\" href=\"\(address.classAddress.path("grades"))\">Download grades</a>"
         return """
             <header class="page-head" id="live-head">
@@ -44,6 +45,7 @@ struct DashboardPage {
               <p class="buttons">
                 \(live.controls)
                 <a class="button" id="names" href="\(address.path { $0.hidesNames.toggle() })">\(names)</a>
+                \(if: board.lab.hasQuestionResults, questions)
                 \(if: membership.role >= .instructor, grades)
               </p>
             </header>

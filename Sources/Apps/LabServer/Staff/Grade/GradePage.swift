@@ -1,5 +1,6 @@
 import Classroom
 import Grading
+import LabEngine
 import LabFormat
 import LabViews
 import Storage
@@ -65,7 +66,11 @@ struct GradePage {
         }
         let extend: String = address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
         let more: Markup = "<a class=\"button\" href=\"\(extend)\">Give an extension</a>"
-        return "\(work)\(if: canChange && target.assignment.due != nil, more)"
+        let answers = (target.grade?.work?.written ?? []).compactMap(\.answer).filter { $0.creditPercent > 0 }.map {
+            answer -> Markup in
+            "<a class=\"button\" href=\"\(request.path(of: answer))\">Written answer \(answer.key.question.description)</a>"
+        }
+        return "\(work)\(answers)\(if: canChange && target.assignment.due != nil, more)"
     }
 
     private var otherWork: Markup? {

@@ -39,9 +39,10 @@ struct GradeCell {
         if grade.override?.share != nil { notes.append("<span>override</span>") }
         if let work = grade.work, grade.latePoints > 0 {
             // A number would be misread as points of the grade.
-            let isPlain: Bool = work.latePoints == 0 && Double(work.maxPoints) == grade.maximum
+            let isPlain: Bool = work.latePoints == 0 && Double(work.possible) == grade.maximum
             notes.append("<span class=\"late\">\(isPlain ? "+\(grade.latePoints) late" : "late work")</span>")
         }
+        if grade.ungradedAnswers > 0 { notes.append("<span>\(grade.ungradedAnswers) to grade</span>") }
         if grade.work?.awaitsCheck == true { notes.append("<span>done, not checked</span>") }
         if case let help = grade.help.text, !help.isEmpty { notes.append("<span>\(help)</span>") }
         if let work = grade.work, case .upload = work.source {

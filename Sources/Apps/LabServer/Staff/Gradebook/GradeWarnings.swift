@@ -27,6 +27,17 @@ struct GradeWarnings {
         let files: Markup = """
             <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(address.path("uploads"))">Review uploads</a></p>
             """
-        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)"
+        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(ungraded)"
+    }
+
+    private var ungraded: [Markup] {
+        grades.labs.compactMap { lab in
+            let count = grades.rows.reduce(0) { $0 + ($1.grades[lab.id]?.ungradedAnswers ?? 0) }
+            guard count > 0 else { return nil }
+            return """
+                <p class="notice">\(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a
+                  href="\(ClassAddress(labClass).questions(of: lab.id))">Grade answers</a></p>
+                """
+        }
     }
 }

@@ -59,10 +59,28 @@ struct StepSection {
         case .given(let source, let summary): return given(source, summary: summary)
         case .fill(let fill): return code.file(fill, values: work?.fileValues ?? [:])
         case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
+        case .written(let question): return written(question)
         case .controls(let block): return controls(block)
         case .picture(let block): return picture(block)
         case .check, .goal: return ""
         }
+    }
+
+    private func written(_ question: WrittenQuestion) -> Markup {
+        let (lead, body) = prose.question(question.block.ask)
+        let lines = [Markup](repeating: "<span></span>", count: 5)
+        let answer: Markup =
+            step.solution == nil
+            ? "<div class=\"ruled\">\(lines)</div>"
+            : "<p><mark>Model answer</mark></p>\(prose.blocks(question.block.model))"
+        return """
+            <div class="question">
+              <p class="label"><span>Written answer \(question.id.description)</span>\(Markup.effort(points: question.block.points))</p>
+              <p class="ask">\(lead)</p>
+              \(body)
+              \(answer)
+            </div>
+            """
     }
 
     private func controls(_ block: ControlsBlock) -> Markup {
@@ -148,7 +166,7 @@ extension PlannedNode {
     fileprivate var isText: Bool {
         switch self {
         case .prose, .code, .shell, .given, .fill, .controls: true
-        case .quiz, .check, .goal, .picture: false
+        case .quiz, .written, .check, .goal, .picture: false
         }
     }
 }

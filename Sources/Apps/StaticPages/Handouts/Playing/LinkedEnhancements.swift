@@ -51,6 +51,7 @@ extension LabNode {
         switch self {
         case .prose(let text): text.markdown
         case .quiz(let quiz): quiz.ask
+        case .written(let block): block.ask
         default: nil
         }
     }

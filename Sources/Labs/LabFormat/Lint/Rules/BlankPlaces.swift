@@ -19,6 +19,7 @@ enum BlankPlaces: LabRule {
                 // Only `result` and `explain` may hold values.
                 let areAllowed = values > 0 && linted.source.text(range).ranges(of: "{{=").count == values
                 report(in: range, linted, mayHoldValues: areAllowed)
+            case .written(let block): report(in: linted.source.block(at: block.line), linted)
             case .controls(let block): report(in: linted.source.block(at: block.line), linted)
             case .view(let block): report(in: linted.source.block(at: block.line), linted)
             case .check(let block):

@@ -10,7 +10,12 @@ enum StepPresence: LabRule {
 
     private static func check(_ step: Step, _ findings: Findings) {
         let isScored = step.nodes.contains { $0.scored != nil }
-        if !isScored, step.declaredPoints != 0 {
+        if !isScored, !step.writtenBlocks.isEmpty {
+            guard step.points > 0 else { return }
+            findings.report(
+                .points, atLine: step.line, "The points of written answers are not a part of the step's `points`",
+                "Remove `points` from the `step` block")
+        } else if !isScored, step.declaredPoints != 0 {
             findings.report(
                 .stepUnchecked, atLine: step.line, "This step has no check, quiz, fill or goal",
                 "Add one, or mark the step as reading-only with `points: 0`")

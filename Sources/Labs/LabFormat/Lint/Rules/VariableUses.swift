@@ -58,6 +58,7 @@ struct VariableUses {
                 if let quantity = block.quantity { self.block(quantity.line) }
             case .goal(let block): self.block(block.line)
             case .quiz(let block): self.block(block.line)
+            case .written(let block): self.block(block.line)
             case .fill(let block): fill(block)
             case .controls(let block): controls(block)
             case .view(let block): self.block(block.line)

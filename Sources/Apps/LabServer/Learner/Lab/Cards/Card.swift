@@ -13,6 +13,7 @@ struct Card {
         case read
         case lines([ShownCommand])
         case question(QuizPlan)
+        case written(QuestionID)
         case controls
         /// The learner solves the card's tasks with any commands.
         case task
@@ -25,14 +26,18 @@ struct Card {
 
     /// Whether the card has only a question, and that is not a prediction.
     var isOrdinaryQuestion: Bool {
-        if case .question(let quiz) = action { !quiz.predict && pieces.count == 1 } else { false }
+        switch action {
+        case .question(let quiz): !quiz.predict && pieces.count == 1
+        case .written: pieces.count == 1
+        default: false
+        }
     }
 
     /// Whether the learner works in the sandbox on this card.
     var isHandsOn: Bool {
         switch action {
         case .lines, .controls, .task: true
-        case .read, .question: false
+        case .read, .question, .written: false
         }
     }
 }
@@ -69,6 +74,9 @@ struct CardCutter {
         case .quiz(let quiz):
             if hasProse, !fitsBeforeQuestion { endText() }
             end(with: node, .question(quiz))
+        case .written(let question):
+            if hasProse, !fitsBeforeQuestion { endText() }
+            end(with: node, .written(question.id))
         case .controls: end(with: node, .controls)
         case .fill:
             fills += 1

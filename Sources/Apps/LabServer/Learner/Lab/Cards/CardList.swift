@@ -40,6 +40,8 @@ struct CardList {
         case .controls:
             let hasTried: Bool = !session.state.tries.results.isEmpty
             (kind, isDone, isStarted) = ("lines", hasTried, hasTried)
+        // Once it is answered, the card waits for Continue, so that the model answer can be read.
+        case .written(let id): if session.unwritten(in: step).contains(where: { $0.id == id }) { kind = "written" }
         case .question(let quiz):
             kind = quiz.isOptional ? "prediction" : "question"
             isDone = answers[quiz.number - 1] != .open

@@ -1,4 +1,5 @@
 import Classroom
+import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
@@ -72,7 +73,11 @@ struct LabsPage {
                 <li data-lab="\(id)"><span class="repeated">\(title)</span><span class="dim">Set under \(first.title)</span></li>
                 """
         }
-        let facts: String = request.catalogue.labs[id].map { "\($0.minutes) min, \(counted($0.points, "point"))" } ?? ""
+        let facts: String =
+            request.catalogue.labs[id].map { lab in
+                let points = lab.writtenQuestions.reduce(lab.points) { $0 + $1.block.points }
+                return "\(lab.minutes) min, \(counted(points, "point"))"
+            } ?? ""
         let rules: Assignment? = schedule.assignment(of: id)
         let isModified: Bool =
             request.catalogue.labs[id].flatMap { rules?.deviations(for: $0, courses: request.catalogue.courses) }?

@@ -1,0 +1,73 @@
+package import Classroom
+import DataFiles
+import LabEngine
+package import LabFormat
+import LabLibrary
+package import Storage
+
+/// Reading and grading written answers.
+extension ClassGrader {
+    /// The answers that can earn points, in no particular order.
+    package func answers(in work: StoredWork, _ schedule: Schedule, now: Int64) throws(ProgressError) -> [WrittenAnswer]
+    {
+        let all = try unscaledGrades(for: work, in: schedule, now: now).values.flatMap(\.values).flatMap(
+            \.answers.values)
+        let learners = Set(
+            try classes.members(of: schedule.labClass.id, people: work.people).filter { $0.role == .learner }.map(
+                \.person.id))
+        return all.filter { $0.creditPercent > 0 && schedule.isGraded($0.key.lab) && learners.contains($0.key.person) }
+    }
+
+    package func text(of answer: WrittenAnswer) throws(ProgressError) -> String {
+        switch answer.source {
+        case .attempt(let id, _, let line): try classes.progress.writtenAnswer(inLine: line, ofAttempt: id) ?? ""
+        case .upload(let text, _, _): text
+        }
+    }
+
+    /// The question as its learner saw it, apart from corrections to its text. Nil if that edition is lost.
+    package func question(of answer: WrittenAnswer) throws(ProgressError) -> (
+        block: WrittenBlock, values: Substitution
+    )? {
+        let (logic, seed, edition): (String, Hex64, Lab?)
+        switch answer.source {
+        case .attempt(_, let header, _):
+            (logic, seed, edition) = (header.logic, header.seed, try rules.playedLab(header))
+        case .upload(_, let hash, let drawn):
+            (logic, seed, edition) = (hash, drawn, rules.knownLab(answer.key.lab, logic: hash))
+        }
+        let current = lab(answer.key.lab)
+        guard let shown = current.map(LabDigest.logic) == logic ? current : edition ?? current else { return nil }
+        return shown.writtenQuestions.first { $0.id == answer.key.question }.map {
+            ($0.block, shown.values(seed: seed.value))
+        }
+    }
+
+    /// Sets an answer's points, and records that in the history of its learner's grade.
+    package func setGrade(
+        of answer: WrittenAnswer, points: Double, comment: String, in labClass: LabClass, by author: PersonID,
+        now: Int64
+    ) throws {
+        let (key, grade) = (answer.key, AnswerGrade(share: points / Double(answer.maxPoints), comment: comment))
+        let reason = "Written answer \(key.question) graded: \(Points.text(points)) of \(answer.maxPoints)"
+        try recordingDecision(on: key.lab, for: key.person, in: labClass, by: author, reason: reason, now: now) {
+            try classes.setGrade(grade, of: key, in: labClass.id)
+        }
+    }
+
+    /// A row for each answer, sorted by learner and question.
+    package func table(of answers: [WrittenAnswer], in classID: ClassID) throws -> GradebookTable {
+        let byPerson = Dictionary(grouping: answers.sorted { $0.key.question < $1.key.question }, by: \.key.person)
+        var rows = [["learner", "step", "question", "answer", "points", "maximum", "credit in percent", "comment"]]
+        for person in try classes.members(of: classID).map(\.person) {
+            for answer in byPerson[person.id] ?? [] {
+                rows.append([
+                    CSVText.plain(person.name), "\(answer.key.question.step)", "\(answer.key.question.number)",
+                    CSVText.plain(try text(of: answer)), answer.points.map { Points.text($0) } ?? "",
+                    "\(answer.maxPoints)", "\(answer.creditPercent)", CSVText.plain(answer.grade?.comment ?? ""),
+                ])
+            }
+        }
+        return GradebookTable(rows: rows)
+    }
+}

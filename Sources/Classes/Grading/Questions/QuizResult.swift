@@ -1,0 +1,52 @@
+package import Classroom
+package import LabEngine
+package import LabFormat
+import LabLibrary
+package import Storage
+
+/// The first answers of a class to a question with options.
+package struct QuizResult: Sendable {
+    package let id: QuestionID
+    package let quiz: QuizBlock
+    /// In file order, each with the number of learners who chose it.
+    package fileprivate(set) var options: [(option: QuizBlock.Option, count: Int)]
+    package fileprivate(set) var rightCount = 0
+    fileprivate var people: Set<PersonID> = []
+
+    package var answerCount: Int { people.count }
+
+    /// Ignores a learner's later answers, and one with an option that the question no longer has.
+    fileprivate mutating func add(_ chosen: [QuizBlock.Option], by person: PersonID) {
+        let indices = options.indices.filter { index in chosen.contains { $0.text == options[index].option.text } }
+        guard indices.count == chosen.count, people.insert(person).inserted else { return }
+        for index in indices { options[index].count += 1 }
+        if indices.map({ $0 + 1 }) == quiz.rightOptions { rightCount += 1 }
+    }
+}
+
+extension ClassGrader {
+    /// In file order. Nothing is replayed.
+    ///
+    /// - Parameter attempts: Those on this lab, oldest first.
+    package func quizResults(of lab: Lab, attempts: [MemberAttempt]) throws(ProgressError) -> [QuizResult] {
+        var results: [QuestionID: QuizResult] = [:]
+        for (position, step) in zip(1..., lab.steps) {
+            for (number, quiz) in zip(1..., step.quizzes) {
+                guard case .options(let options) = quiz.response else { continue }
+                let id = QuestionID(step: position, number: number)
+                results[id] = QuizResult(id: id, quiz: quiz, options: options.map { ($0, 0) })
+            }
+        }
+        let logic = LabDigest.logic(lab)
+        for work in attempts where work.isGradedWork && work.isInClass {
+            let header = work.attempt.header
+            guard let played = try rules.isInEdition(logic, header) ? lab : rules.playedLab(header) else { continue }
+            for (id, chosen) in work.status.choices.compactMap({ $0.resolved(in: played, header) }) {
+                // Another edition may have a different question in this place.
+                guard played.steps[id.step - 1].quizzes[id.number - 1].ask == results[id]?.quiz.ask else { continue }
+                results[id]?.add(chosen, by: work.person)
+            }
+        }
+        return results.values.sorted { $0.id < $1.id }
+    }
+}

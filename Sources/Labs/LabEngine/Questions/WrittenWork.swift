@@ -1,0 +1,38 @@
+import LabFormat
+
+/// The written answers in a submission. It has no model answers, because learners may get to see it.
+package struct WrittenWork: Sendable, Hashable, Codable {
+    package struct Question: Sendable, Hashable, Codable {
+        package let id: QuestionID
+        /// What it is worth in a class.
+        package let of: Int
+        /// Oldest first.
+        package var versions: [Version] = []
+    }
+
+    package struct Version: Sendable, Hashable, Codable {
+        package let clock: Int64?
+        package let text: String
+    }
+
+    /// The edition and the seed, which determine the questions' texts.
+    package let logic: String
+    package let seed: Hex64
+    package private(set) var questions: [Question]
+
+    /// Nil if the session's steps have no written questions.
+    init?(_ session: Session) {
+        questions = session.plan.steps.flatMap(\.writtenQuestions).map { Question(id: $0.id, of: $0.block.points) }
+        guard !questions.isEmpty else { return nil }
+        (logic, seed) = (LabDigest.logic(session.plan.lab), session.journal.header.seed)
+        for line in session.journal.lines {
+            guard case .write(let id, let text) = line.input, let index = questions.firstIndex(where: { $0.id == id })
+            else { continue }
+            // A line of an earlier behaviour can claim to have been accepted, so the replay decides.
+            let accepted = session.records.lazy.compactMap { $0.written[id] }.first ?? []
+            if line.record.refused != true, accepted.dropFirst(questions[index].versions.count).first == text {
+                questions[index].versions.append(Version(clock: line.clock, text: text))
+            }
+        }
+    }
+}

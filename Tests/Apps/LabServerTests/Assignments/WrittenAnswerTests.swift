@@ -1,0 +1,131 @@
+import Classroom
+import Foundation
+import LabEngine
+import LabFormat
+import LabHosting
+import Storage
+import TestSupport
+import Testing
+
+@testable import LabServer
+
+@Suite("Written answers in a class")
+struct WrittenAnswerTests {
+    private static let question = "\n```quiz points=4\nask: Why?\nmodel: secret-model\n```"
+    private static let lastStep = "\n## Leave {.reading}\nClose the door.\n"
+
+    private let lab: AssignedLab
+    private var site: ManagedSite { lab.managed }
+    private var path: String { site.path("questions/\(AssignedLab.id)/1.1") }
+
+    init() throws {
+        lab = try AssignedLab(adding: Self.question + Self.lastStep)
+        try lab.assign(.homework)
+    }
+
+    @discardableResult
+    private func write(_ text: String) async throws -> Site.Answer {
+        try await lab.send(["do": "write", "question": "1.1", "text": text])
+    }
+
+    private func grade(_ page: Site.Answer, _ points: String, comment: String = "") async throws -> Int {
+        try await site.post(
+            path,
+            ["answer": page.hidden("answer"), "shown": page.hidden("shown"), "points": points, "comment": comment]
+        ).status
+    }
+
+    @Test func aSkippedQuestionCanBeAnsweredInALaterStep() async throws {
+        try await lab.type(":answer secret-answer", "db.items.insertOne({})", ":check", ":next")
+        #expect(try await lab.get("/finish").body.contains("written answer missing"))
+        let page = try await lab.send(["do": "write", "question": "1.1", "text": "One.\r\nTwo.", "step": "1"])
+        #expect(page.text(after: "id=\"written-1-1-text\"", ">") == "One.\nTwo.")
+        #expect(try await lab.get("/finish").body.contains("not graded yet"))
+        #expect(try lab.grade() == "8 of 12")
+    }
+
+    @Test func gradingIsAnonymousAndShowsInTheBreakdownAndHistory() async throws {
+        try await lab.insert()
+        try await write("It is so.")
+        #expect(try await site.get(site.path("gradebook")).body.contains("1 written answer is not graded yet"))
+        let page = try await site.get(path)
+        #expect(page.body.contains("secret-model") && page.body.contains("It is so."))
+        #expect(!page.body.contains("Learner 07") && !page.body.contains("people/"))
+        for _ in 1...2 { #expect(try await grade(page, "2,5", comment: "Say why.") == 303) }
+        let own = try await lab.get("/assignment").body
+        #expect(own.contains("+ 2.5 of 4") && own.contains("Say why."))
+        let history = try site.classes.history(of: AssignedLab.id, for: lab.learner.person.id, in: site.classID)
+        #expect(
+            history.map { [$0.change.old, $0.change.new, $0.reason, $0.author ?? ""] }
+                == [["6 of 12", "8.5 of 12", "Written answer 1.1 graded: 2.5 of 4", "Teacher"]])
+    }
+
+    @Test func aGradeBelongsToTheTextThatWasRead() async throws {
+        try await write("First.")
+        let first = try await site.get(path)
+        try await write("Second.")
+        #expect(try await grade(first, "4") == 409)
+        let second = try await site.get(path)
+        #expect(try await grade(second, "3") == 303)
+        #expect(try await grade(second, "1") == 409)
+        try await write("Third.")
+        #expect(try lab.grade() == "0 of 12")
+        try await write("Second.")
+        #expect(try lab.grade() == "3 of 12")
+    }
+
+    @Test func limitsCountBytesAndARefusedAnswerStaysInItsField() async throws {
+        let longest = String(repeating: "é", count: WrittenQuestion.maxAnswerBytes / 2)
+        try await write(longest)
+        try await write(longest + "!")
+        let reloaded = try await lab.get()
+        #expect(reloaded.text(after: "id=\"written-1-1-text\"", ">") == longest + "!")
+        #expect(reloaded.body.contains("4001 bytes, and the limit is 4000"))
+        let page = try await site.get(path)
+        #expect(page.text(after: "id=\"written-text\"", ">") == longest)
+        for points in ["", "-1", "4.01", "nan", "1e999"] { #expect(try await grade(page, points) == 400) }
+        #expect(try await grade(page, "1", comment: String(longest.prefix(1_001))) == 413)
+        #expect(try await site.get(path + "9").status == 404)
+        #expect(try lab.grade() == "0 of 12")
+    }
+
+    @Test func theEngineRefusesWhatItCannotStore() throws {
+        let edition = try site.site.labs.edition(of: AssignedLab.id)
+        var session = try Session(edition.lab, identity: SessionIdentity(lab: AssignedLab.id, learner: "Ada"))
+        let id = QuestionID(step: 1, number: 1)
+        _ = session.handle(.write(QuestionID(step: .min, number: .max), "So."))
+        for text in [" ", "a\0", "a" + String(repeating: "\u{301}", count: 1_500)] {
+            _ = session.handle(.write(id, text))
+        }
+        #expect(session.journal.lines.map(\.record.refused) == [true, true, true, true])
+        for number in 1...WrittenQuestion.maxVersions + 1 { _ = session.handle(.write(id, "\(number)")) }
+        #expect(session.writtenAnswer(to: id) == "\(WrittenQuestion.maxVersions)")
+
+        let corrected = try #require(parseLab(text: AssignedLab.text + Self.lastStep, path: edition.lab.path).lab)
+        let obstacle = #expect(throws: RegradedJournal.Obstacle.self) {
+            try RegradedJournal(session.journal.header, session.journal.lines, in: corrected, logic: "")
+        }
+        #expect(obstacle?.reason.contains("written answers") == true)
+    }
+
+    @Test func answersAndCommentsStayText() async throws {
+        let text = "=1+1</textarea>" + ManagedSite.hostileName
+        try await write(text)
+        #expect(try await grade(site.get(path), "1", comment: text) == 303)
+        let review = site.path("people/\(lab.learner.id)/labs/\(AssignedLab.id)")
+        for page in try await [
+            lab.get(), lab.get("/finish"), site.get(path), site.get(lab.gradePath), site.get(review),
+        ] {
+            #expect(page.body.contains("&lt;img src=x") && !page.body.contains("<img src=x"))
+        }
+        let table = try await site.get(site.path("answers/\(AssignedLab.id)")).body
+        #expect(table.ranges(of: ",\"'=1+1").count == 2, "\(table)")
+    }
+
+    @Test func theModelAnswerAppearsOnceTheAssignmentHasClosed() async throws {
+        try lab.assign(.homework) { $0.due = WallTime.now() - 60 }
+        #expect(try await !lab.get().body.contains("secret-model"))
+        #expect(try await write("So.").body.contains("secret-model"))
+        #expect(try await lab.get("/assignment").body.contains("too late to count"))
+    }
+}

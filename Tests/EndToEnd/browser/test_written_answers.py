@@ -1,0 +1,91 @@
+"""Written answers: in the browser, at a terminal, on paper, and on the grading page."""
+
+import pytest
+from playwright.sync_api import expect
+
+from support.accessibility import assert_accessible
+
+from .samples import LAB, SHARED, serve, write_lab
+
+PATH = "/labs/shop/first"
+MODEL = "An unsharded collection stays on the primary shard of its database."
+QUESTION = f"""
+```quiz points=3
+ask: Why is the second shard still empty?
+model: {MODEL}
+```
+"""
+
+
+@pytest.fixture(autouse=True)
+def lab(program):
+    write_lab(program.folder, LAB + QUESTION)
+
+
+def reach_question(person):
+    person.open(PATH)
+    person.type("db.items.insertOne({})")
+    return person.field("Your written answer")
+
+
+def test_draft(browser, program):
+    """A draft survives inputs and a reload. Outside a class, the model answer follows the learner's own."""
+    with serve(program) as site:
+        person = browser.person(site.address, "Learner 07")
+        field = reach_question(person)
+        field.fill("é" * 2001)
+        expect(person.page.locator(".draft-state")).to_have_text("Too long: 4002 of 4000 bytes")
+        text = "Nothing is sharded.\nSo <b>nothing</b> moves."
+        field.fill(text)
+        person.type("1 + 1")
+        person.page.reload()
+        expect(field).to_have_value(text)
+        assert MODEL not in person.page.content()
+        person.press("Save answer")
+        expect(person.page.get_by_text(MODEL)).to_be_visible()
+        expect(person.page.locator(".draft-state")).to_have_text("Saved")
+        assert "Nothing" not in person.page.evaluate("JSON.stringify(localStorage)")
+        assert not person.faults
+
+
+def test_grading_by_keyboard(browser, program):
+    with serve(program, *SHARED) as site:
+        for name in ("Learner 07", "Learner 08"):
+            learner = browser.person(site.address, name)
+            reach_question(learner).fill("The collection is not sharded.")
+            # Check also saves the answer.
+            learner.press("Check")
+            expect(learner.page.locator("#main-button")).to_have_text("Finish")
+        instructor = browser.person(site.address)
+        instructor.open(site.instructor_link)
+        page = instructor.page
+        for link in ("Questions", "Grade 2 answers"):
+            with page.expect_navigation():
+                page.get_by_role("link", name=link).click()
+        assert_accessible(instructor, "The grading page")
+        for keys, shown in (("j", "Answer 2 of 2"), ("2\n", "Answer 1 of 2"), ("2\n", "2 of 2 graded")):
+            expect(page.locator("[name=points]")).to_be_focused()
+            with page.expect_navigation():
+                page.keyboard.type(keys)
+            assert shown in instructor.text
+        learner.open(PATH + "/finish")
+        expect(learner.page.locator("#grade")).to_have_text("6 of 7")
+        assert not learner.faults + instructor.faults
+
+
+def test_terminal(program):
+    def play(*lines):
+        (program.folder / "script").write_text("\n".join(lines) + "\n")
+        return program.output("run", "shop/first", "--plain", "--script", "script", "--data-dir", "data")
+
+    output = play("db.items.insertOne({})", ":check")
+    assert "4 of 4 points" in output and "Written answer 1.1 is missing" in output and MODEL not in output
+    assert MODEL in play(":write 1.1 It isn't sharded (yet.")
+    assert "Your answer: It isn't sharded (yet." in play(":text")
+
+
+def test_handout(program):
+    for name, options in (("plain", ()), ("key", ("--answers",))):
+        program.output("export", "shop/first", "-o", name, *options)
+        text = (program.folder / name / "print.html").read_text()
+        assert "still empty?" in text and (MODEL in text) == bool(options)
