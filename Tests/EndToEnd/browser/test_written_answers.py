@@ -1,9 +1,8 @@
 """Written answers: in the browser, at a terminal, on paper, and on the grading page."""
 
 import pytest
-from playwright.sync_api import expect
-
 from support.accessibility import assert_accessible
+from support.waiting import eventually
 
 from .samples import LAB, SHARED, serve, write_lab
 
@@ -28,22 +27,26 @@ def reach_question(person):
     return person.field("Your written answer")
 
 
+def wait_for_text(person, selector, text):
+    eventually(lambda: person.page.locator(selector).inner_text() == text, f"{selector} to say {text!r}")
+
+
 def test_draft(browser, program):
     """A draft survives inputs and a reload. Outside a class, the model answer follows the learner's own."""
     with serve(program) as site:
-        person = browser.person(site.address, "Learner 07")
+        person = browser.person(site.address, "Learner 07", cards=True)
         field = reach_question(person)
         field.fill("é" * 2001)
-        expect(person.page.locator(".draft-state")).to_have_text("Too long: 4002 of 4000 bytes")
+        wait_for_text(person, ".draft-state", "Too long: 4002 of 4000 bytes")
         text = "Nothing is sharded.\nSo <b>nothing</b> moves."
         field.fill(text)
         person.type("1 + 1")
         person.page.reload()
-        expect(field).to_have_value(text)
+        eventually(lambda: field.input_value() == text, "the draft")
         assert MODEL not in person.page.content()
         person.press("Save answer")
-        expect(person.page.get_by_text(MODEL)).to_be_visible()
-        expect(person.page.locator(".draft-state")).to_have_text("Saved")
+        person.page.get_by_text(MODEL).wait_for()
+        wait_for_text(person, ".draft-state", "Saved")
         assert "Nothing" not in person.page.evaluate("JSON.stringify(localStorage)")
         assert not person.faults
 
@@ -55,7 +58,7 @@ def test_grading_by_keyboard(browser, program):
             reach_question(learner).fill("The collection is not sharded.")
             # Check also saves the answer.
             learner.press("Check")
-            expect(learner.page.locator("#main-button")).to_have_text("Finish")
+            wait_for_text(learner, "#main-button", "Finish")
         instructor = browser.person(site.address)
         instructor.open(site.instructor_link)
         page = instructor.page
@@ -63,13 +66,16 @@ def test_grading_by_keyboard(browser, program):
             with page.expect_navigation():
                 page.get_by_role("link", name=link).click()
         assert_accessible(instructor, "The grading page")
-        for keys, shown in (("j", "Answer 2 of 2"), ("2\n", "Answer 1 of 2"), ("2\n", "2 of 2 graded")):
-            expect(page.locator("[name=points]")).to_be_focused()
+        grade = ("2", "Tab", "O", "k", "Enter")
+        for keys, shown in ((("j",), "Answer 2 of 2"), (grade, "Answer 1 of 2"), (grade, "2 of 2 graded")):
+            page.wait_for_selector("[name=points]:focus")
             with page.expect_navigation():
-                page.keyboard.type(keys)
+                for key in keys:
+                    page.keyboard.press(key)
             assert shown in instructor.text
         learner.open(PATH + "/finish")
-        expect(learner.page.locator("#grade")).to_have_text("6 of 7")
+        wait_for_text(learner, "#grade", "6 of 7")
+        wait_for_text(learner, ".breakdown > :last-child .dim", "Ok")
         assert not learner.faults + instructor.faults
 
 
