@@ -16,10 +16,11 @@ extension ClassGrades {
         return GradebookTable(rows: table)
     }
 
-    /// One text for each row; empty for a learner without a match.
-    func identifiers(on roster: Roster) -> [String] {
-        RosterMatching(roster, members: rows.map(\.member)).matches.map {
-            $0.entry?.identifiers.joined(separator: " ") ?? ""
+    /// One text for each row. A learner without a match has the identifier from their platform, if any.
+    func identifiers(on roster: Roster?) -> [String] {
+        let matches = roster.map { RosterMatching($0, members: rows.map(\.member)).matches }
+        return rows.indices.map {
+            matches?[$0].entry?.identifiers.joined(separator: " ") ?? rows[$0].member.identifier ?? ""
         }
     }
 }

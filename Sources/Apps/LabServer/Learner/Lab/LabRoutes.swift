@@ -111,7 +111,7 @@ struct LabRoutes: Sendable {
                 page.partialReply = knownParts.map(PartialReply.init)
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
-                page.shownStep = outcome.exerciseAnswers?.number("step")
+                page.shownStep = outcome.shownStep
                 if action.isStop { (page.draft, page.problem) = (draft, outcome.reply?.output.lines.first) }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }
