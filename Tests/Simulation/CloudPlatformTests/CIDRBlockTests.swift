@@ -9,7 +9,7 @@ import Testing
         #expect(CIDRBlock(text) != nil)
     }
 
-    /// Missing and overlong parts, numbers out of range, leading zeros, bits behind the prefix, blanks, other notations.
+    /// Missing and overlong parts, numbers out of range, leading zeros, host bits, spaces and other notations.
     @Test(arguments: [
         "", "203.0.113", "203.0.113.0.1", "203.0.113.256", "203.0.113.010", "203.0.113.10/24", "203.0.113.0/33",
         "203.0.113.0/", "203.0.113.0/-1", " 203.0.113.0", "::1", "203.0.113.0/024", "a.b.c.d", "203..113.0", "1/1/1",

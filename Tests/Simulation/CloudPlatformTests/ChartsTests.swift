@@ -5,7 +5,7 @@ import ShardCluster
 import Testing
 
 @Suite struct ChartsTests {
-    /// One document with nested arrays, as proof 07's result has them, and an older one.
+    /// One document with nested arrays, like the scale-out script's result, and an older one.
     private func world() -> World {
         var world = World()
         let entries: BSONValue = [
@@ -77,7 +77,7 @@ import Testing
         #expect(world.error("charts.get", "Batches")?.message.contains("no chart \"Batches\"") == true)
     }
 
-    /// Each mistake is told by what is missing.
+    /// Each error names what is missing.
     @Test func saysWhatIsWrong() throws {
         var world = world()
         func change(_ key: String, _ value: BSONValue) -> BSONValue {

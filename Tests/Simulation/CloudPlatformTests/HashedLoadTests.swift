@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// A load on a collection whose shard key has no closed form writes real documents, each where its hash says.
+/// If the shard key has no closed form, a load writes real documents and routes each by its hash.
 @Suite struct HashedLoadTests {
     private func loaded(_ key: BSONDocument, batch: Int32 = 10_000, documentBytes: Int32 = 31) throws -> World {
         var world = World()
@@ -43,7 +43,7 @@ import Testing
         #expect(failure["message"]?.string?.contains("stores them one by one") == true)
     }
 
-    /// A unique index on the key looks at each document, and the second document of one key ends the batch.
+    /// A unique index on the key checks each document, and the first duplicate ends the batch.
     @Test func aUniqueIndexIsObeyed() throws {
         var world = World()
         world.run(["createIndexes": "b", "indexes": [["key": ["key": 1], "name": "key_1", "unique": true]]], "a")

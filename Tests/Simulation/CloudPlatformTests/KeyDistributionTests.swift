@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    /// With exponent 1 the first of n keys has 1/H(n) of all; H(100000) = 12.0901.
+    /// With exponent 1 the first of n keys has a share of 1/H(n); H(100000) = 12.0901.
     @Test func zipfFavoursTheFirst() {
         let batches = KeyDistribution.zipf(keys, exponent: 1).batches(count: 1_000_000, firstNumber: 0, padBytes: 0)
         let first = keys(of: batches).count { $0 == 0 }

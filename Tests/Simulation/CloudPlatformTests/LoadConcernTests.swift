@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// When a load's batches count as done, and what of them a failover takes.
+/// When a load's batches are acknowledged, and which of them a failover loses.
 @Suite struct LoadConcernTests {
     private let set = SetRef.shard(ShardID(0))
 
@@ -18,7 +18,7 @@ import Testing
         return world
     }
 
-    /// The same noise, and so the same batches but for what is waited for.
+    /// The runs have the same random noise, so their latencies differ only by the write concern.
     @Test func acknowledgementCosts() throws {
         var means: [Double] = []
         for concern in [["w": 0], ["w": 1], ["w": "majority"], ["w": 2], nil] as [BSONValue?] {
@@ -46,7 +46,7 @@ import Testing
                 let config: BSONDocument = [
                     "_id": .string(world.cluster[set].name), "version": .int32(version), "members": .array(members),
                 ]
-                // Only recorded work has such a shard: now it needs an explicit default.
+                // Such a shard exists only in recorded work; the current rules require an explicit default.
                 world.cluster.rules = ClusterRules(behaviour: 11)
                 _ = world.cluster.begin(["replSetReconfig": .document(config)], database: "admin", on: shard)
                 world.wait(.minutes(1))
@@ -62,7 +62,7 @@ import Testing
         #expect(abs(means[2] - means[1] - 0.001_5) < 1e-6)
     }
 
-    /// A primary that is cut off from its set goes on until it steps down; what it wrote meanwhile is rolled back.
+    /// A partitioned primary accepts writes until it steps down; those writes are rolled back.
     private func failedOver(
         _ concern: BSONValue?, default defaultConcern: BSONDocument? = nil
     ) throws -> (reported: Int64, found: Int64, longest: Double, failed: Int64) {
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    /// Batches that wait for a majority take as long as the failover, and are all there, once.
+    /// Batches with a majority write concern wait for the failover, and are all stored exactly once.
     @Test func whatAMajorityHasStays() throws {
         for concern in [["w": "majority"], ["w": 2], nil, [:]] as [BSONValue?] {
             let end = try failedOver(concern)
@@ -103,7 +103,7 @@ import Testing
         }
     }
 
-    /// Who says nothing has what `setDefaultRWConcern` says, as with a command.
+    /// A load without a write concern uses the default from `setDefaultRWConcern`, as a command does.
     @Test func theClustersDefaultHoldsWhereNothingIsSaid() throws {
         let lost = try failedOver(nil, default: ["w": 1])
         #expect(lost.found < lost.reported - 10_000 && lost.failed == 0)
@@ -111,8 +111,8 @@ import Testing
         #expect(kept.found == kept.reported)
     }
 
-    /// One shard rolls its part of a batch back while another's third member is away: the loss is told when that one is
-    /// back, and not before.
+    /// One shard rolls back its part of a batch while another shard's third member is down. The loss is only reported
+    /// when that member is back.
     @Test func aLossIsToldWhenTheOtherShardsAreDone() throws {
         var world = World(shards: 2)
         world.run(["shardCollection": "shop.events", "key": ["key": 1]])

@@ -99,7 +99,7 @@ import Testing
         #expect(abs(throughput - 3_000_000 / 600) < 1)
     }
 
-    /// A disk that may not grow ends in the server's OutOfDiskSpace, counted and not retried for ever.
+    /// A full disk that cannot grow gives the server's OutOfDiskSpace, which is counted and not retried forever.
     @Test func countsFailuresByCode() throws {
         var world = World(shards: 0)
         try world.call("atlas.createProject", ["name": "p"])

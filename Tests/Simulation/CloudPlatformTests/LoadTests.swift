@@ -4,9 +4,9 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// What batches take, against the number of shards, tier, clients, data and moving ranges.
+/// How batch latency depends on the number of shards, the tier, clients, data size and migrations.
 @Suite struct LoadTests {
-    /// A cluster whose data lies evenly, after `warmUp` of load, and then p50 over the last ten minutes.
+    /// Runs a load on a balanced cluster for `warmUp`, and then measures p50 over the last ten minutes.
     private func settled(
         shards: Int, tier: String = "M40", options: BSONDocument = [:], rangeMB: Int32 = 4, minutes: Int64 = 40
     ) throws -> Double {
@@ -33,7 +33,7 @@ import Testing
         #expect(crowd > 3 * alone)
     }
 
-    /// Twice the processors halve the shard's part of a batch, not the client's.
+    /// Doubling the CPUs halves the shard's share of the batch latency, but not the client's.
     @Test func tiersDiffer() throws {
         let small = try settled(shards: 2, tier: "M30", options: ["clients": 4])
         let large = try settled(shards: 2, tier: "M40", options: ["clients": 4])

@@ -4,14 +4,14 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Merging has the laws that make any order of deliveries converge.
+/// Merging satisfies the algebraic laws that make every delivery order converge.
 @Suite struct MergingTests {
     private static let sites = 3
 
     private static func policies() -> [ConflictPolicy] { ConflictPolicy.allCases }
 
-    /// A store after random writes at its leaders, with some messages delivered and others not; and each state that a
-    /// leader was ever in, which is what a message can hold.
+    /// Returns a store after random writes and a partial delivery of messages, and every state that a leader has had,
+    /// since a message can carry any of them.
     private func run(_ policy: ConflictPolicy, seed: UInt64) throws -> (store: MultiLeaderStore, states: [KeyState]) {
         var generator = Generator(seed: seed)
         var store = MultiLeaderStore(
@@ -86,7 +86,7 @@ import Testing
     }
 
     /// Whatever was delivered before, exchanging all states makes the leaders equal, and counters exact.
-    @Test("leaders converge once they have exchanged all", arguments: policies())
+    @Test("leaders converge after exchanging all states", arguments: policies())
     func exchange(policy: ConflictPolicy) throws {
         for seed in UInt64(1)...100 {
             var store = try run(policy, seed: seed).store

@@ -62,7 +62,8 @@ import Testing
         #expect(fates == ["overwritten", "overwritten", "visible"])
     }
 
-    /// What a writer had seen beats what it writes where its clock is behind; a hybrid clock does not let it.
+    /// With a wall clock that is behind, a write loses to a value that its writer has already seen. A hybrid clock
+    /// prevents this.
     @Test("a clock that is behind", arguments: [("wall", 1), ("hybrid", 0)])
     func skew(clock: String, losses: Int) throws {
         var world = try world("lastWriterWins", clock: clock)
@@ -120,7 +121,7 @@ import Testing
         for region in ["us-east1", "us-west1", "europe-west1"] { #expect(try value(&world, region) == 3) }
     }
 
-    /// Two leaders that cannot talk hear of each other through the third.
+    /// Two leaders whose link is cut get each other's writes through the third.
     @Test func newsGoAroundACutLink() throws {
         var world = try world("lastWriterWins")
         try world.call("regions.partition", "us-east1", "us-west1")

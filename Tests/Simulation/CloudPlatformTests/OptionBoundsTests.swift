@@ -6,10 +6,10 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Every number and span that a method declares, at both ends of its range and next to the lower one: the call is
-/// answered or refused, and time goes on after it.
+/// Tries every numeric and duration option at both ends of its range and next to the minimum. The call must succeed or
+/// be refused, and the clock must still advance afterwards.
 @Suite struct OptionBoundsTests {
-    /// Calls that work, one for each way of reading options.
+    /// Valid calls, one for each code path that reads options.
     private static let calls: [(method: String, arguments: [BSONValue])] = [
         ("load.start", [["namespace": "shop.items", "batch": 100]]),
         ("regions.probe", [["name": "p", "from": "us-east-1", "collection": "shop.items", "writes": 1]]),
@@ -47,7 +47,7 @@ import Testing
         return world
     }
 
-    /// Values of an option that are at the edge of what is allowed.
+    /// The boundary values of an option.
     private func edges(_ kind: MethodOption.Kind) -> [BSONValue] {
         switch kind {
         case .number(let range): [range.lowerBound, range.lowerBound.nextUp, range.upperBound].map { .double($0) }

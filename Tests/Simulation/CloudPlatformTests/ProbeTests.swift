@@ -40,7 +40,7 @@ import Testing
                 == .null)
     }
 
-    /// A leader that has not heard of an acknowledged write answers stale; the one that took it does not.
+    /// A leader that has not received an acknowledged write returns stale data; the one that accepted it does not.
     @Test func readsElsewhereAreStaleForHalfARoundTrip() throws {
         var world = try world("lastWriterWins")
         try probe(&world, ["name": "w", "from": "us-east1", "writes": 5, "for": "1m", "keys": 1])
@@ -53,7 +53,7 @@ import Testing
         let worst = try #require(far["maxStalenessMs"]?.double)
         #expect(worst > 20 && worst <= 33)
         #expect(far["availability"] == 1.0)
-        // As series: a share of stale reads in each interval, and latencies of reads alone.
+        // The metrics have the share of stale reads in each interval, and only read latencies.
         let share = try #require(try world.call("metrics.mean", "probe_stale{probe=\"far\"}").double)
         #expect(abs(share - (try #require(far["staleReads"]?.double)) / 3_000) < 0.02)
         #expect(try world.call("metrics.max", "probe_stale{probe=\"near\"}") == 0.0)
@@ -64,7 +64,7 @@ import Testing
         #expect(try world.call("metrics.last", "probe_write_p99{probe=\"far\"}") == .null)
     }
 
-    /// Both sides of a cut take writes: that is availability, and last-writer-wins pays for it.
+    /// Both sides of a partition stay available for writes, so last-writer-wins loses some.
     @Test(
         "what a partition costs", arguments: [("lastWriterWins", true), ("versionVectors", false), ("counter", false)])
     func partition(policy: String, loses: Bool) throws {
@@ -75,7 +75,7 @@ import Testing
         world.wait(.minutes(1))
         let cut = try figures(&world, "w")
         #expect(cut["availability"] == 1.0)
-        // A register shows its own side's newest write, so that it is behind only by what came after that one.
+        // A register returns its own side's latest write, so only later writes on the other side make it stale.
         #expect(try #require(cut["staleReads"]?.int64) > (loses ? 20 : 100))
         #expect(try #require(cut["maxStalenessMs"]?.double) > (loses ? 50 : 30_000))
         try world.call("regions.heal")
@@ -134,7 +134,7 @@ import Testing
         #expect(try #require(figures["writes"]?.document?["p50Ms"]?.double) > 0.5)
     }
 
-    /// What is gone from the collection is missed.
+    /// The probe detects documents that are missing from the collection.
     @Test func missesWhatIsGone() throws {
         var world = World()
         try probe(&world, ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "for": "10s"])
@@ -159,8 +159,8 @@ import Testing
         #expect(figures["errors"]?.array?.count == 1)
     }
 
-    /// A primary steps down while writes wait for a majority. A client that sends them once more notices nothing, and
-    /// nothing is written twice; one that does not is told errors.
+    /// A primary steps down while writes wait for a majority. A client that retries sees no error and writes nothing
+    /// twice; one that does not retry gets errors.
     @Test func sendsOnceMoreWhatMayWorkThen() throws {
         var world = World(shards: 1)
         let set = SetRef.shard(ShardID(0))
@@ -219,7 +219,7 @@ import Testing
         return log
     }
 
-    /// A read is as stale as the first write that it should have known is old.
+    /// A read's staleness is the age of the oldest write that it missed.
     @Test(
         "staleness",
         arguments: [

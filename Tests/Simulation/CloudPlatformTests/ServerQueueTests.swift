@@ -2,7 +2,7 @@ import CloudPlatform
 import SimKernel
 import Testing
 
-/// A node's queue against Erlang C and Little's law, with customers that come and go through the event queue.
+/// Compares a node's queue with Erlang C and Little's law; arrivals and departures use the event queue.
 @Suite struct ServerQueueTests {
     private enum Event: Sendable {
         case arrival
@@ -17,7 +17,7 @@ import Testing
         var end: Micros = 0
     }
 
-    /// Exponential arrivals and services, one second of service in the mean.
+    /// Interarrival and service times are exponential, with a mean service time of one second.
     private func simulate(customers: Int, servers: Int, load: Double, seed: UInt64) -> Outcome {
         var generator = Generator(seed: seed)
         var events = EventQueue<Event>()
@@ -48,7 +48,7 @@ import Testing
         return outcome
     }
 
-    /// Mean and standard error from the means of fifty batches, which waits in one queue hardly correlate across.
+    /// The mean and standard error of 50 batch means, which are nearly independent, unlike successive waits.
     private func estimate(_ samples: [Double]) -> (mean: Double, error: Double) {
         let size = samples.count / 50
         let means = (0..<50).map { batch in

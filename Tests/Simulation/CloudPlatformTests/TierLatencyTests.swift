@@ -3,9 +3,9 @@ import CloudPlatform
 import SimKernel
 import Testing
 
-/// What a tier's memory and a disk's IOPS are worth, against the size of the data.
+/// How a tier's memory and a disk's IOPS affect latency as the data grows.
 @Suite struct TierLatencyTests {
-    /// The median seconds of a batch of nine reads to an insert, with so many documents of a kilobyte there.
+    /// The median batch latency in seconds, at nine reads per insert, on `thousands` thousand documents of 1 KB.
     private func median(_ tier: String, thousands: Int32) throws -> Double {
         var world = World(shards: 1, tier: tier)
         try world.call(
@@ -25,7 +25,7 @@ import Testing
         return try #require(try world.seconds("p50", ["last": "9m"]))
     }
 
-    /// M20 and M30 have two processors each: only memory tells them apart, and only where it is short.
+    /// M20 and M30 both have two CPUs, so they differ only when the data does not fit in memory.
     @Test func memoryMattersOnceTheDataOutgrowIt() throws {
         let small = (try median("M20", thousands: 500), try median("M30", thousands: 500))
         #expect(abs(small.0 / small.1 - 1) < 0.1)
@@ -34,7 +34,7 @@ import Testing
         #expect(large.1 < 1.3 * small.1)
     }
 
-    /// Half of the data too much costs more than a little.
+    /// The further the data exceeds the cache, the higher the latency.
     @Test func missesGrowWithTheData() throws {
         let seconds = try [1_200, 1_800, 2_400].map { try median("M20", thousands: $0) }
         #expect(seconds[0] < seconds[1] && seconds[1] < seconds[2])

@@ -13,13 +13,13 @@ import Testing
         #expect(tier.memoryGB == memoryGB)
     }
 
-    /// Proof 07: M40 and 160 GB a shard.
+    /// The scale-out lab uses M40 with 160 GB per shard.
     @Test func hasTheProofsDisk() {
         #expect(Tier.standard.name == "M40")
         #expect(Tier.standard.diskGB == 160)
     }
 
-    /// Atlas, Customize Cluster Storage: at least 3,000, three a gigabyte from a terabyte on, at most 16,000.
+    /// Atlas, Customize Cluster Storage: at least 3,000 IOPS, 3 per GB from 1 TB, and at most 16,000.
     @Test func disksHaveAtlasStandardIOPS() {
         #expect(Tier.all.allSatisfy { TierModel.atlas.iops(diskGB: $0.diskGB) == 3_000 })
         #expect([1_000, 2_000, 6_000].map { TierModel.atlas.iops(diskGB: $0) } == [3_000, 6_000, 16_000])

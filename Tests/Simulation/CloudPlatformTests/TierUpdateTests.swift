@@ -12,7 +12,7 @@ import Testing
         return set.members.indices.map { set.tier(of: $0) }
     }
 
-    /// Runs until the update is over; gives what was seen on the way.
+    /// Runs until the update ends, and returns the members' tiers after each change.
     private func update(_ world: inout World, to tier: String = "M30", minutes: Int = 30) throws -> [[String]] {
         try world.call("cluster.changeTier", .string(tier))
         var seen = [tiers(world)]
@@ -65,7 +65,7 @@ import Testing
         #expect(world.error("cluster.changeTier", "M50")?.codeName == "ConflictingOperationInProgress")
     }
 
-    /// A host with the inserter on it, and a properties file for each way to run it.
+    /// A host with the inserter, and a properties file for each configuration.
     private func inserters(_ ways: [(name: String, options: String, onError: String)]) throws -> World {
         var world = World(shards: 1, tier: "M20")
         try world.call(

@@ -15,7 +15,7 @@ import Testing
         #expect(set.pageReads(operations: 100_000, cacheBytes: gigabyte) > 0)
     }
 
-    /// One operation misses with the share that is not cached; many touch no page twice.
+    /// One operation's miss rate is the uncached share of the data; many operations read each page at most once.
     @Test func countsPagesOnce() {
         let set = WorkingSet(documents: 0, dataBytes: Int64(4 * gigabyte), reads: true)
         #expect(set.missing(cacheBytes: gigabyte) == 0.75)

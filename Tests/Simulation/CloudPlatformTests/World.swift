@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// A cluster and what is around it, as a sandbox holds them.
+/// A cluster and its platform, as in a sandbox.
 struct World {
     var cluster: Cluster
     var platform: Platform
@@ -40,7 +40,7 @@ struct World {
         }
     }
 
-    /// A collection as in proof 07, with ranges of so many MB.
+    /// Shards a collection as in the scale-out lab.
     mutating func shard(rangeMB: Int32 = 128) {
         run(["shardCollection": "shard_test.test_coll", "key": ["key": 1]])
         run(["configureCollectionBalancing": "shard_test.test_coll", "chunkSize": .int32(rangeMB)])
@@ -50,7 +50,7 @@ struct World {
         try call("load." + method, window).double
     }
 
-    /// The error that a call ends with.
+    /// The error that a call throws.
     mutating func error(_ method: String, _ arguments: BSONValue...) -> CommandError? {
         do throws(CommandError) {
             _ = try platform.call(method, arguments, cluster: &cluster)
@@ -60,7 +60,7 @@ struct World {
         }
     }
 
-    /// A call that ends with an error, its message beginning as told, and changes nothing.
+    /// Expects a call to fail with this code and message prefix, and to change nothing.
     mutating func refuses(_ method: String, _ arguments: [BSONValue], _ code: Int32, _ message: String) {
         let before = platform.contentsHash()
         let error = #expect(throws: CommandError.self) {

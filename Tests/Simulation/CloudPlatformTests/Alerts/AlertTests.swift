@@ -31,7 +31,7 @@ import Testing
         #expect(try world.call("alerts.history").array?.count == 3)
     }
 
-    /// Prometheus: pending from the first evaluation beyond the bound, firing at the first one that is `for` later.
+    /// As in Prometheus, an alert is pending from the first evaluation over the threshold, and fires `for` later.
     @Test func waitsForItsTime() throws {
         var world = try watched()
         world.wait(.minutes(1))
@@ -59,7 +59,7 @@ import Testing
         #expect(try world.call("metrics.max", "alerts_firing") == 1.0)
     }
 
-    /// A short dip raises nothing, and is no news.
+    /// A short dip does not fire the alert.
     @Test func forgetsWhatPasses() throws {
         var world = try watched(hold: "5m")
         try world.call("nodes.kill", "n3")
@@ -71,7 +71,7 @@ import Testing
         #expect(try world.call("events.list", "ALERT_FIRING").array?.isEmpty == true)
     }
 
-    /// Each label has an alert of its own; who is gone is not accused any more.
+    /// Each label value has its own alert, which resolves when its node is killed.
     @Test func eachLabelAlone() throws {
         var world = try watched()
         try world.call("alerts.add", ["name": "cpu", "metric": "node_cpu", "over": 2])
@@ -84,7 +84,7 @@ import Testing
         #expect(after.compactMap { $0.document?["state"]?.string } == ["firing", "resolved", "firing"])
     }
 
-    /// Prometheus: what comes with times of its own counts for the lookback of five minutes after its last sample.
+    /// As in Prometheus, a series with explicit timestamps stays visible for five minutes after its last sample.
     @Test func seesWhatHasTimesOfItsOwn() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", ["servers": 1, "time": "10ms"])
@@ -103,7 +103,7 @@ import Testing
         #expect(!world.platform.prometheusText().contains("stress_throughput"))
     }
 
-    /// The transitions without a world: what must hold for every sequence of samples.
+    /// Tests the state machine on its own, with properties that hold for every sequence of samples.
     @Test func firesOnlyAfterUnbrokenTime() throws {
         let rule = try AlertRule(
             Options(

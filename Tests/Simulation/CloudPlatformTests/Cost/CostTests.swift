@@ -25,7 +25,7 @@ import Testing
         #expect(bill["complete"] == true)
     }
 
-    /// A shard that joins is paid for from when it joined, and a window sees its own part only.
+    /// A shard is billed from when it joined, and a time window includes only the cost within it.
     @Test func aShardIsPaidForFromWhenItJoined() throws {
         var world = World(shards: 2, tier: "M40")
         world.wait(.hours(1))
@@ -38,7 +38,7 @@ import Testing
         #expect(abs(try number(try report(&world, ["last": "30m"]), "total") - 1.5 * 1.04) < 1e-6)
     }
 
-    /// Nodes cost from the second they join to the second they leave, down or not.
+    /// Nodes are billed from the second they join to the second they leave, even while they are down.
     @Test func nodesCostWhileTheyAreThere() throws {
         var world = World(shards: 0)
         world.wait(.minutes(10))
@@ -107,7 +107,8 @@ import Testing
         world.refuses("cost.estimate", [["tier": "M30", "cpus": 2]], 2, "cost.estimate takes one of")
     }
 
-    /// At the break-even use a month costs the same either way, and at the break-even month the purchase is earned back.
+    /// At the break-even utilisation both options cost the same per month; by the break-even month the purchase has
+    /// paid off.
     @Test func theBreakEvenIsWhereBothCostTheSame() throws {
         let options = Options(
             ["count": 20, "cpus": 32, "memoryGB": 128, "diskGB": 2_000], of: "cost.compare", BuyVersusRent.options)
@@ -124,7 +125,7 @@ import Testing
         #expect(choice.document["cheaper"] == "rented")
     }
 
-    /// Every price is positive and says where it is from, and every tier and instance type has one.
+    /// Every tier and instance type has a positive price with a source.
     @Test func thePriceListIsComplete() {
         #expect(Prices.all.allSatisfy { $0.price > 0 && !$0.source.isEmpty && !$0.unit.isEmpty })
         #expect(Tier.all.allSatisfy { Prices.member(tier: $0.name) != nil })

@@ -10,7 +10,7 @@ import Testing
         sizes.map { ScalabilityPoint(size: $0, throughput: law.throughput(at: $0)) }
     }
 
-    /// Without an error of measurement the law comes back as it was, also where size 1 was not measured.
+    /// Without measurement error the fit recovers the coefficients, even if size 1 was not measured.
     @Test(arguments: [(0.05, 0.001), (0.02, 0.0), (0.0, 0.0005), (0.3, 0.02)])
     func exactPointsGiveTheLawBack(sigma: Double, kappa: Double) throws {
         let law = UniversalScalability(lambda: 995.6, sigma: sigma, kappa: kappa)
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    /// The peak stands at sqrt((1 - s) / k), and both neighbours are lower.
+    /// The peak is at sqrt((1 - s) / k), and both neighbours are lower.
     @Test func thePeakIsWhereTheFormulaPutsIt() throws {
         let law = UniversalScalability(lambda: 100, sigma: 0.04, kappa: 0.0006)
         let peak = try #require(law.peak)
@@ -70,7 +70,7 @@ import Testing
         #expect(law.size(reaching: 5_000, bound: 1_000) == nil)
     }
 
-    /// What rises faster than in proportion has no negative contention.
+    /// Superlinear data does not give a negative contention coefficient.
     @Test func nothingIsNegative() throws {
         let measured = [1.0, 2, 4, 8].map { ScalabilityPoint(size: $0, throughput: 100 * $0 * (1 + 0.01 * $0)) }
         let fit = try #require(ScalabilityFit(measured))
@@ -98,7 +98,8 @@ import Testing
             "cost.scaling", [["sizes": .array([["name": "M10", "throughput": 5]])]], 2, "cost.scaling needs target")
     }
 
-    /// Small machines win while they scale, the large one where they do not; one machine of any size is vertical.
+    /// Small machines win if the workload scales, and a large one otherwise. A single machine counts as vertical
+    /// scaling.
     @Test func eachWayWinsSomewhere() throws {
         var world = World()
         let rows = try #require(

@@ -25,10 +25,10 @@ import Testing
         try #require(try world.call("cost.report").document?["running"]?.double)
     }
 
-    /// AWS Fargate: 0.04048 a vCPU and 0.004445 a GB, by the hour; two workers are two vCPUs with 4 GB.
+    /// AWS Fargate's hourly prices: 0.04048 per vCPU and 0.004445 per GB. Two workers are two vCPUs with 4 GB.
     private let twoWorkers = 2 * 0.04048 + 4 * 0.004445
 
-    /// A server that starts is paid for from its order, one that drains until it has left, to the second.
+    /// A server is billed by the second, from when it is requested until it has finished draining.
     @Test func serversArePaidForFromOrderToLeave() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 2, "workers": 2, "time": "10ms", "startup": "60s"])
@@ -45,7 +45,7 @@ import Testing
         #expect(abs(try running(&world) - 2 * twoWorkers) < 1e-6)
     }
 
-    /// A drained server with a request of a minute leaves between two samples: its line ends then.
+    /// A draining server with a one-minute request leaves between two samples, and its billing ends at that time.
     @Test func aDrainingServerIsPaidForUntilItHasLeft() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 1, "time": "63s", "distribution": "fixed"])
@@ -74,7 +74,8 @@ import Testing
         #expect(found.filter { abs($0.hours - incarnation / 3_600) < 1e-6 }.count == 2)
     }
 
-    /// A load balancer costs 0.0225 an hour; one over balancers is a DNS zone and a health check for each.
+    /// A load balancer costs 0.0225 per hour. One in front of other balancers costs a DNS zone, plus a health check per
+    /// target.
     @Test func balancersAreOnTheBill() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["time": "10ms"])
@@ -96,7 +97,7 @@ import Testing
         return try lines(&world, kind)
     }
 
-    /// A store of sessions is a cache: ElastiCache's price from the moment that a service keeps its sessions there.
+    /// A session store is billed at ElastiCache's price, from when a service starts to use it.
     @Test func aStoreOfSessionsCostsWhatACacheDoes() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "redis", ["time": "1ms"])
@@ -107,7 +108,8 @@ import Testing
         #expect(abs(found[1].cost - twoWorkers / 2) < 1e-6)
     }
 
-    /// Amazon RDS: 0.053 a vCPU, 0.009 a GB, and 0.115 a month for each GB of a disk of at least 20; replicas come and go.
+    /// Amazon RDS: 0.053 per vCPU, 0.009 per GB of memory, and 0.115 per GB-month of disk (at least 20 GB). The bill
+    /// follows added and removed replicas.
     @Test func databasesCostTheirMembersAndDisks() throws {
         var world = World(shards: 0)
         try world.call(
@@ -141,7 +143,7 @@ import Testing
             "cost.estimate", [["cpus": 1, "diskGB": 5, "as": "cache"]], 2, "cost.estimate: a cache has no disk")
     }
 
-    /// A leader is an m5.large, and what leaders tell each other goes from region to region.
+    /// A leader is billed as an m5.large, and messages between leaders as cross-region traffic.
     @Test func leadersOfAStoreAndTheirMessagesAreOnTheBill() throws {
         var world = World(shards: 0)
         try world.call(
@@ -169,7 +171,7 @@ import Testing
         #expect(before["byKind"]?.document?["traffic"] == nil)
     }
 
-    /// Users far from their members pay for what they ask and are told; those beside them do not.
+    /// Requests and responses are billed only if the user and the member are in different regions.
     @Test func readsFromAnotherRegionAreTrafficBetweenRegions() throws {
         var world = World(shards: 1)
         for region in ["eu-west-2", "eu-west-1"] {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Seed 003: at 80 % of processor or memory, looked at every 30 s, one to three replicas.
+/// Scales between one and three replicas at 80 % CPU or memory, evaluated every 30 s.
 @Suite struct DatabaseScalingTests {
     private func scaled(reads: Int32, _ options: BSONDocument = [:]) throws -> World {
         var world = try DatabaseTests.made(options, replicas: 1)
@@ -36,7 +36,7 @@ import Testing
         #expect(try DatabaseTests.status(&world)["replicas"] == 3)
     }
 
-    /// No host has room: nothing changes, the failure is told, and it is tried again.
+    /// If no host has capacity, nothing changes, and the failure is reported and retried.
     @Test func failsWithoutCapacity() throws {
         var world = try scaled(reads: 430)
         try world.call("databases.hosts", ["cpus": 2])

@@ -46,7 +46,7 @@ import Testing
         #expect(try failedShares(readsOn: "replicas").writes == 0)
     }
 
-    /// M/M/1 at half load: the mean time is twice the service time (FACTS: W = 1 / (mu - lambda)).
+    /// M/M/1 at half load: the mean response time, W = 1 / (mu - lambda), is twice the service time.
     @Test func latencyFollowsErlang() throws {
         var world = try Self.made(["readCost": "2ms"], replicas: 1)
         try world.call("databases.load", "orders", ["reads": 250])
@@ -58,7 +58,7 @@ import Testing
         #expect(abs(cpu - 50) < 1)
     }
 
-    /// Reads take the processor away from replay: lag grows with load, and a further replica cures it.
+    /// Reads compete with replay for the CPU, so lag grows with load, and another replica reduces it.
     @Test func lagIsAnEffectOfLoad() throws {
         var world = try Self.made(["dataGB": 1], replicas: 1)
         try world.call("databases.load", "orders", ["reads": 450, "writes": 200])
@@ -71,7 +71,7 @@ import Testing
         #expect(cured < 0.1)
     }
 
-    /// Two gigabytes over a link of a gigabit a second take 17 s; then it has to catch up and pass two checks.
+    /// Copying 2 GB at 1 Gbit/s takes 17 s. The replica must then catch up and pass two health checks.
     @Test func newReplicaNeedsItsCopy() throws {
         var world = try Self.made(["dataGB": 2], replicas: 1)
         world.wait(.seconds(1 as Int64))
@@ -102,7 +102,7 @@ import Testing
         }
     }
 
-    /// PostgreSQL goes on waiting when its standby is gone.
+    /// PostgreSQL keeps waiting when its standby is gone.
     @Test func synchronousCommitHangsWithoutStandby() throws {
         var world = try Self.made(["synchronous": "FIRST 1 (*)"], replicas: 1)
         try world.call("databases.load", "orders", ["writes": 50])

@@ -12,7 +12,8 @@ import Testing
         return try DatabaseTests.made(document, replicas: replicas)
     }
 
-    /// Sentinel: down-after, a quorum that agrees within its second of asking, and an election of less than a second.
+    /// A Sentinel failover takes the down-after time, up to a second to reach the quorum, and under a second for the
+    /// election.
     @Test func sentinelsPromoteTheMostAdvanced() throws {
         var world = try redis()
         try world.call("databases.load", "orders", ["writes": 1_000])
@@ -27,7 +28,7 @@ import Testing
         #expect(world.platform.databaseViolations.isEmpty)
     }
 
-    /// Redis 8.8 with appendonly: kill -9 loses nothing that was answered, and the replication id is a new one.
+    /// Redis 8.8 with appendonly: kill -9 loses no acknowledged write, and the replication id changes.
     @Test func aKilledRedisHasAllItsData() throws {
         var world = try redis(["dataGB": 1])
         try world.call("databases.load", "orders", ["writes": 500])
@@ -59,7 +60,7 @@ import Testing
         #expect(try DatabaseTests.status(&world)["failOvers"] == 1)
     }
 
-    /// A master that is cut off goes on acknowledging, and all of it is lost; min-replicas bounds that.
+    /// A partitioned master keeps acknowledging writes, which are all lost; min-replicas limits the loss.
     @Test func cutOffMasterLosesWhatItAcknowledges() throws {
         var lost: [Int64] = []
         for minimum in [0, 1] as [Int32] {
@@ -79,7 +80,7 @@ import Testing
         #expect((5_000...7_500).contains(lost[0]) && (900...1_300).contains(lost[1]), "\(lost)")
     }
 
-    /// A short break is mended from the backlog; a longer one takes a full synchronisation.
+    /// After a short outage a replica catches up from the backlog; a longer one needs a full synchronisation.
     @Test func partialResynchronisationNeedsTheBacklog() throws {
         for (seconds, isFull) in [(2, false), (20, true)] {
             var world = try redis(["backlogMB": 1, "dataGB": 1])
@@ -93,7 +94,7 @@ import Testing
         }
     }
 
-    /// Patroni's ttl is 30 s and its loop 10 s: nobody is promoted before the lease has run out, somebody soon after.
+    /// Patroni's ttl is 30 s and its loop 10 s: a standby is promoted soon after the lease expires, and never before.
     @Test func leaseRunsOut() throws {
         var world = try DatabaseTests.made()
         try world.call("databases.load", "orders", ["writes": 50])
@@ -109,7 +110,7 @@ import Testing
         #expect(old?["role"] == "replica" && old?["state"] == "running")
     }
 
-    /// A change by hand with a primary that runs waits for the rest of the log: nothing is lost.
+    /// A manual switchover from a running primary waits for the rest of the log, so nothing is lost.
     @Test func handOverLosesNothing() throws {
         var world = try DatabaseTests.made(["delay": "50ms", "failOver": "manual"])
         try world.call("databases.load", "orders", ["writes": 200])
@@ -121,7 +122,7 @@ import Testing
         #expect(status["failedWrites"]?.int64 ?? 0 > 0, "the balancer needs its checks")
     }
 
-    /// Random kills, cuts and loads: what must hold, holds after every second.
+    /// Applies random kills, partitions and loads, and checks the invariants after every second.
     private func swarm(seed: UInt64, plant: Bool) throws -> (violations: [String], lostSynchronous: Int64) {
         var generator = Generator(seed: seed)
         let engine = generator.below(2) == 0 ? "postgres" : "redis"

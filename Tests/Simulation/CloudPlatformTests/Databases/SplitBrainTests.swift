@@ -7,7 +7,7 @@ import Testing
 
 /// A primary that is cut off while another one is promoted.
 @Suite struct SplitBrainTests {
-    /// 100 writes a second, half of the clients on the old primary's side; promoted by hand after ten seconds.
+    /// 100 writes/s, with half of the clients on the old primary's side. A standby is promoted manually after 10 s.
     private func split(
         _ options: BSONDocument = [:], fence: Bool = false, clients: Double = 0.5
     ) throws -> World {
@@ -28,7 +28,7 @@ import Testing
         try #require(try DatabaseTests.status(&world)[key]?.int64)
     }
 
-    /// Both take writes, each of its clients; what the old one took is gone when it follows the new one (pg_rewind).
+    /// Both primaries accept writes from their own clients. The old one's are lost when it rejoins (pg_rewind).
     @Test func bothTakeWritesAndTheOldOnesAreLost() throws {
         var world = try split()
         let status = try DatabaseTests.status(&world)
@@ -50,7 +50,7 @@ import Testing
         #expect(world.platform.databaseViolations.isEmpty, "\(world.platform.databaseViolations)")
     }
 
-    /// Who switches the old primary off first has one writer, and loses what it had alone.
+    /// Fencing the old primary first leaves one writer, and loses only the writes that were not yet replicated.
     @Test func fencingAllowsNoSecondPrimary() throws {
         var world = try split(fence: true)
         let status = try DatabaseTests.status(&world)
@@ -75,7 +75,7 @@ import Testing
         #expect(world.platform.databaseViolations.isEmpty, "\(world.platform.databaseViolations)")
     }
 
-    /// PostgreSQL's operator: the old primary's lease has run out before anybody is promoted.
+    /// As with PostgreSQL's operator, the old primary's lease expires before a standby is promoted.
     @Test func aLeaseFencesByItself() throws {
         var world = try DatabaseTests.made()
         try world.call("databases.load", "orders", ["writes": 100])
@@ -86,7 +86,7 @@ import Testing
         #expect(status["failOvers"] == 1 && status["splitBrain"] == false && status["divergedWrites"] == 0)
     }
 
-    /// Redis: without min-replicas-to-write the old master goes on; with it, it stops a second after the cut.
+    /// Redis: without min-replicas-to-write the old master keeps accepting writes; with it, it stops after a second.
     @Test(arguments: [0, 1] as [Int32]) func sentinelsDoNotFence(minimum: Int32) throws {
         var world = try DatabaseTests.made([
             "engine": "redis", "downAfter": "5s", "minimumReplicas": .int32(minimum), "minimumReplicasLag": "1s",
@@ -100,7 +100,8 @@ import Testing
         #expect(status["writers"]?.array?.count == (minimum == 0 ? 2 : 1))
         try world.call("databases.heal", "orders", "orders-1")
         let lost = try number(&world, "lost")
-        // Some six seconds of all writes, then a fifth of them; or one second.
+        // Without the limit, all writes are lost for about 6 s, and then a fifth of them. With it, one second's writes
+        // are lost.
         #expect(minimum == 0 ? (14_000...18_500).contains(lost) : (900...1_300).contains(lost), "\(lost)")
         #expect(try DatabaseTests.status(&world)["members"]?.array?[0].document?["state"] == "copying")
         #expect(world.platform.databaseViolations.isEmpty, "\(world.platform.databaseViolations)")
@@ -122,7 +123,7 @@ import Testing
         #expect(try world.call("databases.read", "orders", "cart", "orders-1") == "new")
     }
 
-    /// Ended, or taken away, its history ends too.
+    /// When the old primary is killed, its diverged writes count as lost and the split brain ends.
     @Test func aRivalThatDiesIsNone() throws {
         var world = try split()
         let diverged = try number(&world, "divergedWrites")

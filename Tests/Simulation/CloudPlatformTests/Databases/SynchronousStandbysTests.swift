@@ -42,7 +42,7 @@ import Testing
         return (try DatabaseTests.status(&world)["waiting"], rows.map { $0.document?["sync_state"] })
     }
 
-    /// Quoted names match the standbys, in any case; a name that nobody has makes every commit wait, and so does off.
+    /// Quoted names match standbys case-insensitively. An unknown name makes every commit wait, and so does `off`.
     @Test func namesChooseTheStandbys() throws {
         let first = try waiting("FIRST 1 (\"ORDERS-3\", \"orders-2\")")
         #expect(first.0 != 100 && first.1 == ["potential", "sync"])

@@ -22,14 +22,15 @@ import Testing
 
     private let automatic: BSONDocument = ["target": "nodes", "policy": "AUTOMATIC", "min": 2, "max": 12]
 
-    /// One node of two vCPUs less its idle part, as M/M/2: the mean is Erlang's, and no more than the tail is late.
+    /// One node with two vCPUs, minus its idle load, is an M/M/2 queue: the mean follows Erlang C, and only the tail is
+    /// late.
     @Test func latencyIsErlangs() {
         var queue = NodeQueue()
         let outcome = queue.accept(1_710, cores: 1.9, span: 10, objective: 0.05)
         let expected = 2 / 1_900.0 + Queueing.meanWait(servers: 2, offeredLoad: 1.8, meanService: 2 / 1_900.0)
         #expect(abs(outcome.seconds / outcome.requests - expected) < 1e-9)
         #expect(outcome.withinObjective / outcome.requests > 0.999)
-        // Half as much again as it can do: the backlog grows by what is too much, up to ten seconds of work.
+        // At 150 % of capacity the backlog grows by the excess, up to ten seconds of work.
         _ = queue.accept(2_850, cores: 1.9, span: 10, objective: 0.05)
         #expect(abs(queue.backlog - 9_500) < 1)
         let late = queue.accept(2_850, cores: 1.9, span: 20, objective: 0.05)
@@ -61,7 +62,7 @@ import Testing
         #expect(report["directionChanges"] == 0)
     }
 
-    /// Up with the day and down again, within the bounds, with states and events for it.
+    /// The node count follows the daily load within its bounds, and states and events report the changes.
     @Test func aDay() throws {
         var world = try world(2, load: ["shape": "daily", "low": 500, "high": 6_000], policy: automatic)
         world.wait(.hours(24))
@@ -76,7 +77,7 @@ import Testing
         #expect(states.isSuperset(of: ["SCALING_UP", "SCALING_DOWN", "IDLE"]))
     }
 
-    /// A fixed number of nodes is too few for a spike; a scaler mends it, and costs less than the peak's number all day.
+    /// A spike overloads a fixed number of nodes. A scaler handles it, and costs less than provisioning for the peak.
     @Test func aSpike() throws {
         let load: BSONDocument = ["shape": "spike", "base": 800, "peak": 6_000, "after": "10m", "length": "1h"]
         var fixed = try world(2, load: load)

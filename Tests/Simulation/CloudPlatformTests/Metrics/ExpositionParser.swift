@@ -1,8 +1,7 @@
-/// A reader of Prometheus's text format, after the grammar of its documentation ("Text format details").
-///
-/// It takes only what the format allows: HELP and TYPE at most once a family and before its samples, all lines of a family
-/// in one group, names of letters, digits, `_` and `:`, escapes in label values, floats as Go reads them, and a line feed
-/// behind the last line.
+/// A parser for Prometheus's text format, following the grammar in its documentation ("Text format details"). It is
+/// strict: HELP and TYPE at most once per family and before its samples, all lines of a family in one group, names of
+/// letters, digits, `_` and `:`, escapes in label values, floats as Go parses them, and a line feed after the last
+/// line.
 struct ExpositionParser {
     struct Sample: Equatable {
         let name: String

@@ -4,7 +4,6 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// Charts of what the sandbox measures.
 @Suite struct MetricChartsTests {
     private func world() throws -> World {
         var world = World(shards: 0)

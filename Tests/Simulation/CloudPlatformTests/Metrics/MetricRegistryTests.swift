@@ -53,7 +53,7 @@ import Testing
         #expect(try world.call("metrics.names", "no such").array?.isEmpty == true)
     }
 
-    /// Labels without end cost bounded memory, are counted, and leave room for other metrics.
+    /// Unbounded label values use bounded memory, are counted, and leave room for other metrics.
     @Test func keepsABoundedNumberOfSeries() throws {
         var store = MetricStore()
         let keys = try #require(MetricRegistry.metric("node_keys"))
@@ -68,7 +68,7 @@ import Testing
         #expect(MetricRegistry.all.reduce(0) { $0 + store.series(named: $1.name).count } == MetricStore.limit)
     }
 
-    /// A name that is nearly right is answered with the right one.
+    /// A misspelled name gets a suggestion.
     @Test func suggestsNames() {
         var world = World(shards: 0)
         world.refuses(

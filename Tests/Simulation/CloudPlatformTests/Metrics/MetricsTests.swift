@@ -34,7 +34,7 @@ import Testing
         #expect(try world.call("metrics.series", "disk_total", ["last": "1m"]).array?.count == 7)
     }
 
-    /// Proof 07: 320 GB on two shards of 160 GB, 480 GB on three.
+    /// As in the scale-out lab: 320 GB on two shards of 160 GB, 480 GB on three.
     @Test func diskStepsUpWithAShard() throws {
         var world = try loaded()
         #expect(try world.call("metrics.last", "disk_total") == 320.0)
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    /// A closed loop of one client keeps a shard busy only while its batch is there.
+    /// A single closed-loop client keeps a shard busy only while the shard handles its batch.
     @Test func utilisationIsAShare() throws {
         var world = try loaded()
         let points = try #require(try world.call("metrics.series", "utilisation", ["last": "5m"]).array)

@@ -6,7 +6,7 @@ import Testing
 @testable import CloudPlatform
 
 @Suite struct PrometheusTests {
-    /// The example of the format's documentation, shortened: what the reader of these tests must understand.
+    /// Checks the tests' own parser with a shortened example from the format's documentation.
     @Test func readerTakesTheDocumentedExample() throws {
         let text = #"""
             # HELP http_requests_total The total number of HTTP requests.
@@ -91,7 +91,7 @@ import Testing
         #expect(abs((family.samples.first { $0.name.hasSuffix("_sum") }?.value ?? 0) - 12.341) < 1e-9)
     }
 
-    /// A counter ends in _total, a base unit stands in the name, and nothing is exposed twice.
+    /// Counters end in _total, names contain a base unit, and nothing is exposed twice.
     @Test func namesFollowTheConventions() {
         let exposed = MetricRegistry.all.map(\.exposedName)
         #expect(Set(exposed).count == exposed.count)
@@ -102,7 +102,7 @@ import Testing
         }
     }
 
-    /// What a thing measured that is gone is not exposed any more.
+    /// The series of a removed component are no longer exposed.
     @Test func forgetsWhatIsGone() throws {
         var world = World()
         for node in ["n1", "n2"] as [BSONValue] { try world.call("nodes.add", node) }

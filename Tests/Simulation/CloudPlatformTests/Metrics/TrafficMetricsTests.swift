@@ -5,7 +5,7 @@ import Testing
 
 @testable import CloudPlatform
 
-/// The series of requests, services and scalers against what the rooms themselves report.
+/// Compares the metrics of requests, services and scalers with those components' own reports.
 @Suite struct TrafficMetricsTests {
     private func number(_ world: inout World, _ selector: String) throws -> Double? {
         try world.call("metrics.last", .string(selector)).double
@@ -29,7 +29,7 @@ import Testing
         }
         let utilisation = try #require(try world.call("metrics.mean", "service_utilisation").double)
         #expect(abs(utilisation - 0.5) < 0.03)
-        // Little: requests in the service are rate times time there.
+        // Little's law: requests in the service = arrival rate * response time.
         #expect(try number(&world, "service_arrivals{service=\"shop\"}") == figures["issued"]?.double)
         let families = try ExpositionParser.parse(world.platform.prometheusText())
         let latency = try #require(families.first { $0.name == "shardlab_traffic_latency_seconds" })
@@ -39,7 +39,7 @@ import Testing
         #expect(abs(within / (figures["answered"]?.double ?? 1) - 0.918) < 0.02, "1 - e^(-50/20)")
     }
 
-    /// Samples of one interval after the other add up to what the whole window says, however time is cut.
+    /// The samples of consecutive intervals add up to the window's total, however the time is divided.
     @Test func nothingIsCountedTwice() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", ["servers": 1, "time": "30ms", "queue": 2])
@@ -112,7 +112,7 @@ import Testing
         #expect(world.platform.prometheusText().contains("shardlab_service_queue{service=\"shop\"} 0"))
     }
 
-    /// The cloud has nothing to give: what the policy asks for stays above what there is.
+    /// Without spare capacity, the desired count stays above the actual count.
     @Test func scalersTellWhatTheyWant() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 2, "time": "20ms", "startup": "10s"])
@@ -145,7 +145,7 @@ import Testing
         world.wait(.minutes(10))
         let report = try #require(try world.call("elastic.report").document)
         #expect(report["sloRequests"]?.double ?? 1 < 0.9)
-        // The sample is a look of five seconds older than the report.
+        // The sample is one 5 s interval older than the report.
         for (metric, key) in [("slo", "sloRequests"), ("slo_time", "sloTime"), ("failures", "failed")] {
             let sampled = try #require(try number(&world, "elastic_\(metric)"))
             let reported = try #require(report[key]?.double)

@@ -44,7 +44,7 @@ import Testing
         #expect(try discovered(&world, "late", "knows") == ["n1", "n2", "n3", "n4", "n5"])
         #expect(try status(&world, "late")["partitions"]?.int64 ?? 0 > 0)
         world.wait(.seconds(15))
-        // n1 is down: it will be told when it is back.
+        // n1 is down, and learns of the new node when it is back.
         #expect(try discovered(&world, "late", "knownBy") == ["n2", "n3", "n4", "n5"])
         #expect(try discovered(&world, "n1", "missing") == ["late"])
         try world.call("nodes.restart", "n1")
@@ -69,7 +69,7 @@ import Testing
         #expect(try status(&world, "late")["active"] == true)
     }
 
-    /// A newcomer is nobody's seed before it has been let in itself.
+    /// A new node cannot act as a seed until it has joined.
     @Test func newcomersCannotLetEachOtherIn() throws {
         var world = try world(2)
         try join(&world, "a", ["10.0.1.6:7000"])
@@ -100,8 +100,8 @@ import Testing
         #expect(try status(&world, "late")["joining"] == false)
     }
 
-    /// Exchanges both ways with one partner a round: at best each round triples who knows, at worst it takes as long as
-    /// telling alone, log2 n + ln n (Pittel, "On spreading a rumor", 1987), and a little.
+    /// Push-pull gossip with one partner per round. At best each round triples the informed nodes. At worst it takes
+    /// slightly more than the log2 n + ln n rounds of push-only gossip (Pittel, "On spreading a rumor", 1987).
     @Test func discoveryTakesRoundsInProportionToTheLogarithm() throws {
         var means: [Double] = []
         for count in [8, 16, 32, 62] {
@@ -128,11 +128,11 @@ import Testing
             #expect(mean >= log3 && mean <= log2 + log, "\(count) nodes: \(mean) rounds")
             means.append(mean)
         }
-        // A doubling costs a round or so.
+        // Doubling the nodes adds about one round.
         for (few, many) in zip(means, means.dropFirst()) { #expect(many - few > 0.3 && many - few < 1.7, "\(means)") }
     }
 
-    /// A node that was down when another one was removed still lists it, and infects nobody with it.
+    /// A node that was down when another was removed still lists it, but does not spread the stale entry.
     @Test func gossipBringsNobodyBack() throws {
         var world = try world(6)
         try join(&world, "late", ["n1"])
@@ -153,7 +153,7 @@ import Testing
         }
         #expect(try events(&world, "NODE_FORGOTTEN").last?["node"] == "late")
         #expect(try events(&world, "NODE_FORGOTTEN").last?["by"] == "n6")
-        // The same name is another node.
+        // A node that reuses the name counts as a new node.
         try join(&world, "late", ["n6"])
         world.wait(.seconds(20))
         #expect(try discovered(&world, "late", "knownBy").count == 6)
@@ -172,7 +172,7 @@ import Testing
         #expect(try world.call("nodes.discovered").array?.count == 6)
     }
 
-    /// Whatever happens to nodes: when all run again, all know each other and nobody else.
+    /// After any faults, once all nodes are running again, each knows exactly the current members.
     @Test func viewsEndUpEqual() throws {
         for seed in 1...60 as ClosedRange<UInt64> {
             var world = try world(4, seed: seed)

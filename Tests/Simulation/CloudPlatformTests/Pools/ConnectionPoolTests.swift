@@ -104,7 +104,7 @@ import Testing
     }
 
     @Test(
-        "wrong connection strings",
+        "invalid connection strings",
         arguments: [
             ("http://a", "must begin with \"mongodb://\""), ("mongodb://", "a host is needed"),
             ("mongodb://a/?maxPoolSize=x", "maxPoolSize must be a whole number, not \"x\""),

@@ -6,7 +6,7 @@ import Testing
 @testable import CloudPlatform
 
 @Suite struct PoolTests {
-    /// Seed 002's pools on one replica set.
+    /// One replica set for the pools to connect to.
     private func world(tier: String = "M40", regions: [String] = [], seed: UInt64 = 1) throws -> World {
         var world = World(shards: 1, tier: tier, seed: seed)
         if !regions.isEmpty {
@@ -75,7 +75,7 @@ import Testing
         #expect(abs(share - 0.2) < 3 * (0.16 / (try number(figures, "requests"))).squareRoot())
     }
 
-    /// Little's law: who does not think is under way. X (R + Z) = N.
+    /// Little's law: each user is either thinking or waiting for a response, so X (R + Z) = N.
     @Test func littlesLaw() throws {
         var world = try world()
         try world.call(
@@ -88,7 +88,7 @@ import Testing
         #expect(abs(throughput * (mean + 0.02) - 30) < 0.6)
     }
 
-    /// With cores to spare the connections are the servers: waits are those of M/M/4.
+    /// With spare cores, the connections are the queue's servers, so waiting times follow M/M/4.
     @Test func aPoolIsAQueueWithSoManyServers() throws {
         var world = try world(tier: "M60")
         try world.call("pools.create", "four", ["replicaSet": "shard-01", "maxPoolSize": 4, "minPoolSize": 4])
@@ -98,14 +98,14 @@ import Testing
         world.wait(.minutes(21))
         let run = world.platform.pools.runs[0]
         let waited = run.ended.reduce(0.0) { $0 + $1.waited.inSeconds } / Double(run.ended.count)
-        // A round trip and the command besides the work: 0.7 ms.
+        // The round trip and the command add 0.7 ms to the work.
         let service = 0.1007
         let expected = Queueing.meanWait(servers: 4, offeredLoad: 32 * service, meanService: service)
         #expect(abs(waited - expected) < 0.15 * expected, "\(waited) for \(expected)")
         #expect(run.ended.count > 37_000)
     }
 
-    /// A pool of 15 against 50 users and slow operations: who waits too long gets the driver's error.
+    /// With 15 connections for 50 users and slow operations, a request that waits too long gets the driver's error.
     @Test func exhaustion() throws {
         var world = try world()
         try world.call(
@@ -177,7 +177,7 @@ import Testing
         #expect(try #require(writes["answered"]?.int64) > 1_000)
     }
 
-    /// Who reads from a secondary what it has just written may not find it; with the primary, or a causal session, it does.
+    /// A read from a secondary can miss the client's own write; one from the primary or in a causal session cannot.
     @Test func readYourWrites() throws {
         var world = try world(regions: ["EU_WEST_2", "EU_WEST_1", "EU_CENTRAL_1"])
         world.cluster.inject(
@@ -205,7 +205,7 @@ import Testing
         }
     }
 
-    /// More connections help until the cores are busy, and then they harm.
+    /// More connections improve performance until the cores are busy, and then reduce it.
     @Test func largerIsNotBetter() throws {
         var world = try world(tier: "M10")
         try world.call("pools.create", "p", ["replicaSet": "shard-01", "maxPoolSize": 100])

@@ -41,7 +41,7 @@ import Testing
 
     private func p95(_ row: BSONDocument) -> Double { row["reads"]?.document?["p95Ms"]?.double ?? .infinity }
 
-    /// Users who begin again have the new connection string, not the clients of the first ones.
+    /// Users that are started again under the same name use the new connection string, not the old clients.
     @Test func aNameIsFreeAgainWhenItsUsersAreDone() throws {
         var world = world()
         try start(&world, "u", "readPreference=primary")
@@ -88,7 +88,7 @@ import Testing
         }
     }
 
-    /// Tags choose the members; where none fits there is no server.
+    /// Tags select the members; if none matches, server selection fails.
     @Test func tagSetsAreTriedInTheirOrder() throws {
         var world = world()
         try start(
@@ -108,8 +108,8 @@ import Testing
         }
     }
 
-    /// The primary's region is lost: reads go on elsewhere, writes after an election, and what only the primary had is
-    /// gone for good where one member's word was enough.
+    /// When the primary's region is lost, reads continue elsewhere and writes resume after an election. With w: 1,
+    /// writes that only the primary had are lost.
     @Test("a region is lost", arguments: [("majority", UInt64(1)), ("1", 1)])
     func aLostRegion(acknowledgement: String, seed: UInt64) throws {
         var world = world(seed: seed)
@@ -133,7 +133,7 @@ import Testing
         let lost = try #require(report["lostWrites"]?.int64)
         #expect((lost > 0) == (acknowledgement == "1"), "\(lost)")
         let point = try #require(report["recoveryPointMs"]?.double)
-        // What was on its way to the others: at most about the longest round trip.
+        // Only writes that were still replicating are lost: at most about the longest round trip.
         #expect(point < 1_000)
     }
 

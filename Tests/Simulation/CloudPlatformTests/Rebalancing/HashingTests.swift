@@ -39,7 +39,7 @@ import Testing
         #expect(abs(mean - expected) <= 3 * error, "\(mean) +- \(error), expected \(expected)")
     }
 
-    /// What is counted in keys is what the circle's parts say.
+    /// Key counts match the nodes' shares of the ring.
     @Test func keysFollowTheShares() {
         let ring = HashRing(nodes: names(0, 5), virtualNodes: 10)
         let shares = ring.shares(of: 5)
@@ -78,7 +78,7 @@ import Testing
         if kind != .modulo { #expect(moved.allSatisfy { after[$0] == 10 }) }
     }
 
-    /// A node in the middle leaves: the ring and rendezvous move its keys alone, jump hash has to renumber.
+    /// When a middle node leaves, the ring and rendezvous hashing move only its keys; jump hash must renumber.
     @Test func whoLeavesMattersToJumpHash() {
         var comparison = HashComparison()
         comparison.leaves = 3
@@ -102,7 +102,7 @@ import Testing
         if slack == 0.05 { #expect(loads.max() == bound) }
     }
 
-    /// With room for all it is the ring.
+    /// If no node reaches the bound, the result equals that of the plain ring.
     @Test func boundsThatNothingReachesChangeNothing() {
         let ring = HashRing(nodes: names(1, 7), virtualNodes: 3)
         #expect(BoundedLoads.place(keys, on: ring, nodes: 7, slack: 10) == keys.map { ring.node(of: $0) })

@@ -20,7 +20,7 @@ import Testing
         try #require(try world.call("events.list", .string(name)).array).compactMap(\.document)
     }
 
-    /// A node that was killed is found out 30 seconds after its last heartbeat, by a monitor that looks every second.
+    /// The monitor polls every second, and detects a killed node 30 s after its last heartbeat.
     @Test func aSilentNodeBecomesInactive() throws {
         var world = try world(3)
         world.wait(.seconds(12))
@@ -68,7 +68,7 @@ import Testing
         #expect(try status(&world, "n1")["active"] == true)
     }
 
-    /// What was arranged for an earlier life of a process does not reach a later one.
+    /// Events that were scheduled before a restart do not affect the new process.
     @Test func anEarlierAppointmentIsVoid() throws {
         var world = try world(2)
         try world.call("nodes.kill", "n1", "1m")
@@ -79,7 +79,7 @@ import Testing
         #expect(try status(&world, "n1")["process"] == "DOWN")
     }
 
-    /// Healthy means more than half of all, rounded down; one of two is none, two of three are.
+    /// Healthy means a strict majority: two of three nodes, but not one of two.
     @Test(arguments: [(1, 0, true), (2, 1, false), (3, 1, true), (4, 2, false), (5, 2, true), (5, 3, false)])
     func health(nodes: Int, killed: Int, healthy: Bool) throws {
         var world = try world(nodes)

@@ -6,7 +6,7 @@ import Testing
 @testable import CloudPlatform
 @testable import Swarms
 
-/// Who owns a key while the ring changes: what the events say, and what the map says.
+/// Compares key ownership according to the events with the partition map while the ring changes.
 @Suite struct OwnershipTests {
     private func world() throws -> (World, OwnerLedger) {
         var world = World(shards: 0)
@@ -18,7 +18,7 @@ import Testing
         return (world, ledger)
     }
 
-    /// A node joins, one is killed amidst the moves, a removal is cancelled: each key has one owner all the time.
+    /// Each key always has one owner while a node joins, one is killed during the moves, and a removal is cancelled.
     @Test func oneOwnerWhateverHappens() throws {
         var (world, ledger) = try world()
         try world.call("nodes.add", "n4")
@@ -35,7 +35,7 @@ import Testing
         #expect(world.platform.rebalancing.totalMoved > 50)
     }
 
-    /// A rebalance that begins while a node starts goes on when it is up.
+    /// A rebalance that begins while a node is starting continues when the node is up.
     @Test func aRebalanceWaitsForAStartingNodeAndEnds() throws {
         var (world, _) = try world()
         try world.call("nodes.add", "n4")
@@ -55,7 +55,7 @@ import Testing
         let name = try #require(world.platform.nodes.node(world.platform.data.owners[waiting])?.name)
         world.platform.data.give(waiting, to: newcomer)
         #expect(ledger.violations(world.platform) == ["partition \(waiting) is with \(name) and with n4"])
-        // Its own move comes too late then.
+        // The partition's scheduled move does not clear the violation.
         world.wait(.minutes(30))
         #expect(!ledger.violations(world.platform).isEmpty)
     }

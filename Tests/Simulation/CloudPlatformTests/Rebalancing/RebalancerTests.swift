@@ -25,7 +25,7 @@ import Testing
         try #require(try document(&world, "rebalancer.status")["last"]?.document)
     }
 
-    /// Every partition has one node that there is, and all that was stored is there.
+    /// Whether every partition belongs to an existing node, and no key was lost.
     private func holdsAll(_ world: World, keys: Int64 = 20_000) -> Bool {
         let platform = world.platform
         let ids = Set(platform.nodes.nodes.map(\.id))
@@ -60,7 +60,7 @@ import Testing
         #expect(holdsAll(world))
     }
 
-    /// A move takes its bytes at the bandwidth, and a node takes part in one at a time.
+    /// A move's duration is its size divided by the bandwidth, and a node takes part in one move at a time.
     @Test func movesTakeTimeAndBandwidth() throws {
         var world = try world(1)
         try world.call("rebalancer.configure", ["bandwidth": 50])
@@ -101,7 +101,7 @@ import Testing
         #expect(try world.call("events.list", "NODE_REMOVED").array?.count == 1)
     }
 
-    /// A node that fails ends the rebalance with its reason; what had not arrived is where it was.
+    /// A node failure ends the rebalance with a reason; partitions that had not finished moving keep their owner.
     @Test(arguments: ["nodes.kill", "nodes.pause"], ["n5", "n1"])
     func aNodeFailsMeanwhile(method: String, node: String) throws {
         var world = try world(4)
@@ -126,7 +126,7 @@ import Testing
         #expect(holdsAll(world))
     }
 
-    /// A pause that nobody notices only delays.
+    /// An undetected pause only delays the moves.
     @Test func aPausedNodesMovesGoOn() throws {
         var world = try world(4)
         try world.call("nodes.add", "n5")
@@ -141,7 +141,7 @@ import Testing
         #expect(holdsAll(world))
     }
 
-    /// One partition key fills one node. Hashing does not look at sizes; load-based moves others out of its way.
+    /// One partition key fills a node. Hashing ignores sizes; the load-based strategy moves other partitions away.
     @Test func onlyLoadBasedHealsSkew() throws {
         var world = try world(4)
         let fair = try document(&world, "rebalancer.status")["imbalance"]?.double ?? 1
@@ -183,7 +183,7 @@ import Testing
         #expect(holdsAll(world))
     }
 
-    /// Partitions of a silent node stay its own, and count as unavailable.
+    /// An unresponsive node keeps its partitions, which count as unavailable.
     @Test func aSilentNodesPartitionsWait() throws {
         var world = try world(3)
         let held = try document(&world, "nodes.status", "n3")["partitions"]

@@ -23,8 +23,8 @@ import Testing
         #expect(try Script.wanted(hpa(4), [["cpu": .double(cpu)]]) == [wanted])
     }
 
-    /// The walkthrough's php-apache: 305 % of a target of 50 % on one pod asks for seven; four pods or as many again may
-    /// come every 15 s, so that they are there at the second look.
+    /// The walkthrough's php-apache: one pod at 305 % with a target of 50 % needs seven pods. Every 15 s the count may
+    /// double or grow by four, so it reaches seven at the second evaluation.
     @Test func walkthrough() throws {
         let options = hpa(1, max: 10, ["requests": ["cpu": "200m"]])
         let rows: [BSONValue] = [
@@ -35,11 +35,11 @@ import Testing
         #expect(decisions[0]["figures"]?.array?.first?.document?["value"]?.double == 305)
     }
 
-    /// What was recommended within the last five minutes holds the count up: the largest counts.
+    /// The highest recommendation of the last five minutes applies.
     @Test func stabilisationWindow() throws {
         let rows = [["cpu": 50], ["cpu": 45], ["cpu": 40]] as [BSONValue] + Script.rows(20, ["cpu": 20])
         let wanted = try Script.wanted(hpa(10), rows)
-        // A tenth less is no change, so that ten is recommended until the second look is five minutes old.
+        // 10 % less is within the tolerance, so the count stays at ten until five minutes after the second evaluation.
         #expect(wanted == [Int64](repeating: 10, count: 21) + [8, 4])
     }
 
@@ -58,7 +58,7 @@ import Testing
         #expect(wanted == [72, 64, 57, 51, 45, 40, 36, 32, 28, 24, 20, 16, 12, 10])
     }
 
-    /// KEP 853: 900 % a period is 1, 10, 100, 1000; one pod in ten minutes goes down by one in that time.
+    /// KEP 853: 900 % per period gives 1, 10, 100, 1000; a scale-down policy can allow one pod per ten minutes.
     @Test func ratesOfTheEnhancementProposal() throws {
         let fast: BSONDocument = [
             "scaleUp": ["policies": [["type": "Percent", "value": 900, "period": "60s"]]]
@@ -77,14 +77,14 @@ import Testing
         #expect(wanted == [8, 8, 7, 7, 6, 6])
     }
 
-    /// The strictest of several limits where Min is chosen, and none at all where it is disabled.
+    /// Min selects the strictest policy, and Disabled prevents scaling.
     @Test(arguments: [("Max", 16), ("Min", 12), ("Disabled", 8)] as [(String, Int64)])
     func selectPolicy(choice: String, wanted: Int64) throws {
         let behavior: BSONDocument = ["scaleUp": ["selectPolicy": .string(choice)]]
         #expect(try Script.wanted(hpa(8, ["behavior": .document(behavior)]), [["cpu": 500]]) == [wanted])
     }
 
-    /// Of several metrics the one that wants most; one that nobody tells forbids going down, not going up.
+    /// The metric that needs the most pods wins. A missing metric prevents scaling down, but not scaling up.
     @Test func severalMetrics() throws {
         let metrics: BSONValue = [
             ["name": "cpu", "averageUtilization": 70], ["name": "memory", "averageUtilization": 80],
@@ -99,8 +99,8 @@ import Testing
         #expect(try Script.wanted(larger, [["size": 8, "cpu": 20, "memory": 20, "queryRate": 10]]) == [3])
     }
 
-    /// Going up a pod without figures counts as idle, and going down as fully used; so does one that is not ready on the
-    /// way up, and it is left out on the way down.
+    /// A pod without metrics counts as idle when scaling up, and as fully used when scaling down. An unready pod counts
+    /// as idle when scaling up, and is ignored when scaling down.
     @Test func missingAndUnready() throws {
         let window: BSONDocument = ["behavior": ["scaleDown": ["stabilizationWindow": "0s"]]]
         func wanted(_ pods: [BSONValue]) throws -> Int64 {
@@ -113,12 +113,12 @@ import Testing
         #expect(try wanted([hot, hot, hot, ["cpu": 90, "ready": false]]) == 6)
         #expect(try wanted([cold, cold, cold, [:]]) == 3)
         #expect(try wanted([cold, cold, cold, ["cpu": 10, "ready": false]]) == 1)
-        // Counting the missing as idle would turn up into down: nothing is done.
+        // Counting the missing pods as idle would reverse the direction, so nothing changes.
         #expect(try wanted([["cpu": 60], [:], [:], [:]]) == 4)
         #expect(try wanted([[:], [:], [:], [:]]) == 4)
     }
 
-    /// A starting pod's CPU says nothing of its load; its memory counts as soon as it is told.
+    /// A starting pod's CPU usage is ignored; its memory counts as soon as it is reported.
     @Test func readinessIsForCPUOnly() throws {
         func wanted(_ metric: String) throws -> Int64 {
             let options: BSONDocument = [
@@ -132,7 +132,7 @@ import Testing
         #expect(try wanted("cpu") == 2, "a hundred and an idle one are at the target")
     }
 
-    /// Outside of its bounds a size is mended at once.
+    /// A size outside the bounds is corrected immediately.
     @Test func bounds() throws {
         #expect(try Script.wanted(hpa(12, max: 10), [["cpu": 100]]) == [10])
         #expect(try Script.wanted(hpa(1, ["min": 3]), [["cpu": 1]]) == [3])

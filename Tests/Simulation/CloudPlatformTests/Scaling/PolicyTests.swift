@@ -10,7 +10,7 @@ import Testing
         "policy": "AUTOMATIC", "size": 4, "triggers": ["cpu": 80, "queryRate": 1_000],
     ]
 
-    /// Up if any instance is over any trigger, down only if all are under all lower ones.
+    /// Scales up if any instance is above any upper threshold, and down only if all are below all lower ones.
     @Test(
         arguments: [
             (80.0, 900.0, 4), (80.1, 0, 5), (10, 1_001, 5), (29, 299, 3), (29, 300, 4), (30, 100, 4), (50, 500, 4),
@@ -21,13 +21,13 @@ import Testing
         #expect(try Script.wanted(automatic, [["instances": .array(pods)]]) == [wanted])
     }
 
-    /// An instance that tells nothing is not idle.
+    /// An instance without metrics does not count as idle.
     @Test func unknownIsNotLow() throws {
         let low: BSONValue = ["cpu": 5, "queryRate": 5]
         #expect(try Script.wanted(automatic, [["instances": [low, low, low, [:]]]]) == [4])
     }
 
-    /// After a scale-up a minute, and five minutes after anything before a scale-down.
+    /// The cooldown is one minute after a scale-up. A scale-down waits five minutes after any action.
     @Test func cooldowns() throws {
         let rows: [BSONValue] = [
             ["at": "0s", "cpu": 90, "queryRate": 0], ["at": "59s", "cpu": 90, "queryRate": 0],
@@ -37,7 +37,7 @@ import Testing
         #expect(try Script.wanted(automatic, rows) == [5, 5, 6, 6, 5])
     }
 
-    /// What would have to be added again is not removed.
+    /// An instance is not removed if that would trigger a scale-up.
     @Test func looksAhead() throws {
         var options: BSONDocument = [
             "policy": "AUTOMATIC", "size": 2, "triggers": ["cpu": ["up": 50, "down": 30]],
@@ -49,7 +49,8 @@ import Testing
         #expect(try Script.wanted(options, [["cpu": 29]]) == [1])
     }
 
-    /// ECS: three minutes in a row above the target, fifteen below nine tenths of it, counts in proportion, rounded up.
+    /// ECS scales out after 3 consecutive minutes above the target, and in after 15 below 90 % of it. The new count is
+    /// proportional, rounded up.
     @Test func targetTracking() throws {
         let options: BSONDocument = ["policy": "TARGET_TRACKING", "size": 4, "targetValue": 50]
         #expect(try Script.wanted(options, Script.rows(3, ["cpu": 80])) == [4, 4, 7])
@@ -57,11 +58,11 @@ import Testing
         #expect(try Script.wanted(options, Script.rows(15, ["cpu": 45])) == fours)
         #expect(try Script.wanted(options, Script.rows(15, ["cpu": 35])) == fours.dropLast() + [3])
         #expect(try Script.wanted(options, Script.rows(15, ["cpu": 50])) == fours)
-        // A gap is no datapoint above.
+        // A missing data point does not count as above the target.
         #expect(try Script.wanted(options, [["cpu": 80], ["cpu": 80], [:], ["cpu": 80]]) == [4, 4, 4, 4])
     }
 
-    /// Within the cooldown what was added counts as a part of the next scale-out: only a larger one adds more.
+    /// During the cooldown, added capacity counts towards the next scale-out, so only a larger one adds more.
     @Test func targetTrackingInItsCooldown() throws {
         let options: BSONDocument = ["policy": "TARGET_TRACKING", "size": 4, "targetValue": 50, "max": 50]
         var rows = Script.rows(4, ["cpu": 80])
@@ -70,7 +71,7 @@ import Testing
         #expect(try Script.wanted(options, rows) == [4, 4, 7, 7, 8, 8, 8, 8])
     }
 
-    /// The last entry that has begun counts, also the day before; days are those of 2026, which began on a Thursday.
+    /// The most recent entry applies, even from the previous day. Dates are in 2026, which began on a Thursday.
     @Test(
         arguments: [
             (0, 2), (7, 2), (8, 6), (19, 6), (20, 2), (32, 6), (57, 2), (92, 2), (104, 6),
@@ -84,7 +85,7 @@ import Testing
         #expect(try Script.wanted(options, [["at": .string("\(hour)h")]]) == [wanted])
     }
 
-    /// What has failed starts no cooldown, and is tried again after a wait that doubles.
+    /// A failed action starts no cooldown, and is retried with exponential backoff.
     @Test func backOff() throws {
         let options: BSONDocument = ["policy": "MANUAL", "count": 3, "size": 1]
         let times = ["0s", "14s", "15s", "44s", "45s", "105s"]

@@ -24,7 +24,7 @@ import Testing
         try #require(try world.call("events.list", .string(name)).array).compactMap(\.document)
     }
 
-    /// Nodes are ordered, join after their start, take their share, and leave again without losing a key.
+    /// New nodes start, join and receive their share of the keys, and leave again without losing any.
     @Test func upAndDownByHand() throws {
         var world = try world()
         try world.call("scaler.create", "s", ["target": "nodes", "policy": "MANUAL", "count": 2])
@@ -59,7 +59,7 @@ import Testing
         #expect(world.platform.scalingViolations.isEmpty)
     }
 
-    /// A decision without its cooldown is found.
+    /// The invariants detect a decision that ignores its cooldown.
     @Test func aPlantedFaultIsFound() throws {
         var world = try world(2, requests: 9_000)
         try world.call("scaler.create", "s", ["target": "nodes", "policy": "AUTOMATIC", "max": 12])
@@ -69,7 +69,7 @@ import Testing
         #expect(world.platform.scalingViolations.contains { $0.hasSuffix("within its cooldown") })
     }
 
-    /// Without capacity an action fails, is told, and is tried again until there is some.
+    /// Without capacity an action fails, is reported, and is retried until capacity is available.
     @Test func noCapacity() throws {
         var world = try world(2, requests: 5_000)
         try world.call("scaler.capacity", ["available": 0])
@@ -85,7 +85,7 @@ import Testing
         #expect(try world.call("scaler.capacity").document?["available"] == 0)
     }
 
-    /// A start that takes too long is taken back and made anew; an HPA waits for its pods.
+    /// A start that times out is cancelled and retried; an HPA keeps waiting for its pods.
     @Test(arguments: [("AUTOMATIC", 0), ("HPA", 1)])
     func startsTooLate(policy: String, late: Int) throws {
         var world = try world(2, requests: 4_000)

@@ -8,7 +8,7 @@ import Testing
 
 /// Scalers of a service's servers, under requests that are simulated one by one.
 @Suite struct ScaleServicesTests {
-    /// A service of one worker a server, 20 ms a request, and so many requests a second through a balancer.
+    /// A service behind a balancer, with one worker per server, 20 ms per request, and `rate` requests per second.
     private func world(servers: Int32, rate: Double) throws -> World {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": .int32(servers), "time": "20ms", "startup": "10s"])
@@ -21,7 +21,7 @@ import Testing
         try #require(try world.call("scaler.status", "s").document)
     }
 
-    /// 100 requests a second of 20 ms are two workers' work: at half of their time four servers do it.
+    /// 100 req/s at 20 ms keep two workers busy, so a target of 50 % needs four servers.
     @Test func theAutoscalerFindsTheSizeAndKeepsIt() throws {
         var world = try world(servers: 2, rate: 100)
         try world.call(
@@ -73,7 +73,7 @@ import Testing
         #expect(world.platform.traffic.clients[0].failed == 0)
     }
 
-    /// Without capacity nothing starts, the scaler says so, and tries again until it is there.
+    /// Without capacity no server starts; the scaler reports this and retries until capacity is available.
     @Test func scalingThatFails() throws {
         var world = try world(servers: 2, rate: 10)
         try world.call("scaler.capacity", ["available": 0])

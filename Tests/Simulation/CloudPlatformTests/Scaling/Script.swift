@@ -4,9 +4,9 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Policies run over scripts, for tables taken from their documentation.
+/// Runs policies on scripted metrics, to reproduce the tables in their documentation.
 enum Script {
-    /// The counts that a policy wants, row by row.
+    /// The policy's desired count for each row.
     static func wanted(_ options: BSONDocument, _ rows: [BSONValue]) throws -> [Int64] {
         try decisions(options, rows).map { try #require($0["wanted"]?.int64) }
     }
@@ -19,7 +19,6 @@ enum Script {
         return try #require(reply.array).compactMap(\.document)
     }
 
-    /// The same value again and again.
     static func rows(_ count: Int, _ row: BSONDocument) -> [BSONValue] {
         Array(repeating: .document(row), count: count)
     }

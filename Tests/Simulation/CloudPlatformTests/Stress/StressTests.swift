@@ -6,9 +6,9 @@ import Testing
 @testable import CloudPlatform
 @testable import QueryLanguage
 
-/// Stress tests against queueing theory, against what was sent, and against a server that stalls.
+/// Compares stress tests with queueing theory and with the requests sent, and runs one on a stalled server.
 @Suite struct StressTests {
-    /// A service of one worker with exponential times of 10 ms, unless told otherwise.
+    /// By default, the service has one worker and exponential service times with a mean of 10 ms.
     private func world(_ service: BSONDocument = ["servers": 1, "workers": 1, "time": "10ms"]) throws -> World {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", .document(service))
@@ -33,7 +33,7 @@ import Testing
         let requests = try #require(whole["requests"]?.double)
         #expect(abs(requests - 20_000) < 3 * 141.5)
         #expect(abs(try #require(whole["throughput"]?.double) - 50) < 3 * 141.5 / 400)
-        // Successive sojourn times are correlated: at rho .5 as if there were a tenth as many.
+        // Successive sojourn times are correlated: at rho .5 the effective sample size is a tenth.
         for (key, expected) in [
             ("meanMs", 20.0), ("p50Ms", 13.863), ("p90Ms", 46.052), ("p95Ms", 59.915), ("p99Ms", 92.103),
         ] {
@@ -136,7 +136,7 @@ import Testing
         #expect(world.error("stress.stop")?.message == "Stress test stress-1 has already ended.")
     }
 
-    /// A load without end and targets that contradict themselves or the load change nothing.
+    /// An endless load, and targets that contradict each other or the load, are refused and change nothing.
     @Test func refusals() throws {
         var world = try world()
         let cases: [(BSONDocument, String)] = [

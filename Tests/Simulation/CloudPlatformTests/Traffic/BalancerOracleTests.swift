@@ -3,7 +3,7 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Times in queue and service against what is known: Erlang's C, and 10 servers at a load of 0.9.
+/// Compares response times with known results: Erlang C, and 10 servers at a load of 0.9.
 @Suite struct BalancerOracleTests {
     private static let mean: Micros = 100_000
 
@@ -18,7 +18,7 @@ import Testing
         }
         let rate = rho * Double(servers * workers) * 1e6 / Double(Self.mean)
         try world.start(TrafficScene.clients(rate: rate))
-        // Empty at first: what comes while it fills is left out.
+        // The queues start empty, so the warm-up is excluded.
         world.advance(to: .seconds(100 as Int64))
         let warm = world.now
         world.advance(to: warm + .seconds(seconds))
@@ -28,7 +28,7 @@ import Testing
         return (mean / Double(Self.mean), Double(p99) / Double(Self.mean))
     }
 
-    /// FACTS: random 10 / 46.1 and round robin 5.66 / 26.1 are exact, the others from 2 x 60 million customers.
+    /// Random (10 / 46.1) and round robin (5.66 / 26.1) are exact; the others are from 2 x 60 million customers.
     @Test(
         arguments: [
             (BalancingAlgorithm.random, 10.0, 46.1), (.roundRobin, 5.66, 26.1), (.twoChoices, 2.98, 10.4),
@@ -59,7 +59,7 @@ import Testing
         #expect(means.agrees(with: exact, slack: 0.003), "\(means.mean) +- \(means.standardError), exact \(exact)")
     }
 
-    /// Balls in bins: requests that never end, put on many servers. ln ln n / ln 2 + O(1) for the best of two.
+    /// Balls into bins, with requests that never end: with two choices the maximum load is ln ln n / ln 2 + O(1).
     @Test func twoChoicesBallsInBins() throws {
         let count: Int32 = 100_000
         var fullest: [BalancingAlgorithm: Int32] = [:]
@@ -78,7 +78,7 @@ import Testing
         #expect((7...10).contains(try #require(fullest[.random])))
     }
 
-    /// Nobody is over ceil((1 + slack) m / n), at any moment, and without the bound somebody is.
+    /// No server ever exceeds ceil((1 + slack) m / n); without the bound, at least one does.
     @Test func boundedLoads() throws {
         for slack in [0.25, nil] {
             var settings = BalancerSettings(name: "lb", services: [])

@@ -21,7 +21,7 @@ import Testing
         #expect(abs(own[0] - 5 * rounds) <= 5 && abs(own[1] - rounds) <= 1 && abs(own[2] - 2 * rounds) <= 2)
     }
 
-    /// Eight users on three servers: on layer 4 each stays where his connection is; on layer 7 their requests spread.
+    /// Eight users on three servers: layer 4 keeps each connection on one server; layer 7 spreads the requests.
     @Test(arguments: [BalancerSettings.Layer.transport, .application]) func layers(layer: BalancerSettings.Layer) throws
     {
         var world = try TrafficScene.world(servers: 3, workers: 8) { _ in
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    /// A session in a store outlives each server of the application; the store's death ends all, unless it is durable.
+    /// Sessions in a store survive the loss of any server. They are lost with the store, unless it is durable.
     @Test(arguments: [true, false]) func externalSessionsOutliveServers(isDurable: Bool) throws {
         var world = TrafficWorld(generator: Generator(seed: 4))
         var store = ServiceSettings(name: "redis", servers: 1, workers: 4, time: ServiceTime(mean: 500))
@@ -92,7 +92,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// HAProxy's figures: checks each 2 s, down after 3 failures, up after 2 answers.
+    /// HAProxy's defaults: a check every 2 s, down after 3 failures, up after 2 successes.
     @Test func checksTakeADeadServerOutAndBringItBack() throws {
         var world = try TrafficScene.world(servers: 3) {
             $0.startup = Self.second
@@ -113,7 +113,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// A server that takes connections and answers nobody: a check by request finds it, one by connection does not.
+    /// A server accepts connections but never responds: a request check detects this, a connection check does not.
     @Test(arguments: [true, false]) func aHangingServer(isRequest: Bool) throws {
         var world = try TrafficScene.world(servers: 3) { _ in
         } balancer: {
@@ -178,7 +178,7 @@ import Testing
         let plain = try world.figures(of: "plain").issued
         #expect(abs(Double(try world.arrivals(at: "api")) - Double(plain) / 2) < 150)
         #expect(try world.arrivals(at: "canary") == world.figures(of: "beta").issued)
-        // "/api" is no path of that service, "/api/users/7" is.
+        // The service has the path "/api/users/7", but not "/api".
         #expect(abs(Double(try world.figures(of: "plain")[.notFound]) - Double(plain) / 4) < 120)
     }
 

@@ -6,7 +6,7 @@ import Testing
 @Suite struct ClientTests {
     private static let second: Micros = .seconds(1 as Int64)
 
-    /// Interactive response-time law: N = X (R + Z) for N users who think Z, exact up to those on their way.
+    /// Interactive response-time law: N = X (R + Z) for N users with think time Z, apart from requests in flight.
     @Test func closedLoadKeepsItsUsers() throws {
         var world = try TrafficScene.world(servers: 2)
         try world.start(
@@ -19,7 +19,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// A ramp brings the integral of its rate: 100 s from 0 to 100/s, then 100 s at 20/s.
+    /// The number of requests is the integral of the rate: 100 s from 0 to 100/s, then 100 s at 20/s.
     @Test(arguments: [true, false]) func ratesChange(isRamp: Bool) throws {
         var world = try TrafficScene.world(servers: 20)
         let points: [RateSchedule.Point] =
@@ -39,7 +39,7 @@ import Testing
         #expect(abs(Double(second) - 2_000) < 3 * 45)
     }
 
-    /// Evenly spaced arrivals at a server of a fixed time never wait: D/D/1.
+    /// Evenly spaced arrivals with a fixed service time never wait (D/D/1).
     @Test func evenArrivalsOfFixedWorkNeverWait() throws {
         var world = try TrafficScene.world(servers: 1) { $0.time.distribution = .fixed }
         try world.start(
@@ -70,7 +70,7 @@ import Testing
         #expect(means.agrees(with: exact, slack: 0.003), "\(means.mean) +- \(means.standardError)")
     }
 
-    /// The server does not know that nobody waits any more: it works on.
+    /// The server does not know that the client has timed out, and finishes the request.
     @Test func whatTimesOutIsServedAllTheSame() throws {
         var world = try TrafficScene.world(servers: 1) { $0.time.distribution = .fixed }
         try world.start(
@@ -86,7 +86,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// Everything fails; three attempts each without a budget, a tenth more with one.
+    /// All requests fail. Without a retry budget each is sent three times; with one, retries add 10 %.
     @Test(arguments: [nil, 0.1]) func retries(budget: Double?) throws {
         var world = try TrafficScene.world(servers: 1)
         world.kill(server: 0, for: nil)
@@ -129,7 +129,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// What is paced is meant to be sent on time even when it is not: the seam against coordinated omission.
+    /// A delayed request keeps its intended start time, which is needed to correct for coordinated omission.
     @Test func pacedUsersRememberWhenTheyMeantToSend() throws {
         var world = try TrafficScene.world(servers: 1) { $0.time.distribution = .fixed }
         var users = ClientSettings.Users(count: 1, thinkTime: 0)

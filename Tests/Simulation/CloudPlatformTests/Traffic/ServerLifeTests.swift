@@ -11,7 +11,7 @@ import Testing
         return world
     }
 
-    /// It finishes what it has, gets nothing more, and leaves.
+    /// A draining server finishes its requests, receives no new ones, and leaves.
     @Test func aDrainedServerGetsNothingMore() throws {
         var world = try busy()
         let before = try #require(try world.readings(of: "web").first { $0.name == "web-2" })
@@ -26,7 +26,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    /// The planted fault: balancers that go on choosing a server that drains.
+    /// The injected bug makes balancers keep choosing a draining server.
     @Test func aBalancerThatForgetsToDrainIsFound() throws {
         var world = try busy()
         for p in world.balancers[0].pools.indices { world.balancers[0].pools[p].isFaulty = true }
@@ -79,7 +79,7 @@ import Testing
         #expect(reading.capacity == .seconds(800 as Int64))
     }
 
-    /// Servers that come, drain, die, slow down and start again in any order lose no request and count none twice.
+    /// No request is lost or counted twice when servers are added, drained, killed, slowed and restarted in any order.
     @Test(arguments: 1...60) func nothingIsLost(seed: UInt64) throws {
         var world = try TrafficScene.world(servers: 5, workers: 2, seed: seed) {
             $0.sessions = seed % 2 == 0 ? .memory : .none

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CloudPlatform
 
-/// Requests and limits of a service, held against what Kubernetes documents and against queueing theory.
+/// Compares a service's resource requests and limits with the Kubernetes documentation and queueing theory.
 @Suite struct ServiceResourceTests {
     private func throughput(limit: String?) throws -> Double {
         var world = World(shards: 0)
@@ -17,7 +17,8 @@ import Testing
         return try #require(try world.call("traffic.throughput", "users", ["last": "50s"]).double)
     }
 
-    /// "A container may not use more CPU than its limit": four workers of 100 ms are 40 a second, two cores 20, half a core 5.
+    /// "A container may not use more CPU than its limit": four workers at 100 ms handle 40 req/s, but 20 with a limit
+    /// of two cores, and 5 with half a core.
     @Test func aCPULimitThrottlesTheRate() throws {
         #expect(abs(try throughput(limit: nil) - 40) < 0.5)
         #expect(abs(try throughput(limit: "2") - 20) < 0.5)
@@ -25,7 +26,7 @@ import Testing
         #expect(abs(try throughput(limit: "8") - 40) < 0.5)
     }
 
-    /// Below the limit nothing is throttled; one worker alone gets no more than half a core of a limit of half a core.
+    /// Nothing is throttled below the limit, but a limit of less than one core slows even a single worker.
     @Test(arguments: [("2", 100.0), ("1", 100), ("500m", 200), ("0.25", 400)])
     func oneRequestAlone(limit: String, milliseconds: Double) throws {
         var world = World(shards: 0)
@@ -56,8 +57,8 @@ import Testing
         return means
     }
 
-    /// A shared processor: M/G/1-PS has the mean s / (1 - rho) whatever the distribution; with two cores and exponential
-    /// work there are as many in the system as in M/M/2.
+    /// Processor sharing: M/G/1-PS has the mean s / (1 - rho) for any distribution. With two cores and exponential
+    /// work, the number of requests in the system is that of M/M/2.
     @Test func theSharedProcessorsTimes() throws {
         #expect(try meanTime(cores: 1, rate: 6, .fixed).agrees(with: 0.25, slack: 0.002))
         #expect(try meanTime(cores: 1, rate: 7, .exponential).agrees(with: 0.1 / 0.3, slack: 0.002))
@@ -65,8 +66,8 @@ import Testing
         #expect(try meanTime(cores: 2, rate: 14, .exponential).agrees(with: two, slack: 0.002))
     }
 
-    /// An HPA's utilization is usage over requests: two cores of work at 50 % of half a core are eight pods; a service
-    /// without requests, of whole cores, four.
+    /// An HPA's utilization is usage divided by requests. At a target of 50 %, two cores of work need eight pods that
+    /// request half a core, or four with a whole core.
     @Test(arguments: [("500m", 7...9), ("1", 4...5)])
     func utilisationIsMeasuredAgainstRequests(request: String, sizes: ClosedRange<Int64>) throws {
         var world = World(shards: 0)
@@ -88,7 +89,8 @@ import Testing
         #expect(sizes.contains(size), "\(size)")
     }
 
-    /// 16 requests of 10 MiB on so many servers of 100 MiB: at 60 % of a request of 200 MiB five or six, within a tenth.
+    /// Each server uses 100 MiB, plus 10 MiB per request. With 16 requests, a target of 60 % of 200 MiB needs five or
+    /// six servers, given the 10 % tolerance.
     @Test func anAutoscalerTargetsMemory() throws {
         var world = World(shards: 0)
         try world.call(
@@ -112,7 +114,7 @@ import Testing
         #expect(servers.allSatisfy { ($0["memoryMiB"]?.double ?? 0) >= 100 })
     }
 
-    /// Six requests of 10 MiB beside 100 MiB are over 150 MiB, five are not.
+    /// With a base of 100 MiB, six requests of 10 MiB exceed 150 MiB, and five do not.
     private func world(users: Int32, limit: String = "150Mi") throws -> World {
         var world = World(shards: 0)
         try world.call(
@@ -147,7 +149,8 @@ import Testing
         #expect(reported["server"] == "web-1" && reported["memoryMiB"]?.int64 == 160)
     }
 
-    /// The kubelet starts it again at once, then after 10 s, 20 s, 40 s and so on, five minutes at most. It takes a second.
+    /// The kubelet restarts a server immediately, then after 10 s, 20 s, 40 s and so on, up to five minutes. Starting
+    /// takes a second.
     @Test func restartsBackOff() throws {
         var world = try world(users: 6)
         world.wait(.minutes(20))
@@ -170,7 +173,7 @@ import Testing
         #expect(memory.kill(at: 0, upFor: 0) == .seconds(10 as Int64))
     }
 
-    /// A limit raised in place ends the loop; it is not lowered below what is used.
+    /// Raising the limit in place ends the crash loop. It is not lowered below the current usage.
     @Test func aLimitIsRaisedInPlace() throws {
         var world = try world(users: 6)
         world.wait(.minutes(2))
@@ -188,7 +191,8 @@ import Testing
         #expect(abs(try #require(try world.call("traffic.throughput", "users", ["last": "40s"]).double) - 1) < 0.06)
     }
 
-    /// Ten sessions of 1 MiB fit beside 100 MiB into 110, eleven do not: in the server that keeps them, or in the store.
+    /// With a base of 100 MiB and a limit of 110 MiB, ten sessions of 1 MiB fit and eleven do not, whether a server or
+    /// the store holds them.
     @Test(arguments: [(10, false, 0), (11, false, 1), (10, true, 0), (11, true, 1)])
     func sessionsTakeMemory(users: Int32, isStore: Bool, kills: Int) throws {
         var world = World(shards: 0)
@@ -229,7 +233,7 @@ import Testing
         return try #require(try world.call("cost.report").document?["running"]?.double)
     }
 
-    /// The bill follows what is requested, and what is requested anew.
+    /// The bill follows the resource requests, including later changes.
     @Test func aServerCostsWhatItRequests() throws {
         var world = World(shards: 0)
         try world.call(
@@ -268,7 +272,8 @@ import Testing
             "Service web has its own requests and limits")
     }
 
-    /// Three of four requests are for /api, each endpoint with its own service time; one server of two down shows.
+    /// 75 % of requests go to /api, and each endpoint has its own service time. The status shows that one of two
+    /// servers is down.
     @Test func servicesShowTheirEndpoints() throws {
         var world = World(shards: 0)
         try world.call(

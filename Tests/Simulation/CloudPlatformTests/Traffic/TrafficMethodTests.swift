@@ -27,7 +27,7 @@ import Testing
         #expect(world.platform.traffic.brokenInvariant() == nil)
     }
 
-    /// The balancer's checks are work for the servers, but nobody's requests: neither come, nor done, nor failed.
+    /// Health checks load the servers, but are not counted in `arrivals`, `done` or `failed`.
     @Test func checksAreNotRequests() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 3, "workers": 2, "time": "20ms"])
@@ -47,7 +47,7 @@ import Testing
         #expect(world.platform.traffic.servers.allSatisfy { $0.checks > 25 })
     }
 
-    /// However the same stretch of time is cut into waits, the same happens.
+    /// The result does not depend on how the time is divided into waits.
     @Test func timeMayBeCut() throws {
         var (whole, cut) = (try world(), try world())
         for way in 0..<2 {

@@ -4,9 +4,9 @@ import Testing
 
 @testable import CloudPlatform
 
-/// A world of requests for tests: a service behind a balancer, and an open load on it.
+/// A test setup: a service behind a balancer, with an open-loop load.
 enum TrafficScene {
-    /// - Parameter meanMicros: Mean exponential service time, long against a microsecond so that rounding is nothing.
+    /// - Parameter meanMicros: The mean exponential service time, long enough that rounding is negligible.
     static func world(
         servers: Int, workers: Int = 1, meanMicros: Micros = 100_000, seed: UInt64 = 1,
         service change: (inout ServiceSettings) -> Void = { _ in },
@@ -47,7 +47,7 @@ struct Replications {
         return (squares / Double(values.count - 1) / Double(values.count)).squareRoot()
     }
 
-    /// Whether `expected` lies within three standard errors, or within `slack` of itself for what rounding adds.
+    /// Whether `expected` is within three standard errors, with a relative tolerance of `slack` for rounding.
     func agrees(with expected: Double, slack: Double = 0) -> Bool {
         abs(mean - expected) <= 3 * standardError + slack * expected
     }
