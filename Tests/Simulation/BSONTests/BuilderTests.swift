@@ -3,8 +3,8 @@ import Testing
 
 @Suite("A document built in one buffer")
 struct BuilderTests {
-    /// 0, 1 and 2 digits of an array's last place, and a third one.
-    @Test("It is byte for byte what nested values make", arguments: [0, 1, 10, 11, 101])
+    /// Covers array indexes of one, two and three digits.
+    @Test("Gives the same bytes as a document built from nested values", arguments: [0, 1, 10, 11, 101])
     func isTheSame(count: Int) throws {
         let batch = (0..<count).map { BSONDocument([("_id", .int32(Int32($0))), ("text", .string("ä\($0)"))]) }
         var builder = BSONBuilder(reservingCapacity: 16)
@@ -21,7 +21,7 @@ struct BuilderTests {
         #expect(try BSONDocument(bytes: built.bytes) == built)
     }
 
-    @Test("All sorts of fields, and documents that are written in their array", arguments: [0, 2, 12])
+    @Test("Appends fields of several types, and builds documents in place in an array", arguments: [0, 2, 12])
     func isTheSameInside(count: Int) throws {
         var builder = BSONBuilder(reservingCapacity: 8)
         builder.append("small", Int32(-7))
@@ -38,7 +38,7 @@ struct BuilderTests {
         #expect(try BSONDocument(bytes: built.bytes) == built)
     }
 
-    @Test("Nothing at all is the empty document")
+    @Test("An empty builder gives the empty document")
     func isEmpty() { #expect(BSONBuilder(reservingCapacity: 0).finished() == [:]) }
 }
 

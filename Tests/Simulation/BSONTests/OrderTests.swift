@@ -2,7 +2,7 @@ import BSON
 import Testing
 
 @Suite struct OrderTests {
-    /// The corpus stands in MongoDB's order; every pair must compare as its groups stand.
+    /// The corpus is in MongoDB's sort order, so every pair must compare like the positions of its groups.
     @Test func everyPairComparesAsItStandsInTheCorpus() {
         for (i, group) in ValueCorpus.ascending.enumerated() {
             for (j, other) in ValueCorpus.ascending.enumerated() {
@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    /// Words of eight bytes and what is left of them, with and without a difference in each.
+    /// Covers whole 8-byte words and the remaining bytes, with and without a difference in each.
     @Test func keysCompareAsTheirBytesDo() {
         var keys: [[UInt8]] = [[]]
         for length in 1...18 {
@@ -79,7 +79,7 @@ import Testing
         #expect(KeyString(.maxKey) < .highest)
     }
 
-    /// Random numbers of all types near one another, so that rounding shows where there is any.
+    /// Uses random numbers of all types that are close together, to expose any rounding.
     @Test func nearbyNumbersOfAllTypesAgreeBetweenCompareAndKeys() {
         var state: UInt64 = 42
         func random() -> UInt64 {

@@ -1,6 +1,6 @@
 import BSON
 
-/// Values of every type and at every edge that the order has, in groups of equals, the groups ascending.
+/// Values of every type, including the edge cases of the sort order, in ascending groups of equal values.
 enum ValueCorpus {
     static let ascending: [[BSONValue]] =
         [[.minKey], [.undefined], [.null]] + numbers + strings + documents + arrays + rest
