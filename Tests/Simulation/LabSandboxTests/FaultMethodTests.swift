@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// The methods of `faults`: what they begin, what they end, and what they refuse.
+/// The methods of `faults`: injecting faults, ending them, and invalid arguments.
 struct FaultMethodTests {
     private func sandbox() -> Sandbox { Sandbox(SandboxConfiguration(), seed: 1) }
 
@@ -70,7 +70,7 @@ struct FaultMethodTests {
         #expect(sandbox.cluster.members(of: "shard-01") == ["PRIMARY", "SECONDARY", "SECONDARY"])
     }
 
-    /// A fault with a span ends by itself.
+    /// A fault with a duration ends automatically.
     @Test func spansEnd() throws {
         var sandbox = sandbox()
         let fault = try document(try sandbox.call("faults.pause", ["shard-01-a", "30s"]))
@@ -85,7 +85,7 @@ struct FaultMethodTests {
         #expect(events.contains("fault ended") && events.contains("primary ready") && events.contains("stepped down"))
     }
 
-    /// heal ends what is between nodes; clear ends everything.
+    /// `heal` ends network faults; `clear` ends all faults.
     @Test func healAndClear() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.kill", ["shard-02-c"])
@@ -98,7 +98,7 @@ struct FaultMethodTests {
         #expect(!sandbox.cluster[.shard(ShardID(0))].isDisturbed && !sandbox.cluster[.shard(ShardID(1))].isDisturbed)
     }
 
-    /// A client that talks to one member hears what a driver would.
+    /// A client that is connected to one member gets the same errors as a driver.
     @Test func whatClientsSee() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.kill", ["shard-01-a"])
@@ -127,7 +127,7 @@ struct FaultMethodTests {
         #expect(sandbox.run(["insert": "c", "documents": [["_id": 2]]], database: "test")["n"]?.int64 == 1)
     }
 
-    /// What is cut off already can't be cut off once more; more than that can.
+    /// The same partition cannot be injected twice, but a larger one can.
     @Test func cutsOnce() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.partition", [["shard-01-a"], ["shard-01-b"], "1m"])
@@ -148,7 +148,7 @@ struct FaultMethodTests {
         _ = try sandbox.call("faults.isolate", ["shard-01-a"])
     }
 
-    /// Without a majority of config servers the catalog cannot change; with one again it can.
+    /// The catalog can only change while a majority of the config servers is available.
     @Test func configMajority() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.loseConfigMajority", ["2m"])

@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// What is nearly right says so, where a learner looks: in the script's log.
+/// Setup mistakes are reported in the script's log, where a learner looks for them.
 @Suite struct ProofErrorTests {
     @Test func aWrongKeyIsUnauthorized() throws {
         var run = try ProofRun {
@@ -93,7 +93,7 @@ import Testing
         #expect(try run.log().hasSuffix("Terminated\n"))
     }
 
-    /// From another region each batch measures the distance as well: ten round trips.
+    /// From another region, each batch also takes ten round trips.
     @Test func aFarHostIsSlower() throws {
         func median(_ region: String) throws -> Double {
             var run = try ProofRun(region: region)

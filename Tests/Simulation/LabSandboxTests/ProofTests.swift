@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// Proof 07 as its facts have it.
+/// Compares the scale-out script's results with those of the MongoDB exercise that it reproduces.
 @Suite struct ProofTests {
     @Test func theAutomaticRunIsTheProof() throws {
         var run = try ProofRun()
@@ -30,7 +30,7 @@ import Testing
         try expectGrowth(data, times)
     }
 
-    /// "Roughly constant, with spikes": no round's median is twice another's, and some batches stick out.
+    /// "Roughly constant, with spikes": no round's median is twice another's, and some batches are outliers.
     private func expectSteadyBatches(_ times: [BSONDocument]) throws {
         let seconds = times.compactMap { $0["duration"]?.double }
         let medians = (0..<10).compactMap { round in

@@ -56,7 +56,7 @@ import Testing
         #expect(try SandboxConfiguration(parameters: ["hosts": ["mongos_router"]]).hosts == ["mongos_router"])
     }
 
-    /// The client is in Ireland, and waits for a shard in Virginia as long as the way there and back takes.
+    /// The client is in Ireland, so a request to a shard in Virginia takes a round trip between them.
     @Test func shardsAreInTheirRegions() throws {
         let configuration = try SandboxConfiguration(parameters: [
             "region": "EU_WEST_1",

@@ -18,7 +18,7 @@ import Testing
         #expect(sandbox.cluster.now == sandbox.now)
     }
 
-    /// Nothing but commands and waiting moves time: facts and methods do not.
+    /// Only commands and waits advance the clock; reading state and calling methods do not.
     @Test func methodsTakeNone() throws {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         _ = try sandbox.call("load.running", [])

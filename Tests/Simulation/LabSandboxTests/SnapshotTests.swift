@@ -4,7 +4,7 @@ import LabSandbox
 import SimKernel
 import Testing
 
-/// An assignment is a snapshot.
+/// Copying a sandbox takes a snapshot.
 @Suite struct SnapshotTests {
     private func loaded() throws -> Sandbox {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 9)
@@ -39,7 +39,7 @@ import Testing
         #expect(original.traceHash == fork.traceHash)
     }
 
-    /// Each change is part of the state: a hash that missed one would let a check's undo lie.
+    /// Every change must affect the state hash, or an incomplete undo after a check would go unnoticed.
     @Test(
         arguments: [
             ("files.write", ["notes", "text"]), ("atlas.createProject", [["name": "p"]]),
@@ -53,7 +53,8 @@ import Testing
         #expect(fork.platform.stateHash() != original.platform.stateHash())
     }
 
-    /// Two commands of one length over what the trace looks into, so that nothing but the contents differs.
+    /// The commands have equal lengths and are too long for the trace to hash their contents, so only the state
+    /// differs.
     @Test func contentsAreState() throws {
         func written(_ letter: String) -> Sandbox {
             var sandbox = Sandbox(SandboxConfiguration(), seed: 9)

@@ -33,7 +33,7 @@ import Testing
         #expect(sandbox.now == .seconds(5))
     }
 
-    /// However time is cut into pieces, the same happens.
+    /// The result does not depend on how a wait is divided.
     @Test func piecesMakeTheWhole() throws {
         var whole = Sandbox(SandboxConfiguration(), seed: 3)
         _ = try whole.call("load.start", [["namespace": "shard_test.test_coll", "clients": 3]])

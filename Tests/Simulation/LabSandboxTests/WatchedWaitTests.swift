@@ -4,10 +4,10 @@ import QueryLanguage
 import SimKernel
 import Testing
 
-@Suite("A wait that somebody watches")
+@Suite("A wait with an observer")
 struct WatchedWaitTests {
-    /// A replay does not watch, and must reach the same state.
-    @Test("It runs into the memory limit at the same time as any other")
+    /// A replay has no observer, and must reach the same state.
+    @Test("Reaches the memory limit at the same time as a wait without an observer")
     func memoryLimit() throws {
         var watched = Sandbox(SandboxConfiguration(memoryLimitBytes: 100_000), seed: 1)
         _ = try watched.call("load.start", [["namespace": "a.b"]])

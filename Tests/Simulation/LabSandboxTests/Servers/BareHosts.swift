@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// A sandbox of bare hosts, and the words that build a cluster on it.
+/// A sandbox of bare hosts, with helpers that build a cluster on them.
 struct BareHosts {
     static let names = ["cfg-1", "cfg-2", "cfg-3", "a-1", "a-2", "a-3", "b-1", "b-2", "b-3", "router-1", "router-2"]
     static let routers = "cfg/cfg-1:27019,cfg-2:27019,cfg-3:27019"

@@ -4,8 +4,8 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// A cluster of three config servers, two routers and two shards of three, built from bare hosts, and what is refused in
-/// a wrong order.
+/// Builds a cluster from bare hosts: three config servers, two routers and two shards of three members. Also covers
+/// steps in the wrong order.
 @Suite struct BuildClusterTests {
     private var hosts = BareHosts()
 
@@ -15,7 +15,7 @@ import Testing
         #expect(hosts.sandbox.run(["ping": 1], database: "admin")["code"]?.int64 == 6)
     }
 
-    /// The manual makes the users of a shard's own before the shard joins a cluster.
+    /// MongoDB's manual creates shard-local users before the shard joins a cluster.
     @Test mutating func aSetHasUsersBeforeItIsAShard() throws {
         try hosts.makeSet("a")
         let user: BSONDocument = ["createUser": "ada", "pwd": "secret", "roles": ["root"]]

@@ -4,7 +4,7 @@ import QueryLanguage
 import ShardCluster
 import Testing
 
-/// mongod and mongos read their options from a YAML file, and refuse what they cannot read in their own words.
+/// mongod and mongos read their options from a YAML file, and reject invalid ones with MongoDB's messages.
 @Suite struct ConfigurationFileTests {
     private var hosts = BareHosts()
 

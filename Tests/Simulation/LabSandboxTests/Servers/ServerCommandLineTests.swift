@@ -5,7 +5,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-/// mongod and mongos refuse what they can't run with, in their own words.
+/// mongod and mongos reject invalid options with MongoDB's messages.
 @Suite struct ServerCommandLineTests {
     private var hosts = BareHosts()
 
