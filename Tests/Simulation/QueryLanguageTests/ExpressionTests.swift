@@ -4,7 +4,7 @@ import Testing
 @testable import QueryLanguage
 
 @Suite struct AggregationExpressionTests {
-    /// Sizes and codes as the server's.
+    /// The size limits and error codes are the server's.
     @Test func refusesResultsThatAreTooLarge() throws {
         let text = BSONValue.string(String(repeating: "b", count: 10_000))
         let replaced: BSONValue = ["$replaceAll": ["input": text, "find": "b", "replacement": text]]

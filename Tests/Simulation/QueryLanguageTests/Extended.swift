@@ -10,7 +10,7 @@ func json(_ text: String) throws -> BSONDocument {
 
 func value(_ text: String) throws -> BSONValue { try #require(try json("{\"v\": \(text)}")["v"]) }
 
-/// The server's code that a body fails with; nil if it doesn't.
+/// The error code that `body` throws, or nil if it succeeds.
 func code(_ body: () throws -> Void) -> Int32? {
     do {
         try body()

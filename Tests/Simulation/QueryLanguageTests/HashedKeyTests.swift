@@ -22,7 +22,7 @@ struct HashedKeyTests {
         #expect(HashedKey.hash(try value(text)) == hash)
     }
 
-    /// All numbers of one value go to one chunk, whatever their type; fractions are cut off.
+    /// Equal numbers go to the same chunk, whatever their type; fractions are truncated.
     @Test func numbersAreSquashed() {
         #expect(HashedKey.hash(.int32(42)) == HashedKey.hash(.double(42)))
         #expect(HashedKey.hash(.double(42.9)) == HashedKey.hash(.int64(42)))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import QueryLanguage
 
-/// A document, an update and what the server makes of it.
+/// A document, an update and the server's result.
 struct UpdateCase: Sendable, CustomTestStringConvertible {
     let before: String
     let update: String
