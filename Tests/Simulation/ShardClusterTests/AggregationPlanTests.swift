@@ -109,7 +109,7 @@ import Testing
         ]
         for (stages, expected) in cases {
             #expect(plan(stages) == expected, "\(stages)")
-            // Without an order each may be the first.
+            // Without a sort, any document may be the first.
             if stages == [first] || stages == [last] { continue }
             let ways = [nil, ["$natural": 1] as BSONValue].map { hint in
                 results(stages, hint: hint).sorted { BSONValue.compare(.document($0), .document($1)) < 0 }

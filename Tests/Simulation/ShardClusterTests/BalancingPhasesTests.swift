@@ -40,7 +40,7 @@ struct BalancingPhasesTests {
         #expect(harness.faults == [])
     }
 
-    /// More bytes take longer: 40 MB at 40 MB/s a second, many small documents at 100,000 a second.
+    /// Cloning runs at 40 MB/s, or at 100,000 documents per second if they are small.
     @Test func cloningTime() {
         #expect(MigrationTimes.clone(documents: 10, bytes: 40 * 1024 * 1024) == .milliseconds(1150))
         #expect(MigrationTimes.clone(documents: 200_000, bytes: 6_200_000) == .milliseconds(2150))

@@ -5,7 +5,7 @@ import Testing
 @testable import ShardCluster
 
 struct BalancingTests {
-    /// 383 MB against nothing is balanced with ranges of 128 MB, 385 MB is not.
+    /// With a range size of 128 MB, a difference of 383 MB is balanced, and one of 385 MB is not.
     @Test(arguments: [(383, true), (385, false)])
     func threshold(_ megabytes: Int64, _ balanced: Bool) throws {
         var harness = AdminHarness()

@@ -60,7 +60,7 @@ struct CatalogTests {
         harness.wait(seconds: 1)
     }
 
-    /// Only noBalance of config.collections is a user's to write.
+    /// The only field of config.collections that a user may write is noBalance.
     @Test func noBalance() throws {
         var harness = AdminHarness()
         try harness.setRangeSize(megabytes: 1)

@@ -83,7 +83,7 @@ import Testing
         #expect(refusal(["dataSize": "t.s", "min": ["_id": 7]], in: "t") == "2 Max must be set if min is set.")
     }
 
-    /// A command of the server is not taken for a misspelt one.
+    /// An unsupported MongoDB command is not reported as a typo.
     @Test mutating func namesWhatTheSandboxLacks() {
         for name in ["mapReduce", "connPoolStats", "setFeatureCompatibilityVersion"] {
             #expect(refusal([name: 1]) == "115 \(name) is not available in this cluster")

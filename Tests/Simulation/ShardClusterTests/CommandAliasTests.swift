@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// What the server decides by a command's name holds for each spelling of it.
+/// Rules that depend on a command's name also apply to its aliases.
 @Suite struct CommandAliasTests {
     private static let spellings = CommandTable.all.flatMap { definition in
         definition.aliases.map { [definition.name, $0] }
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    /// Otherwise the transaction would commit into a collection that is not what it was.
+    /// Otherwise the transaction would commit into a collection that has changed.
     @Test(arguments: ["shardCollection", "shardcollection", "movePrimary", "moveprimary"])
     func waitsForAnOpenTransaction(_ name: String) {
         var bank = TransactionHarness()
@@ -65,7 +65,7 @@ import Testing
         #expect(guarded.run(BSONDocument([(name, "shard-02")]))["ok"]?.double == 1)
     }
 
-    /// `hello` and `isMaster` answer the same question in words of their own.
+    /// `hello` and `isMaster` return the same information under different field names.
     @Test func isMasterKeepsItsOwnWord() {
         var harness = AdminHarness()
         #expect(harness.run(["hello": 1])["isWritablePrimary"] == true)

@@ -25,11 +25,11 @@ import Testing
         #expect(actions == ["internal"] || actions.allSatisfy(allowed.contains), "root lacks \(actions)")
     }
 
-    /// A list of names forgets an alias, or the next command; a trait doesn't.
+    /// Unlike a trait, a list of names can miss an alias or a new command.
     @Test func noListOfCommandsStandsElsewhere() throws {
         let sources = Checkout.root.appending(path: "Sources")
         let paths = try FileManager.default.subpathsOfDirectory(atPath: sources.path)
-        // Many actions are called as the commands that they allow.
+        // Many privilege actions have the same name as the command that they allow.
         for path in paths where path.hasSuffix(".swift") && !path.hasSuffix("BuiltInRoles.swift") {
             let text = try String(contentsOf: sources.appending(path: path), encoding: .utf8)
             for line in text.split(separator: "\n") where !line.contains("///") && !line.contains("requires:") {
@@ -38,7 +38,7 @@ import Testing
         }
     }
 
-    /// Whether two literals beside each other are the names of two commands.
+    /// Whether two adjacent literals are both command names.
     private static func listsCommands(_ line: Substring) -> Bool {
         let literals = line.split(separator: "\"", omittingEmptySubsequences: false)
         return literals.indices.dropFirst(3).contains { index in

@@ -50,7 +50,7 @@ import Testing
         #expect(spans.outside(time(9)) == time(9))
         #expect(spans.outside(time(10)) == time(9))
         #expect(spans.outside(time(19)) == time(9))
-        // Before the second one is within the first.
+        // The time just before the second span lies within the first.
         #expect(spans.outside(time(25)) == time(9))
         #expect(spans.outside(time(30)) == time(30))
     }

@@ -26,7 +26,7 @@ struct ConcernDefaultsTests {
         #expect(reply["defaultWriteConcern"] == ["w": 2, "wtimeout": 500])
         #expect(reply["defaultWriteConcernSource"] == "global" && reply["defaultReadConcernSource"] == "implicit")
         #expect(reply["updateOpTime"] != nil && reply["updateWallClockTime"] != nil)
-        // The other half stays.
+        // The default write concern is unchanged.
         harness.run(["setDefaultRWConcern": 1, "defaultReadConcern": ["level": "majority"]])
         let both = harness.run(["getDefaultRWConcern": 1])
         #expect(both["defaultWriteConcern"] == ["w": 2, "wtimeout": 500])

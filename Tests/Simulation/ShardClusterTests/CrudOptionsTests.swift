@@ -13,7 +13,7 @@ import Testing
         harness.run(["insert": "c", "documents": .array(documents)], in: "t")
     }
 
-    /// The error of a command, or of the first statement of a batch; the data must be as they were.
+    /// The error of a command, or of the first statement of a batch; the data must be unchanged.
     private func error(_ command: BSONDocument) throws -> (code: Int64, message: String) {
         var copy = harness
         let reply = copy.run(command, in: "t")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// Two shards; `t.c` sharded by `{key: 1}`, keys from 100 on on the second; `t.u` is not sharded.
+/// Two shards; `t.c` is sharded by `{key: 1}`, with keys from 100 on the second; `t.u` is not sharded.
 @Suite struct CrudTests {
     private var harness: AdminHarness
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// The aggregation stage `$currentOp`: where it may stand, what it takes, what it shows.
+/// The aggregation stage `$currentOp`: where it is allowed, its options and its output.
 struct CurrentOpStageTests {
     @Test(
         arguments: [

@@ -5,7 +5,7 @@ import Testing
 @testable import ShardCluster
 
 /// Random filters, updates and pipelines on a collection on one shard, and on the same documents spread over two.
-@Suite("Where documents lie never changes an answer") struct DistributedAnswersTests {
+@Suite("Results do not depend on how documents are distributed") struct DistributedAnswersTests {
     @Test(arguments: 1...10 as ClosedRange<UInt64>)
     func shardedAnswersEqualUnshardedOnes(_ seed: UInt64) throws {
         var random = RandomQueries(seed: seed)
@@ -40,7 +40,7 @@ import Testing
     }
 }
 
-/// What reads and writes with one filter answer. The writes go to a copy of the cluster.
+/// The results of reads and writes with one filter. The writes go to a copy of the cluster.
 private struct Answers {
     private(set) var values: [String: BSONValue] = [:]
 

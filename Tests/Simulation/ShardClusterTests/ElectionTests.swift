@@ -42,7 +42,7 @@ struct ElectionTests {
         #expect(spans[199] <= .seconds(36), "two lost elections at most")
     }
 
-    /// A set settles, and its events end.
+    /// A stable replica set stops scheduling events.
     @Test func calmsDown() {
         var cluster = cluster(1)
         cluster.inject(.killed([.member(set, 0)]), named: "kill")
@@ -72,7 +72,7 @@ struct ElectionTests {
         #expect(cluster.checkInvariants() == [])
     }
 
-    /// Without a majority there is no primary; with one again there is.
+    /// There is no primary until a majority is available again.
     @Test func noMajorityNoPrimary() {
         var cluster = cluster(3)
         cluster.inject(.killed([.member(set, 1), .member(set, 2)]), named: "kill", for: .seconds(100))

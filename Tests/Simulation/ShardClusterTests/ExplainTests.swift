@@ -84,10 +84,10 @@ import Testing
         let range = explain(["filter": ["a": ["$gt": 7]]])
         #expect(range.stages.map { $0["stage"] } == ["FETCH", "IXSCAN"])
         #expect((range.keys, range.documents) == (3, 3))
-        // 1, the key behind it, 5, the key behind it.
+        // Examines 1 and 5, and the key after each.
         let either = explain(["filter": ["a": ["$in": [1, 5]]]])
         #expect((either.keys, either.documents) == (4, 2))
-        // The second value is the key behind the first.
+        // The second value directly follows the first in the index.
         #expect(explain(["filter": ["a": ["$in": [1, 2]]]]).keys == 3)
         let none = explain(["filter": ["b": 7, "a": ["$lt": 3]]])
         #expect((none.keys, none.documents) == (2, 2))
@@ -111,7 +111,7 @@ import Testing
         #expect((covered.keys, covered.documents) == (3, 0))
         let found = harness.run(
             ["find": "c", "filter": ["a": ["$gt": 9]], "projection": ["b": 1, "a": 1, "_id": 0]], in: "t")
-        // A key has null for what is missing.
+        // An index key has null for a missing field.
         #expect(found.value(at: ["cursor", "firstBatch"]) == [["a": 10, "b": 7], ["a": 11, "b": .null]])
         #expect(explain(["filter": ["a": 3], "projection": ["a": 1]]).stages.first?["stage"] == "PROJECTION_SIMPLE")
     }

@@ -33,7 +33,7 @@ struct FastPathTests {
     ]
 
     /// While there are orphans the general path is used, afterwards the fast one.
-    @Test("A field's value, with limits and batches", arguments: indexes) func oneField(_ index: BSONDocument) {
+    @Test("Equality on one field, with limits and batches", arguments: indexes) func oneField(_ index: BSONDocument) {
         var harness = Self.cluster(index: index)
         for wait: Int64 in [0, 1_000] {
             harness.wait(seconds: wait)
@@ -63,7 +63,7 @@ struct FastPathTests {
         return (cursor?["firstBatch"]?.array ?? [], cursor?["id"]?.int64 != 0)
     }
 
-    @Test("A write by _id meets the rest of its filter, and no orphans") func byID() {
+    @Test("A write by _id applies the rest of its filter, and skips orphans") func byID() {
         var harness = Self.cluster(index: [:])
         func update(_ filter: BSONDocument, _ change: BSONDocument) -> [Int64?] {
             let reply = harness.run(
@@ -108,7 +108,7 @@ struct FastPathTests {
     }
 
     @Test(
-        "A full disk refuses also what would change nothing",
+        "A full disk also rejects updates that would change nothing",
         arguments: [["_id": 1], ["n": ["$gte": 0]]] as [BSONDocument])
     func fullDisk(_ filter: BSONDocument) {
         var harness = ReplicationHarness()
@@ -137,7 +137,7 @@ struct FastPathTests {
     }
 
     /// A command that has to wait changes neither routers nor cursors nor transactions.
-    @Test("What has to wait has not begun") func waitsUnbegun() throws {
+    @Test("A command that has to wait has no side effects yet") func waitsUnbegun() throws {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(1))
         harness.kill(1)

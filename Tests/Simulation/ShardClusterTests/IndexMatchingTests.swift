@@ -7,7 +7,7 @@ import Testing
 
 /// An index must never change which documents a filter matches.
 @Suite("Indexes and matching") struct IndexMatchingTests {
-    /// Random filters on random documents: the chosen plan finds what a look at every document finds.
+    /// With random filters and documents, the chosen plan finds the same documents as a collection scan.
     @Test(arguments: 1...60 as ClosedRange<UInt64>) func plansFindAllMatches(_ seed: UInt64) throws {
         var random = RandomQueries(seed: seed)
         let indexes = random.indexes()
@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    /// What indexes made filters miss once.
+    /// Regression cases in which an index caused missed matches.
     @Test(
         arguments: [
             ("a.b", ["a": []], ["a.b": ["$ne": .null]]), ("a.b", ["a": [1]], ["a.b": ["$nin": [.null, 2]]]),
@@ -103,7 +103,7 @@ import Testing
         harness.send(["createIndexes": "indexed", "indexes": .array(indexes.map { .document($0.command) })])
         for number in 0..<20 {
             let documents = BSONValue.array([.document(random.document(id: number))])
-            // Both collections have it, or none where an index refuses it.
+            // The document goes into both collections, or into neither if an index rejects it.
             if harness.send(["insert": "indexed", "documents": documents])["n"] == 1 {
                 harness.send(["insert": "plain", "documents": documents])
             }
@@ -151,7 +151,7 @@ extension AdminHarness {
 }
 
 extension BSONValue {
-    /// An index has null for a missing field, and so has a projection that it covers.
+    /// An index stores null for a missing field, so a covered projection returns null too.
     fileprivate var withoutNulls: BSONValue {
         switch self {
         case .array(let elements): .array(elements.map(\.withoutNulls))

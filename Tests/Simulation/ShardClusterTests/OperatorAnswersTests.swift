@@ -6,7 +6,7 @@ import Testing
 @testable import ShardCluster
 
 /// Each operator gives the same result without and with an index, on one shard and on two, and after a migration.
-@Suite("Every operator, wherever the documents lie") struct OperatorAnswersTests {
+@Suite("Every operator, however the documents are distributed") struct OperatorAnswersTests {
     private static let collections: [String] = ["plain", "indexed", "sharded"]
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>) func answersAreTheSameEverywhere(_ seed: UInt64) throws {
@@ -58,7 +58,7 @@ import Testing
         return harness
     }
 
-    /// What every row gives on one collection, by its text.
+    /// The result of each row on one collection, keyed by the row's text.
     private static func answers(of name: String, _ harness: AdminHarness) -> [String: BSONValue] {
         var answers: [String: BSONValue] = [:]
         var reader = harness
@@ -87,7 +87,7 @@ import Testing
         return answers
     }
 
-    /// Each collection is changed at another time.
+    /// Hides the field that `$currentDate` sets, because the collections are updated at different times.
     private static func projection(_ update: BSONValue) -> BSONValue {
         update.document?["$currentDate"] == nil ? [:] : ["a": 0]
     }

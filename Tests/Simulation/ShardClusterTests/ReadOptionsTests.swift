@@ -92,7 +92,7 @@ import Testing
         #expect(harness.run(["count": "o"], in: "test")["n"]?.int64 == 0)
     }
 
-    /// A reply tells the time that it shows, and the same time can be read again for five minutes.
+    /// A reply includes the time of its snapshot, which can be read again for five minutes.
     @Test func aSnapshotCanBeReadAgain() throws {
         var harness = Self.harness()
         let snapshot: BSONDocument = ["find": "m", "filter": ["_id": 1], "readConcern": ["level": "snapshot"]]

@@ -107,7 +107,7 @@ import Testing
         #expect(limited["codeName"] == "MaxTimeMSExpired")
         for member in 0..<3 { harness.cluster.restart(member, in: .config) }
         harness.wait(seconds: 5)
-        // The process is up, its election some seconds off.
+        // The process is up, but its election is still some seconds away.
         #expect(harness.run(["shardCollection": "t.c", "key": ["k": 1]])["ok"] == 1.0)
         #expect(harness.cluster.isSharded(Namespace("t", "c")))
     }

@@ -27,8 +27,8 @@ import Testing
         #expect(RegionLatency.oneWay(from: "mars-north-1", to: "mars-north-1") == RegionLatency.withinRegion / 2)
     }
 
-    /// Light in fibre covers 100 km there and back in a millisecond: no pair may be faster than its great circle, up to
-    /// the rounding of the cities' positions.
+    /// A round trip in fibre takes 1 ms per 100 km. No pair may be faster than that over its great-circle distance,
+    /// allowing for rounded coordinates.
     @Test func nothingIsFasterThanLightInFibre() throws {
         for a in Self.positions {
             for b in Self.positions where a.name != b.name {

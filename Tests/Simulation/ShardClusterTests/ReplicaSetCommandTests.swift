@@ -255,7 +255,7 @@ struct ReplicaSetCommandTests {
         #expect(gone["info"] == "Does not have a valid replica set config")
     }
 
-    /// After a member was added or removed, the set becomes calm again.
+    /// After a member is added or removed, the set becomes idle again.
     @Test(arguments: [1, 2, 3] as [UInt64])
     func isUndisturbedAfterAddingAndRemovingAMember(seed: UInt64) {
         var harness = harness(seed)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// Two shards; `t.c` sharded by `{key: 1}`, keys from 100 on on the second.
+/// Two shards; `t.c` is sharded by `{key: 1}`, with keys from 100 on the second.
 @Suite struct RetryableWriteTests {
     private var harness: AdminHarness
     private static let session: BSONDocument = [

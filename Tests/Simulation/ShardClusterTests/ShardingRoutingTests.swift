@@ -32,7 +32,7 @@ struct ShardingRoutingTests {
         #expect(harness.cluster.routers[0].refreshes == before + 1)
     }
 
-    /// After a drop and another sharding, the old table is of another generation.
+    /// After a collection is dropped and sharded again, the old routing table has a different generation.
     @Test func anotherGeneration() throws {
         var harness = try prepared()
         _ = try harness.cluster.shardsOwning(name, nil)
@@ -100,7 +100,7 @@ struct ShardingRoutingTests {
         #expect(harness.cluster.checkInvariants() == [])
     }
 
-    /// A copy of the cluster is another cluster.
+    /// A copy of the cluster is independent of the original.
     @Test func snapshots() throws {
         var harness = try prepared()
         let before = harness.cluster

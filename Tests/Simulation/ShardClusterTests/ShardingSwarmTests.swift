@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// Random commands of every kind, right ones and wrong ones, with the invariants checked after every event.
+/// Random valid and invalid commands of every kind, with the invariants checked after every event.
 struct ShardingSwarmTests {
     @Test(arguments: [1, 2] as [UInt64])
     func invariantsHold(_ seed: UInt64) throws {

@@ -124,7 +124,7 @@ import Testing
         #expect(try StorageFixtures.documents(bulk) == all && bulkTarget.count == 0)
     }
 
-    /// One `_id` that is here already, the last of a hundred: nothing is taken, by no index.
+    /// The last of 100 documents has a duplicate `_id`, so none is stored or indexed.
     @Test func takesAllDocumentsOrNone() throws {
         var (donor, target) = (try StorageFixtures.collection(), try StorageFixtures.collection())
         for id in 0..<100 as Range<Int32> { try donor.insert(["_id": .int32(id), "k": .int32(id)]) }

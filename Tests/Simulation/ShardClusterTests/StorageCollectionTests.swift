@@ -17,7 +17,7 @@ import Testing
         #expect(try StorageFixtures.documents(collection).count == 1)
     }
 
-    /// 300 entries of one key fill several leaves; its neighbours stand before and behind them.
+    /// 300 entries with one key fill several leaves, with other keys before and after them.
     @Test func allDocumentsWithOneKeyAreFoundAndNoOthers() throws {
         var collection = try StorageFixtures.collection()
         var number: Int32 = 0
@@ -41,7 +41,7 @@ import Testing
         #expect(collection.documents(with: KeyString(1), in: "other", maximum: 1) == nil)
     }
 
-    /// The server rebuilds the key that collides, so that an array shows the one element, and null stands for nothing.
+    /// As on the server, the error shows the duplicate index key: one element of an array, or null for a missing field.
     @Test func aDuplicateOfAnArrayNamesTheElement() throws {
         func fault(_ key: BSONDocument, _ first: BSONDocument, _ second: BSONDocument) throws -> CommandError? {
             var collection = try StorageFixtures.collection([IndexSpec(key: key, unique: true)])

@@ -41,7 +41,7 @@ import Testing
         }
     }
 
-    /// An equal key may be the last of the block before the one that a new record belongs to.
+    /// The duplicate may be the last entry of the block before the new record's block.
     @Test func aUniqueKeyIsSeenBehindABlocksStart() {
         var tree = IndexTree()
         for key in 0..<300 { _ = tree.insert(entry(key, record: key + 1000), unique: true) }
@@ -55,8 +55,8 @@ import Testing
         #expect(tree.count == 300)
     }
 
-    /// Whole runs of neighbours go, as in a range deletion, and come again: leaves vanish at the edge of a branch, smaller
-    /// keys come to what follows, and branches join that begin with a key which no longer bounds its child.
+    /// Removes and reinserts runs of adjacent keys, as in a range deletion. Leaves at the edge of a branch disappear,
+    /// the next leaves get smaller keys, and branches merge whose first key no longer bounds its child.
     @Test(arguments: [1, 2, 3, 4])
     func blocksKeepTheirBoundsWhenRunsGoAndCome(seed: UInt64) {
         var numbers = StorageFixtures.Numbers(state: seed &* 0x9E37_79B9_7F4A_7C15)
@@ -90,8 +90,8 @@ import Testing
         for key in keys { tree.remove(IndexKey(Int64(key)), record: Int64(key)) }
     }
 
-    /// A branch loses its first leaf, gets a smaller key than any it has, and then joins the branch before it, where the
-    /// key of what was its first child counts again.
+    /// A branch loses its first leaf, gets a new smallest key, and merges into the previous branch, where the key of
+    /// its first child is used again.
     @Test func aJoiningBranchBringsNoStaleKey() {
         var tree = IndexTree()
         for key in 0..<1_700 { _ = tree.insert(entry(key * 10, record: key * 10), unique: false) }

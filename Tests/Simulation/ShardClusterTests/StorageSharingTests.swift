@@ -3,7 +3,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// What a write after a copy costs: the blocks on its paths, whatever the collection's size.
+/// A write after a copy duplicates only the blocks on its paths, whatever the collection's size.
 @Suite struct StorageSharingTests {
     /// Addresses and sizes of all blocks that a collection is made of.
     private func blocks(of collection: StoredCollection) -> [UnsafeRawPointer: Int] {

@@ -6,7 +6,7 @@ import Testing
 
 /// Reverting changes in reverse order restores every earlier state of documents and indexes.
 @Suite struct StorageUndoTests {
-    /// All that a collection shows: documents with their IDs in each order, totals and sizes.
+    /// A collection's observable state: documents with their IDs in each order, totals and sizes.
     private struct Content: Equatable {
         var scans: [[Found]] = []
         var totals: [DocumentTotals] = []

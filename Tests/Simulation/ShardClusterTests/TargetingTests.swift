@@ -143,7 +143,7 @@ struct TargetingTests {
         #expect(try shards(filter, &harness) == expected)
     }
 
-    @Test("The explanation of a write uses its let")
+    @Test("explain of a write uses its let variables")
     func explainedWrite() throws {
         var harness = split(["n": 1], at: ["n": 5])
         let statement: BSONValue = ["q": ["$expr": ["$eq": ["$n", "$$wanted"]]], "limit": 0]

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-@Suite("Transactions beside a member that is down and changes of collections")
+@Suite("Transactions while a member is down or collections change")
 struct TransactionFaultTests {
     private static let index: BSONDocument = [
         "createIndexes": "accounts", "indexes": [["key": ["v": 1], "name": "v_1"]],

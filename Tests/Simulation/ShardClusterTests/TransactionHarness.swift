@@ -4,7 +4,8 @@ import Testing
 
 @testable import ShardCluster
 
-/// Two shards; `bank.accounts` sharded by `{key: 1}`, keys from 100 on on the second; accounts 1 and 101 hold 100 each.
+/// Two shards. `bank.accounts` is sharded by `{key: 1}`, with keys from 100 on the second shard. Accounts 1 and 101
+/// hold 100 each.
 struct TransactionHarness {
     var harness: AdminHarness
     private var numbers: [Int: Int64] = [:]

@@ -13,7 +13,7 @@ import Testing
         harness.run(["insert": "items", "documents": [["key": 1], ["key": 7], ["key": 8]]], in: "test")
     }
 
-    /// With orphans.
+    /// Includes orphans.
     private func stored() -> Int {
         harness.cluster.shards.reduce(0) { $0 + ($1.collections[Namespace("test", "items")]?.count ?? 0) }
     }

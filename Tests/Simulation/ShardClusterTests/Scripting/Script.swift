@@ -11,7 +11,7 @@ struct Script {
         /// The first line is the directive; others belong to it.
         var input: [String]
         var output: [String]
-        /// Where it begins, from 1.
+        /// The number of its first line, starting at 1.
         let line: Int
     }
 
@@ -54,7 +54,7 @@ struct Script {
         trailer = preamble
     }
 
-    /// Writes the script with these outputs in the place of its own.
+    /// Rewrites the script with these outputs.
     func record(_ outputs: [[String]]) throws {
         var lines: [String] = []
         for (block, output) in zip(blocks, outputs) { lines += block.preamble + block.input + ["----"] + output }

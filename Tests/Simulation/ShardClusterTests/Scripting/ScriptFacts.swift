@@ -6,7 +6,7 @@ import SimKernel
 
 /// Directives that print the cluster's state.
 extension ScriptWorld {
-    /// Nil for a word that is no fact.
+    /// Returns nil if the directive is not one of these.
     mutating func facts(_ words: [String]) throws -> [String]? {
         switch words[0] {
         case "chunks": return try chunks(Namespace(parsing: words[1]))

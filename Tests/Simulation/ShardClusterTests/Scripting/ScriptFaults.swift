@@ -65,7 +65,7 @@ extension ScriptWorld {
         return .member(set, place)
     }
 
-    /// Where a command is sent: a node, or whatever else is an address.
+    /// Resolves a command's target: a node name or any other address.
     func address(_ name: String) throws -> NodeAddress {
         guard name.contains("/") else {
             guard let address = cluster.address(of: name) else { throw ScriptError(description: "no node: \(name)") }

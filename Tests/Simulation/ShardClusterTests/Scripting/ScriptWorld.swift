@@ -91,7 +91,7 @@ struct ScriptWorld {
         return Self.shown(reply, fields)
     }
 
-    /// `ok` or the error, then each wanted field that is there; numbers are integers.
+    /// `ok` or the error, followed by the requested fields that exist; numbers are printed as integers.
     static func shown(_ reply: BSONDocument, _ fields: [String]) -> [String] {
         guard reply["ok"]?.double == 1 else {
             let code = reply["code"]?.int64.map { " \($0) \(reply["codeName"]?.string ?? "")" } ?? ""
