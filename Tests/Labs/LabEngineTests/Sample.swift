@@ -38,7 +38,7 @@ enum Sample {
         return try LabPlan(lab(text), mode: mode, generator: &generator)
     }
 
-    /// What `verify` says of a submission's text where there is this lab, or none.
+    /// The result of `verify` for a submission's text, with only this lab available, or none.
     static func verification(of text: String, by lab: Lab?) -> Verification {
         Grading(Array(text.utf8)) { header in
             guard let lab, lab.id == header.lab else { return [] }

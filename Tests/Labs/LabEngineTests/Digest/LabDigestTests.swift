@@ -13,7 +13,7 @@ struct LabDigestTests {
     }
 
     @Test(
-        "Prose changes the text hash alone",
+        "Editing prose changes only the text hash",
         arguments: [
             ("What it is about", "What this is about"), ("title: A Sample", "title: One Sample"),
             ("## Fill the shop", "## Fill the shop"), ("\"Filled\"", "\"Full\""),
@@ -27,7 +27,7 @@ struct LabDigestTests {
     }
 
     @Test(
-        "Whatever decides a verdict or a point changes the logic hash",
+        "Anything that affects verdicts or points changes the logic hash",
         arguments: [
             ("== 1", "== 2"), ("points=8", "points=7"), ("shards: 2", "shards: 3"),
             ("database: shop", "database: store"), ("int: [10, 40]", "int: [10, 50]"), ("{{challenge: fast", "{{fast"),
@@ -39,7 +39,7 @@ struct LabDigestTests {
         #expect((try hashes(Self.text).logic == hashes(changed).logic) == (old == new))
     }
 
-    @Test("A hint, comments and white space around the lines of a check decide nothing")
+    @Test("Hints, comments and white space in a check do not change the logic hash")
     func comments() throws {
         let changed =
             Self.text.replacing(

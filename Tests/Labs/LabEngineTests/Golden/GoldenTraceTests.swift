@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("Golden traces force the behaviour up")
+@Suite("A changed golden trace requires a new behaviour number")
 struct GoldenTraceTests {
     private static let scenarios: [(name: String, inputs: [Input])] = [
         ("the shop, everything right and wrong", ReplayTests.inputs),
@@ -27,7 +27,7 @@ struct GoldenTraceTests {
         ),
     ]
 
-    @Test("Equal behaviour, equal traces")
+    @Test("The same behaviour number gives the same traces")
     func traces() throws {
         for scenario in Self.scenarios {
             var session = try Shop.session(learner: "golden")
@@ -42,7 +42,7 @@ struct GoldenTraceTests {
         }
     }
 
-    @Test("A table of another behaviour does not do")
+    @Test("The recorded hashes belong to the current behaviour number")
     func behaviour() {
         #expect(GoldenTraces.behaviour == Behaviour.current)
     }

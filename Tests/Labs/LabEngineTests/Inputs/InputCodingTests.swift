@@ -18,13 +18,13 @@ struct InputCodingTests {
         (.undo(2), #"{"do":"undo","number":2}"#),
     ]
 
-    @Test("Each input has one form, and comes back from it", arguments: pairs)
+    @Test("Each input has one encoding, and survives a round trip", arguments: pairs)
     func roundTrip(input: Input, json: String) throws {
         #expect(try JSONLine.encode(input) == json)
         #expect(try JSONLine.decode(Input.self, from: json) == input)
     }
 
-    @Test("What is no input is an error", arguments: [#"{"do":"fly"}"#, #"{"do":"fill","number":1}"#, "{}", "[", ""])
+    @Test("Rejects an invalid input", arguments: [#"{"do":"fly"}"#, #"{"do":"fill","number":1}"#, "{}", "[", ""])
     func wrong(json: String) {
         #expect(throws: (any Error).self) { try JSONLine.decode(Input.self, from: json) }
     }

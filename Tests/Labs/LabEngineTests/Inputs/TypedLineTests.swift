@@ -1,10 +1,10 @@
 import LabEngine
 import Testing
 
-@Suite("What a typed line means")
+@Suite("Parsing a typed line")
 struct TypedLineTests {
     @Test(
-        "The session's words stand behind a colon; the rest is the shell's",
+        "Session commands start with a colon; other lines go to the shell",
         arguments: [
             ("sh.status()", .input(.command("sh.status()"))),
             ("  db.a.find({ a: ':check' })", .input(.command("  db.a.find({ a: ':check' })"))),
@@ -23,7 +23,7 @@ struct TypedLineTests {
         #expect(TypedLine(line) == expected)
     }
 
-    @Test("With several quizzes, :answer may name one; without, the first open one is meant")
+    @Test("With several quizzes, :answer can name one, and defaults to the first open one")
     func severalQuizzes() {
         #expect(TypedLine(":answer 2 1,3", quizzes: 2, openQuiz: 1) == .input(.answer(2, "1,3")))
         #expect(TypedLine(":answer 3", quizzes: 2, openQuiz: 2) == .input(.answer(2, "3")))
@@ -34,7 +34,7 @@ struct TypedLineTests {
     }
 
     @Test(
-        "What is not understood says what to write",
+        "An invalid line gets a usage message",
         arguments: [
             (":chekc", "Unknown command \":chekc\". Did you mean :check?"),
             (":frobnicate", "Unknown command \":frobnicate\". Type :help for a list."),

@@ -14,7 +14,7 @@ struct CarryingOverTests {
         return session
     }
 
-    /// The same journal as an engine of another behaviour would have written it, its states being others.
+    /// The same journal with different state hashes, as an engine with another behaviour would have written it.
     private func foreign(_ session: Session, behaviour: Int = 0) -> (header: JournalHeader, lines: [JournalLine]) {
         var header = session.journal.header
         header.behaviour = behaviour
@@ -162,7 +162,7 @@ struct CarryingOverTests {
         #expect(try verify(session).reason?.contains("The rest needs a newer shardlab (behaviour 77).") == true)
     }
 
-    @Test("An undo of behaviour 8 takes back the read before it; the next one follows the present rules")
+    @Test("An undo under behaviour 8 reverts the preceding read; the next undo follows the current rules")
     func undoneRead() throws {
         var old = try Shop.session()
         old.rules = InputRules(behaviour: 8)
@@ -218,7 +218,7 @@ struct CarryingOverTests {
         #expect(session.state.sandbox.rules == old.state.sandbox.rules)
     }
 
-    @Test("A learner cannot type it")
+    @Test("A learner cannot type the line that marks a replay")
     func typed() throws {
         var session = try Shop.session()
         #expect(session.type(.replay(behaviour: 1)).refusals.count == 1)

@@ -5,7 +5,7 @@ import Testing
 @Suite("A block split into commands")
 struct CommandSplitTests {
     @Test(
-        "Statements with their lines, comments behind them, nothing between them",
+        "Keeps each statement's lines and trailing comment, and drops the text in between",
         arguments: [
             ("a()\nb()\n", ["a()", "b()"]),
             ("a(); b()\nc()", ["a(); b()", "c()"]),

@@ -2,10 +2,10 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("What a block prints against what the lab says")
+@Suite("Comparing a block's output with the expected output")
 struct ExpectedOutputTests {
     @Test(
-        "Three dots stand for anything, blanks at the ends of lines for nothing",
+        "Three dots match anything, and trailing spaces are ignored",
         arguments: [
             ("a\nb", "a\nb", true), ("a  \nb\n\n", "a\nb", true), ("a\nb", "a", false), ("a\nx\nb", "a\n...\nb", true),
             ("{ ok: 1, n: 7 }", "{ ok: 1, ... }", true), ("{ ok: 0 }", "{ ok: 1, ... }", false),

@@ -35,7 +35,7 @@ struct LabPlanTests {
             ```
             """
 
-    @Test("Commands are statements with their lines; what stands on one line is one command")
+    @Test("Commands are statements with their lines; statements on the same line are one command")
     func commands() throws {
         let step = try #require(try Sample.plan(Self.text).steps.first)
         let commands = step.commands.map { $0.text(entered: [:]) }
@@ -86,7 +86,7 @@ struct LabPlanTests {
         #expect(step.blanks.map(\.place) == places)
     }
 
-    @Test("In expert mode no command is shown; the reference solution is still whole")
+    @Test("Expert mode shows no commands, but keeps the complete reference solution")
     func expert() throws {
         let step = try #require(try Sample.plan(Self.text, mode: .expert).steps.first)
         #expect(step.commands.isEmpty)
@@ -95,7 +95,7 @@ struct LabPlanTests {
         #expect(step.solutions[0].commands[1] == "wait(\"1m\")")
     }
 
-    @Test("A file's text has what was entered, and expressions' values; an empty blank leaves it unwritten")
+    @Test("A file contains the entered text and evaluated expressions, and is not written while a blank is empty")
     func file() throws {
         let plan = try Sample.plan(Self.text)
         let fill = try #require(plan.steps.first?.fills.first)

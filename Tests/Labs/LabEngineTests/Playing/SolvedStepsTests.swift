@@ -48,7 +48,7 @@ struct SolvedStepsTests {
     }
 
     @Test(
-        "After an edit a step begins as if all were solved again",
+        "After an edit, a step starts as if the earlier steps had been solved again",
         arguments: [
             ("", ""), ("## One", "## The first"), ("## Two", "## The second"), ("{ _id: 7 }", "{ _id: 8 }"),
             ("\"Two items\"", "\"A pair\""),
@@ -72,7 +72,7 @@ struct SolvedStepsTests {
         #expect(session.journal.lines == expected.journal.lines)
     }
 
-    @Test("A test that nobody waits for ends")
+    @Test("A lab test stops early when its result is no longer needed")
     func unwanted() throws {
         let edition = LabEdition(lab: try Sample.lab(Self.text), enhancements: [])
         #expect(LabTest(edition).run().passed)

@@ -16,7 +16,7 @@ struct LabTestTests {
         LabTest(LabEdition(lab: try Sample.lab(text), enhancements: []), options: options).run()
     }
 
-    @Test("A sound lab holds, at several seeds")
+    @Test("A correct lab passes with several seeds")
     func sound() throws {
         var options = LabTest.Options()
         options.seeds = 3
@@ -27,7 +27,7 @@ struct LabTestTests {
         #expect(kinds == [.begins, .untouched, .solution, .wrong, .keep, .blanks, .repeats])
     }
 
-    @Test("A check that holds untouched")
+    @Test("A check that passes before any input")
     func untouched() throws {
         let text = Shop.text.replacing(
             "db.items.findOne({ _id: 1 }) != null   // There is no item 1.", with: "true   // Nothing.")
@@ -43,7 +43,7 @@ struct LabTestTests {
         #expect(found.contains { $0.hasPrefix("solution the step's own commands: These tasks fail: \"Items\"") })
     }
 
-    @Test("A wrong answer that fails elsewhere than it says")
+    @Test("A wrong answer that fails a different check than it names")
     func wrong() throws {
         let text = Shop.text.replacing("\"one only\" fails=\"Items\"", with: "\"one only\" fails=\"Nothing lost\"")
         #expect(
@@ -69,7 +69,7 @@ struct LabTestTests {
             ))
     }
 
-    @Test("Output that is not what it prints")
+    @Test("Expected output that differs from the actual output")
     func output() throws {
         let shell = "```shell\ndb.items.insertOne({ _id: 3 })\n```\n"
         let right = Shop.text.replacing(shell, with: shell + "\n```output\n{ acknowledged: true, ... }\n```\n")
@@ -125,7 +125,7 @@ struct LabTestTests {
         #expect(try failures(text).count == 2)
     }
 
-    @Test("A wrong answer that fails elsewhere tells its first error")
+    @Test("A wrong answer that fails a different check is reported with its first error")
     func wrongWithError() throws {
         let text = Shop.text.replacing(
             "fails=\"Item 3\"\ndb.items.insertOne({ _id: 3 })\ndb.items.insertOne({ _id: 4 })",
@@ -145,7 +145,7 @@ struct LabTestTests {
         #expect(report.results.contains { $0.kind == .wrong })
     }
 
-    @Test("A command or an assertion that nobody misses is named, unless a note allows it")
+    @Test("Reports a command or assertion that can be removed without effect, unless a note allows it")
     func mutants() throws {
         var options = LabTest.Options()
         options.step = 3
@@ -162,11 +162,11 @@ struct LabTestTests {
         let other = "db.other.insertOne({ _id: 1 })"
         #expect(try survivors(noted.replacing(shell, with: shell + other + "\n")) == [other])
         #expect(try survivors(noted.replacing(shell, with: shell + other + "   // mutant ok: as it is\n")) == [])
-        // What only reads, and a wait, need no note.
+        // Reads and waits need no note.
         #expect(try survivors(noted.replacing(shell, with: shell + "db.items.find()\nwait(\"1m\")\n")) == [])
     }
 
-    @Test("A command that only a later step needs is missed there")
+    @Test("A command that only a later step needs is not reported as unnecessary")
     func missedLater() throws {
         var options = LabTest.Options()
         options.step = 1
@@ -180,7 +180,7 @@ struct LabTestTests {
         #expect(try report(needed, options).failures == [])
     }
 
-    @Test("The steps before another one are solved, and a wrong answer of it can be played")
+    @Test("Solves the steps before a given step, and can play its wrong answers")
     func skipping() throws {
         var session = try Shop.session()
         try session.solveSteps(before: 3)
@@ -194,7 +194,7 @@ struct LabTestTests {
     }
 }
 
-@Suite("The lab test finds steps that are not left to the learner")
+@Suite("The lab test finds steps that give away their solution")
 struct TeachingTests {
     private func report(_ text: String) throws -> LabReport {
         var options = LabTest.Options()
@@ -221,7 +221,7 @@ struct TeachingTests {
 
         """
 
-    @Test("One step may be followed line by line, a second one not")
+    @Test("Only one step may be solvable by running the shown lines")
     func shownCommandsOnly() throws {
         let first = Sample.head + Self.step.replacing("NAME", with: "a")
         let second = first + Self.step.replacing("NAME", with: "b")

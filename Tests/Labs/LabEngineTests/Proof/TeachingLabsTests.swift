@@ -5,7 +5,7 @@ import Testing
 
 @testable import LabEngine
 
-/// What holds for the project's labs together; `shardlab test --strict` proves each of them.
+/// Properties of the bundled labs as a set; `shardlab test --strict` tests each lab.
 @Suite("The labs leave their decisions to learners")
 struct TeachingLabsTests {
     static let labs: [Lab] = {
@@ -38,7 +38,7 @@ struct TeachingLabsTests {
         #expect(guided.count <= 5 && Set(guided.map(\.lab)).count == guided.count, "\(guided)")
     }
 
-    @Test("Tasks that are judged again only after a change show what a check finds")
+    @Test("Tasks that are only re-evaluated after a change agree with a full check")
     func standing() throws {
         for lab in Self.labs {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: .demo)

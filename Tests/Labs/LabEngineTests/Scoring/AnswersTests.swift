@@ -3,10 +3,10 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("Answers compared with what is right")
+@Suite("Comparing answers with the expected ones")
 struct AnswersTests {
     @Test(
-        "Texts: trimmed, without case",
+        "Text is trimmed and compared case-insensitively",
         arguments: [
             ("M40", "m40", true), ("  main_user ", "main_user", true), ("M 40", "M40", false), ("", "a", false),
         ])
@@ -28,7 +28,7 @@ struct AnswersTests {
     }
 
     @Test(
-        "Options: numbers in any form of list, each once; anything else is no choice",
+        "Options are a list of numbers in any format, each counted once; anything else is invalid",
         arguments: [
             ("2", [2]), ("1,3", [1, 3]), ("3 1", [1, 3]), ("2, 2", [2]), ("0", nil), ("5", nil), ("b", nil), ("", nil),
             ("1 b", nil), ("99999999999999999999", nil),
@@ -38,7 +38,7 @@ struct AnswersTests {
     }
 
     @Test(
-        "Commas between thousands are read, and no others",
+        "Commas are accepted only as thousands separators",
         arguments: [("21,400", "21400"), ("1,234,567.5", "1234567.5"), ("3,5", "3,5"), ("0,125", "0,125")])
     func grouped(typed: String, read: String) { #expect(Answers.ungrouped(typed) == read) }
 }

@@ -6,7 +6,7 @@ import Testing
 @Suite("Golf")
 struct GolfScoreTests {
     @Test(
-        "Par or better earns all, worse earns the ratio rounded down, no ratio earns nothing",
+        "Par or better earns full points, worse earns a share rounded down, and an undefined ratio earns none",
         arguments: [
             (10.0, 10.0, GoalBlock.Better.lower, 6), (9, 10, .lower, 6), (20, 10, .lower, 3), (11, 10, .lower, 5),
             (1e9, 10, .lower, 0), (10, 10, .higher, 6), (12, 10, .higher, 6), (5, 10, .higher, 3), (0, 10, .higher, 0),

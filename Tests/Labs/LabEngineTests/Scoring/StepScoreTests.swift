@@ -2,9 +2,9 @@ import LabEngine
 import LabFormat
 import Testing
 
-@Suite("What a step scores")
+@Suite("Step scores")
 struct StepScoreTests {
-    /// The best check, what was taken off, whether the solution was shown, and what is left.
+    /// The best check's points, the deductions, whether the solution was shown, and the resulting score.
     struct Row: Sendable {
         var checks: [Int]
         var costs: [Int] = []
@@ -74,7 +74,7 @@ struct StepScoreTests {
     }
 
     @Test(
-        "Points without a number are shared in integers, the first ones more",
+        "Unassigned points are split into whole numbers, and the first parts get the remainder",
         arguments: [
             (5, 3, [2, 2, 1]), (4, 4, [1, 1, 1, 1]), (2, 3, [1, 1, 0]), (0, 2, [0, 0]), (7, 1, [7]), (3, 0, []),
         ])

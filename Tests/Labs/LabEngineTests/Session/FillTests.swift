@@ -10,7 +10,7 @@ struct FillTests {
         return session
     }
 
-    @Test("A file is in the sandbox once its last blank has a text, right or wrong; a new text replaces it")
+    @Test("A file is written once all blanks are filled, correctly or not, and again when one changes")
     func written() throws {
         var session = try atTheList()
         #expect(session.type(.fill(1, "wrong")) == [.filled(blank: 1, text: "wrong", file: nil)])
@@ -30,7 +30,7 @@ struct FillTests {
         #expect(session.points == 19)
     }
 
-    @Test("An expression's blank is compared with its value now, and revealed as it")
+    @Test("A blank with an expression is checked against its current value, and reveals that value")
     func expression() throws {
         var session = try atTheList()
         #expect(session.type(.reveal(2)).first == .revealed(blank: 2, answer: "1", cost: 2))
@@ -38,7 +38,7 @@ struct FillTests {
         #expect(session.type(.reveal(2)).first == .revealed(blank: 2, answer: "2", cost: 0))
     }
 
-    @Test("Undo takes a file back")
+    @Test("Undo reverts a file")
     func undone() throws {
         var session = try atTheList()
         session.type(.fill(1, "a"), .fill(2, "b"), .undo(1))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import LabEngine
 
-/// The sandbox of the front matter, whose values are texts until a key wants something else.
+/// The front matter's sandbox, whose values are strings unless their key requires another type.
 @Suite struct FrontMatterSandboxTests {
     private func configuration(_ sandbox: String) throws -> SandboxConfiguration {
         let text =

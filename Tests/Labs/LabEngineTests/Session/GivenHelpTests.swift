@@ -45,7 +45,7 @@ struct GivenHelpTests {
         try Session(Sample.lab(Self.text), identity: SessionIdentity(lab: "sample/sample", learner: "ann"), mode: mode)
     }
 
-    @Test("The words of the solution, without JavaScript's and without its own functions; none in the harder modes")
+    @Test("Lists the solution's methods, except JavaScript's and its own functions; the harder modes list none")
     func words() throws {
         let words = try session().step.words
         #expect(
@@ -65,7 +65,7 @@ struct GivenHelpTests {
         #expect(session.hasPassed(step: 1))
     }
 
-    @Test("The closing words have the learner's own figures")
+    @Test("The closing text contains the learner's own figures")
     func figures() throws {
         var session = try session()
         session.type(.command("for (let i = 1; i <= 5; i++) db.items.insertOne(item(i))"))
@@ -84,7 +84,7 @@ struct GivenHelpTests {
         #expect(session.type(.answer(1, "0")) == [.answered(quiz: 1, right: true, why: [])])
     }
 
-    @Test("A text that can't be read is refused at once where a value belongs")
+    @Test("Text that cannot be parsed is refused immediately where a value is expected")
     func unreadable() throws {
         var session = try Shop.session()
         #expect(session.type(.fill(1, "nobody")).refusals.count == 1)

@@ -40,7 +40,7 @@ struct GoalVerdictTests {
         try Session(Sample.lab(Self.text), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
-    @Test("A goal holds only with its step, and a solution that fails does not set its value")
+    @Test("A goal is met only if its step passes, and a failing solution does not set its value")
     func par() throws {
         var session = try session()
         session.type(.command("db.items.insertOne({})"))

@@ -12,7 +12,7 @@ struct HelpTests {
         #expect(session.points == points)
     }
 
-    @Test("Hints come in order and end")
+    @Test("Hints are shown in order until none are left")
     func order() throws {
         var session = try Shop.session()
         #expect(session.type(.hint).first == .hint(number: 1, of: 2, text: "Insert.\n", cost: 1))

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Keeps")
 struct KeepTests {
-    @Test("What was false once stays broken, even when it is mended within the same line")
+    @Test("A broken keep stays broken, even if the same line repairs it")
     func broken() throws {
         var session = try Shop.session()
         let effects = session.type(
@@ -22,14 +22,14 @@ struct KeepTests {
         #expect(session.points == 8)
     }
 
-    @Test("Within a line that takes no virtual second, only its end counts")
+    @Test("A line that takes less than a virtual second is only checked at its end")
     func end() throws {
         var session = try Shop.session()
         session.type(.command("db.items.deleteOne({ _id: 0 }); db.items.insertOne({ _id: 0 })"))
         #expect(session.checked().contains("Nothing lost: 0"))
     }
 
-    @Test("Undo takes back the time in which it broke")
+    @Test("Undo restores a broken keep")
     func undone() throws {
         var session = try Shop.session()
         session.type(.command("db.items.deleteOne({ _id: 0 })"), .check, .undo(1))

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Passing and points")
 struct PassingTests {
-    @Test("Untouched nothing is earned: a keep pays with the step")
+    @Test("An untouched step earns nothing: a keep earns its points when the step passes")
     func untouched() throws {
         var session = try Shop.session()
         let quiz = "Which sizes are sold?"
@@ -24,7 +24,7 @@ struct PassingTests {
         #expect(session.points == 3)
     }
 
-    @Test("A step passes when one check finds everything true, and not by going on")
+    @Test("A step passes when one check finds everything true, not by moving to the next step")
     func passing() throws {
         var session = try Shop.session()
         #expect(session.type(.next).refusals == [Refusal("Step 1 has not passed yet.", remedy: .check)])
@@ -39,7 +39,7 @@ struct PassingTests {
         #expect(session.type(.next) == [.entered(step: 2)])
     }
 
-    @Test("A step passed stays passed, whatever becomes of the sandbox, and help is free then")
+    @Test("A passed step stays passed whatever happens to the sandbox, and its help is free")
     func staysPassed() throws {
         var session = try Shop.session()
         session.type(Shop.items + [.answer(1, "1"), .check])
@@ -48,7 +48,7 @@ struct PassingTests {
         #expect(session.points == 10)
     }
 
-    @Test("A step that is only read passes by going on; the last step is checked like every other")
+    @Test("A step with only text passes by moving on; the last step is checked like any other")
     func reading() throws {
         var session = try Shop.session()
         session.type(Shop.items + [.answer(1, "1"), .check, .next])

@@ -15,7 +15,7 @@ struct QuizTests {
         #expect(session.points == points)
     }
 
-    @Test("What is no choice costs nothing; what is answered is not asked again")
+    @Test("An invalid choice costs nothing, and an answered question is not asked again")
     func refusals() throws {
         var session = try Shop.session()
         #expect(
@@ -33,7 +33,7 @@ struct QuizTests {
         #expect(session.points == 10)
     }
 
-    @Test("A prediction comes before the commands and is judged by what they bring about")
+    @Test("A prediction is made before the commands run, and is judged by their result")
     func prediction() throws {
         var session = try Shop.session()
         session.type(Shop.items + [.answer(1, "1"), .check, .next, .next])

@@ -122,7 +122,7 @@ enum Shop {
         session.plan.variables.first { $0.name == "size" }?.value ?? ""
     }
 
-    /// What solves the first step, without its question.
+    /// The inputs that solve the first step, except its question.
     static let items: [Input] = [
         .command("db.items.insertOne({ _id: 1 })"), .command("db.items.insertOne({ _id: 2 })"),
     ]

@@ -17,7 +17,7 @@ struct UndoTests {
         }
     }
 
-    @Test("It gives back no points, tries or reveals")
+    @Test("It does not refund points, tries or reveals")
     func records() throws {
         var session = try Shop.session()
         session.type(.hint, .reveal(1), .answer(1, "2"))
@@ -27,7 +27,7 @@ struct UndoTests {
         #expect(session.points == 4 + 2 + 2 - 1 - 2)
     }
 
-    @Test("It does not reach beyond the step, and says how far it does")
+    @Test("It stops at the start of the step, and reports how far back it can go")
     func reach() throws {
         var session = try Shop.session()
         #expect(session.type(.undo(1)).refusals == [Refusal("Nothing to undo in this step.")])
@@ -68,7 +68,7 @@ struct UndoTests {
         #expect(session.type(.command("a.length")).first == .output("0"))
     }
 
-    @Test("It takes back the last change, not a look at it, and says which")
+    @Test("It skips reads, reverts the last change, and names it")
     func looks() throws {
         var session = try Shop.session()
         session.type(.command("db.items.insertOne({ _id: 7 })"), .command("db.items.find()"), .command("sh.status()"))
@@ -77,7 +77,7 @@ struct UndoTests {
     }
 
     @Test(
-        "A read is passed over while the cluster works in the background",
+        "A read is skipped even while the cluster works in the background",
         arguments: [
             "cluster.where('shop.many')", "db.many.find()", "db.many.countDocuments()", "first._id",
             "db.many.find().toArray().map(d => ({ id: d._id })).length", "fork(() => db.many.drop())",
@@ -92,7 +92,7 @@ struct UndoTests {
     }
 
     @Test(
-        "Every kind of change is taken back on its own",
+        "Every kind of change is a separate undo step",
         arguments: [
             "db.createUser({ user: 'ann', pwd: 'secret', roles: [] })", "db.items.createIndex({ size: 1 })",
             "sh.addShardToZone('shard-01', 'EU')", "db.items.aggregate([{ $out: 'copy' }])", "list.push(1)",
@@ -105,7 +105,7 @@ struct UndoTests {
     }
 
     @Test(
-        "A command or a command line that only reads is passed over, except in work of an earlier behaviour",
+        "A read-only command or command line is skipped, except in work of an earlier behaviour",
         arguments: [
             "db.runCommand('ping')", "db.adminCommand({ listShards: 1 })", "db.runCommand({ find: 'items' })",
             "db.runCommand({ aggregate: 'items', pipeline: [], cursor: {} })", "ec2.exec('host', 'nohup ls &')",
@@ -140,7 +140,7 @@ struct UndoTests {
         return session
     }
 
-    @Test("A word without its colon is suggested with it", arguments: ["undo", "undo 2", "answer 1 3"])
+    @Test("A session command without its colon gets a suggestion", arguments: ["undo", "undo 2", "answer 1 3"])
     func colon(line: String) throws {
         var session = try Shop.session()
         let remedies = session.type(.command(line)).map {
@@ -149,7 +149,7 @@ struct UndoTests {
         #expect(remedies == ["Did you mean :\(line)?"])
     }
 
-    @Test("What does not parse is no input to take back")
+    @Test("A line with a syntax error is not an undo step")
     func errors() throws {
         var session = try Shop.session()
         session.type(.command("db.items.insertOne({ _id: 1 })"), .command("db.items.("), .undo(1))
@@ -158,7 +158,7 @@ struct UndoTests {
     }
 
     @Test(
-        "A command that only failed is no input to take back",
+        "A command that failed without changing anything is not an undo step",
         arguments: [
             "db.items.insertOne({ _id: 0 })", "sh.addShrad('x')", "nope", "db.runCommand({ nope: 1 })",
             "db.items.findOne({ $nope: 1 })", "load.start({ batch: -1 })", "print(1); nope()",
@@ -175,7 +175,7 @@ struct UndoTests {
     }
 
     @Test(
-        "A command that failed after it changed something is one",
+        "A command that failed after changing something is an undo step",
         arguments: [
             "db.items.insertOne({ _id: 7 }); nope()", "x = 2; nope()", "x.a = 2; nope()", "let y = 1; nope()",
             "wait('5s'); nope()", "load.start({ namespace: 'shop.items', batch: 1 }); nope()", "use other\nnope()",
@@ -187,7 +187,7 @@ struct UndoTests {
         #expect(session.undoHistory.count == 2)
     }
 
-    @Test("The step's beginning stays in reach after any number of inputs")
+    @Test("The start of the step can be restored after any number of inputs")
     func limit() throws {
         var undoHistory = UndoHistory()
         let session = try Shop.session()

@@ -2,7 +2,7 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("How the work on a submission went")
+@Suite("Activity in a submission")
 struct ActivityTests {
     /// Inputs with their times, in seconds.
     private func activity(_ inputs: [(Int64, Input)]) throws -> Activity {
@@ -11,7 +11,7 @@ struct ActivityTests {
         return Activity(session.journal.lines)
     }
 
-    @Test("Times: when points were reached, not when somebody looked again; long pauses are no work")
+    @Test("Reports when points were first reached, and does not count long pauses as work")
     func times() throws {
         let found = try activity([
             (1_000, Shop.items[0]), (1_060, Shop.items[1]), (1_100, .answer(1, "1")), (9_000, .check),
@@ -25,7 +25,7 @@ struct ActivityTests {
         #expect(try activity([(9_000, .hint), (1_000, .hint)]).clockWentBack)
     }
 
-    @Test("Help that was taken, and the parts that failed with what became of them")
+    @Test("Reports the help that was used, and the failed parts with their final state")
     func failures() throws {
         let found = try activity([
             (1, .check), (2, .hint), (3, .hint), (4, .hint), (5, .reveal(1)), (6, .reveal(1)),

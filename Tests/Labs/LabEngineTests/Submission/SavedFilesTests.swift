@@ -16,7 +16,7 @@ struct SavedFilesTests {
         return Grading(bytes) { _ in [GradingEdition(edition, source: "labs")] }.verification
     }
 
-    @Test("Line ends, byte order marks, UTF-16, blank lines and a mail around it change nothing")
+    @Test("Accepts other line endings, byte order marks, UTF-16, blank lines and a surrounding email")
     func accepted() throws {
         let text = try text()
         let quoted = text.split(separator: "\n").map { "> \($0)\n" }.joined()
@@ -34,7 +34,7 @@ struct SavedFilesTests {
         for (name, bytes) in saved { #expect(try verify(bytes).reason == nil, "\(name)") }
     }
 
-    @Test("What cannot be read is refused with its cause")
+    @Test("An unreadable file is refused with the cause")
     func refused() throws {
         let text = try text()
         let broken = text.split(separator: "\n").map { row in

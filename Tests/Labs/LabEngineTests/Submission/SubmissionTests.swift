@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("What is handed in")
+@Suite("Submissions")
 struct SubmissionTests {
     private func session() throws -> Session {
         var session = try Shop.session()
@@ -16,7 +16,7 @@ struct SubmissionTests {
         return Sample.verification(of: text, by: lab)
     }
 
-    /// The text with a new seal that fits it, as a clever learner would write it.
+    /// The text with a recomputed seal, as a learner who tampers with it would write it.
     private func resealed(_ text: String) throws -> String {
         var rows = text.split(separator: "\n").map(String.init)
         var seal = try JSONLine.decode(Submission.Seal.self, from: rows.removeLast())
@@ -25,7 +25,7 @@ struct SubmissionTests {
         return try rows.map { $0 + "\n" }.joined() + JSONLine.encode(seal) + "\n"
     }
 
-    @Test("It replays to the same points and steps, twice to the same bytes")
+    @Test("A submission replays to the same points and steps, with identical bytes each time")
     func accepted() throws {
         let session = try session()
         let text = try Submission.text(of: session)
@@ -39,7 +39,7 @@ struct SubmissionTests {
         #expect(try JSONLine.encode(verification) == JSONLine.encode(verify(text)))
     }
 
-    @Test("Cut anywhere, it is refused")
+    @Test("Rejects a submission that is truncated at any point")
     func cut() throws {
         let text = try Submission.text(of: session())
         for count in [0, 1, 100, text.utf8.count / 2, text.utf8.count - 2] {
@@ -55,7 +55,7 @@ struct SubmissionTests {
         )
     }
 
-    @Test("Altered, it is refused, by its digest or, sealed anew, by its replay")
+    @Test("Rejects an altered submission by its digest or, if it was resealed, by its replay")
     func altered() throws {
         let text = try Submission.text(of: session())
         let changed = text.replacing("{ _id: 2 }", with: "{ _id: 9 }")
@@ -65,7 +65,7 @@ struct SubmissionTests {
         #expect(try verify(resealed(changed)).reason?.contains("does not replay") == true)
     }
 
-    @Test("Renamed, it is refused even when it is sealed anew")
+    @Test("Rejects a submission with a changed name, even if it was resealed")
     func renamed() throws {
         let text = try Submission.text(of: session())
         let renamed = try resealed(text.replacing("\"learner\":\"ann\"", with: "\"learner\":\"bob\""))
@@ -78,7 +78,7 @@ struct SubmissionTests {
         #expect(try !verify(resealed(renamed.replacing(own, with: seed))).accepted)
     }
 
-    @Test("Claims beyond the replay are refused")
+    @Test("Rejects claims that the replay does not confirm")
     func claims() throws {
         let text = try Submission.text(of: session())
         let rows = text.split(separator: "\n").map(String.init)
@@ -103,7 +103,7 @@ struct SubmissionTests {
     }
 
     @Test(
-        "What is no submission is said so",
+        "Rejects a file that is not a submission",
         arguments: ["{}", "hello\nworld\nagain\n", "{\"format\":1}\n\n"])
     func nonsense(text: String) throws {
         #expect(try verify(text).reason == SubmissionError.notASubmission.description)
