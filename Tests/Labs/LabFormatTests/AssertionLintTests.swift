@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// A line of a check that no learner can make false is a mistake; any other assertion is the author's.
+/// Lint reports assertions that no learner can make false, and accepts all others.
 struct AssertionLintTests {
     private static func lint(_ assertions: String) -> [String] {
         let text = """

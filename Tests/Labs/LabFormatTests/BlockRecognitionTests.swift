@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// A block that an author meant is read as one, or lint says why it is not: learners never see its source.
+/// An intended block is either recognised or reported by lint, so learners never see its source.
 struct BlockRecognitionTests {
     private static func text(_ blocks: String) -> String {
         """
@@ -34,7 +34,7 @@ struct BlockRecognitionTests {
 
     private static let check = "check points=2 \"It runs\"\nload.running\n"
 
-    /// The checks that learners meet, and how many other parts the step shows.
+    /// The step's checks, and the number of other parts that it shows.
     private static func read(_ blocks: String) throws -> [String] {
         let step = try #require(parseLab(text: text(blocks), path: "lab.md").lab?.steps.first)
         return step.checks.map { "\($0.title), \($0.points): \($0.source.text)" } + ["\(step.nodes.count)"]
@@ -73,7 +73,7 @@ struct BlockRecognitionTests {
         #expect(Self.lint(blocks) == [])
     }
 
-    /// What stands first in the block's source, and a part of what lint must say.
+    /// Each case has the start of the block's source, and a part of the expected diagnostic.
     @Test(arguments: [
         ("```CHECK points=2 \"x\"", "Did you mean `check`?"),
         ("```{check} points=2 \"x\"", "Did you mean `check`?"),

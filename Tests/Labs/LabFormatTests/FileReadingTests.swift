@@ -39,7 +39,7 @@ struct FileReadingTests {
         #expect(rendered(Array(Self.lab.replacing("\n", with: "\r").utf8)) == [Self.undeclared])
     }
 
-    /// Behind a family of emoji, one character of eight code units.
+    /// The position follows a family emoji, which is one character of eight code units.
     @Test func editorsCountCodeUnits() throws {
         let text = "a\r\n\u{1F468}\u{200D}\u{1F469}\u{200D}\u{1F467}\u{E9}x\n"
         let source = try LabSource.read(Array(text.utf8), path: "x.md").get()
@@ -68,7 +68,7 @@ struct FileReadingTests {
             rendered([0xFF]) == ["a/b.md:1:1: This byte is not valid UTF-8. Save the file as UTF-8. [file-encoding]"])
     }
 
-    /// As some Windows programs save text, with and without a mark at the beginning.
+    /// Some Windows programs save text as UTF-16, with or without a byte order mark.
     @Test(arguments: [true, false], [true, false]) func utf16IsNamed(littleEndian: Bool, hasMark: Bool) {
         let units = (hasMark ? [0xFEFF] : []) + Array(Self.lab.utf16)
         let bytes = units.flatMap { unit in

@@ -3,7 +3,7 @@ import LabFormat
 import TestSupport
 import Testing
 
-/// Whatever bytes stand in a file, reading it ends in diagnostics.
+/// Reading arbitrary bytes gives diagnostics and never traps.
 struct HostileTextTests {
     private static let example: [UInt8] = {
         let specification = try? Specification(Specification.formatPage)
@@ -19,7 +19,7 @@ struct HostileTextTests {
         #expect(!Self.example.isEmpty)
         for length in stride(from: 0, to: Self.example.count, by: 7) {
             let found = Self.lint(Array(Self.example.prefix(length)))
-            // A cut lab is no whole one, unless only its last wrong answers are gone.
+            // A truncated lab is invalid, unless only its last wrong answers are missing.
             if length < Self.example.count - 600 { #expect(!found.isEmpty) }
             #expect(found == found.sorted())
         }
@@ -54,7 +54,7 @@ struct HostileTextTests {
         }
     }
 
-    /// Texts at the size limit on which a careless reader takes time that grows with the square.
+    /// Texts at the size limit on which a naive parser takes quadratic time.
     @Test(arguments: [
         "{{", "{{a | b}}", "${x}", "${x} é", "é\u{7}", "<b>é", "a: b\n", "- x\n", "[", "{a: ", "&a *a ", "*a ", "> ",
         "## x\n", "```check \"é\"\nx\n```\n", " fails=\"é\"", "`", "\\", "((((", "// mutant ok: x\n",

@@ -3,7 +3,7 @@ import LabFormat
 import TestSupport
 import Testing
 
-/// The labs that ship are without diagnostics.
+/// The bundled labs have no diagnostics.
 struct LabsLintTests {
     private static let root = Checkout.root.appending(path: "labs").path
 

@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// A labs folder resolves what its files say of one another.
+/// References between the files of a labs folder are resolved.
 struct LibraryTests {
     private static func lab(_ enhancement: String, _ prerequisite: String) -> [UInt8] {
         Array(

@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// A character that only looks like one of the syntax's is named where it stands, and causes no further findings.
+/// A lookalike of a syntax character is reported at its position, and causes no further diagnostics.
 struct MistakenCharacterTests {
     private static let lab = """
         ---

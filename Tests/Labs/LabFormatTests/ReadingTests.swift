@@ -2,7 +2,7 @@ import Testing
 
 @testable import LabFormat
 
-/// What a lab's text becomes.
+/// Parsing a lab's text into its model.
 struct ReadingTests {
     private func lab(_ steps: String) throws -> Lab {
         let head = """

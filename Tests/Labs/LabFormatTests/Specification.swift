@@ -52,7 +52,7 @@ struct Specification {
         "| `\(rule.name)`\(rule.severity == .warning ? " (warning)" : "") | \(rule.place) | \(rule.summary) |"
     }
 
-    /// Writes what lint says today under each bad example, and the table of rules.
+    /// Rewrites the diagnostics below each bad example, and the table of rules.
     func record() throws {
         var lines = self.lines
         if page == Self.rulesPage {

@@ -25,7 +25,7 @@ struct SpecificationExample: CustomTestStringConvertible {
 
     var testDescription: String { "\(page):\(line)" }
 
-    /// What stands before and behind the example in the file that is linted.
+    /// The text before and after the example in the file that is linted.
     private var surroundings: (before: String, after: String) {
         switch scope {
         case .file, .enhancements, .course: return ("", "")
@@ -85,7 +85,7 @@ struct SpecificationExample: CustomTestStringConvertible {
         }
     }
 
-    /// A message that names another line, in the example's lines.
+    /// Makes line numbers in a message relative to the example.
     private static func shifted(_ message: String, by shift: Int) -> String {
         message.replacing(/line (\d+)/) { match in
             Int(match.output.1).map { "line \($0 - shift)" } ?? String(match.output.0)

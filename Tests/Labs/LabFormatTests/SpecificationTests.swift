@@ -29,7 +29,7 @@ struct SpecificationTests {
         #expect(Set(Rule.all.map(\.name)).count == Rule.all.count)
     }
 
-    /// Rules that need bytes or sizes which cannot stand in a document have tests of their own.
+    /// These rules need bytes or sizes that a page cannot contain, and have their own tests.
     private static let shownElsewhere: Set<String> = ["file-size", "file-encoding", "control-character"]
 
     @Test func everyRuleHasABadExample() {

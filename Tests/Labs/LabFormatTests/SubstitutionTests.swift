@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// `${name}` is replaced where it is ours, and left where it is JavaScript's.
+/// `${name}` is replaced if it is a lab variable, and kept if it is JavaScript interpolation.
 struct SubstitutionTests {
     private let values = Substitution(["x": "north", "n": "16"])
 
