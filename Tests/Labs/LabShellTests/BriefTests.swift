@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// What a person reads of a value, beside its whole text.
+/// The abbreviated form in which values are displayed.
 @Suite struct BriefTests {
     private func result(_ source: String) -> ShellResult {
         var bench = Bench()
@@ -63,7 +63,7 @@ import Testing
         #expect(table.fallback == .text(result.text, hasCut: false))
     }
 
-    /// Documents keep their form, so that they can be compared with a manual's; so does what fits on a line each.
+    /// Documents are unchanged, so that they can be compared with a manual's; so are items that each fit on a line.
     @Test(arguments: [
         "db.t.insertMany([{ _id: 1, a: 'x'.repeat(50), b: 2 }, { _id: 2, a: 'x'.repeat(50), b: 3 }]); db.t.find().toArray()",
         "[{ a: 1, b: 2 }, { a: 3, b: 4 }]", "[{ a: 'x'.repeat(130), b: 1 }, { a: 'y'.repeat(130), b: 2 }]",

@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// Values that contain themselves or nest deep: the shell answers as JavaScript does, or refuses.
+/// Cyclic or deeply nested values: the shell behaves as JavaScript does, or reports an error.
 @Suite struct DeepValueTests {
     private static let circular = "TypeError: Converting circular structure to JSON. "
     private static let tooDeep = "A value is nested too deeply. Check for a circular reference."
@@ -79,7 +79,7 @@ import Testing
                 """)
     }
 
-    /// Each level shows the one below a hundred times.
+    /// Each level refers to the next one a hundred times.
     @Test func aSharedPartIsNotPrintedWithoutEnd() {
         var bench = Bench()
         _ = bench.run(

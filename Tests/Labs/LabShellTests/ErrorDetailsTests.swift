@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// What errors of writes tell beside their message.
+/// The details that write errors have in addition to their message.
 @Suite struct ErrorDetailsTests {
     private func caught(_ input: String, _ shown: String) -> String {
         var bench = Bench()

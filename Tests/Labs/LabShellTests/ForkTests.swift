@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// `fork` and `start` run on a copy of the cluster. What the shell learnt there must not be taken for the real one's.
+/// `fork` and `start` run on a copy of the cluster. Shell state from the copy must not be applied to the original.
 @Suite struct ForkTests {
     @Test func theFirstWriteMayStandInAFork() {
         var bench = Bench()

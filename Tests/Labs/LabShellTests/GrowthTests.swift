@@ -6,7 +6,7 @@ import Testing
 /// Changing a value takes time in proportion to the change, not to the value. Counted in copied bytes, which are the same on
 /// every machine.
 @Suite struct GrowthTests {
-    /// The bytes that an input copies because there was a second reference, or no room.
+    /// The bytes that an input copies because a value was shared or had no spare capacity.
     private func copied(_ source: String, count: Int) -> Int {
         var bench = Bench()
         _ = bench.run("const n = \(count), o = {}, m = new Map(), t = new Set(), a = []; let s = ''")
@@ -28,7 +28,8 @@ import Testing
     ]) func copiesInProportion(_ source: String) {
         let few = copied(source + "; undefined", count: 500)
         let many = copied(source + "; undefined", count: 5_000)
-        // Ten times as much, or up to twenty where memory has just been doubled; a copy per write would be a hundred times.
+        // Linear growth gives 10 times as much, or up to 20 just after the capacity has doubled. A copy per write would
+        // give 100 times.
         #expect(many < 25 * max(few, 4_096), "\(few) and \(many)")
         #expect(many < 5_000 * 1_000)
     }

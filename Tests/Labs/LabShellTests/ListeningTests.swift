@@ -16,7 +16,7 @@ import Testing
         #expect(bench.run("wait('2m')").hasPrefix("n2 INACTIVE\nn2 ACTIVE\n"))
     }
 
-    /// It is called at the second in which it happens, and what it does counts from then on.
+    /// The listener is called in the second of the event, and its changes apply from then on.
     @Test func aListenerActsWhileTimePasses() {
         var bench = bench()
         _ = bench.run("rebalancer.insert({ keys: 1000 })")
@@ -30,7 +30,7 @@ import Testing
         #expect(bench.run("seen.every(late => late >= 0 && late < 1000)") == "true")
     }
 
-    /// What a listener brings about is told when it has returned, in order.
+    /// Events that a listener causes are delivered in order after it returns.
     @Test func eventsOfAListenerComeAfterIt() {
         var bench = bench()
         _ = bench.run(
@@ -53,7 +53,7 @@ import Testing
         #expect(bench.run("events.on('NODE_DIED', e => 1)").contains("there is no event \"NODE_DIED\""))
     }
 
-    /// A fork is thrown away; its events reach nobody.
+    /// A fork is discarded, so its events reach no listener.
     @Test func aForkTellsNobody() {
         var bench = bench()
         _ = bench.run("events.on('*', e => seen.push(e.event)); fork(() => { nodes.add('x'); wait('1m') })")

@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// A second shell beside a long command.
+/// A second shell that runs during a long command.
 @Suite struct MeanwhileTests {
     @Test func aReshardingIsSeenInCurrentOp() {
         var bench = Bench()

@@ -1,6 +1,6 @@
 import Testing
 
-/// checkMetadataConsistency and what `$shardedDataDistribution` tells, as a learner calls them.
+/// checkMetadataConsistency and `$shardedDataDistribution`, as a learner calls them.
 @Suite struct MetadataConsistencyShellTests {
     @Test func cursorsOfNothing() {
         var bench = Bench()

@@ -2,7 +2,7 @@ import LabSandbox
 import LabShell
 import Testing
 
-/// What people type who know older shells, or mongosh's functions beside JavaScript.
+/// Input from users of older shells, and the functions that mongosh adds to JavaScript.
 @Suite struct OldShellTests {
     @Test func oldWritesWorkAndNameTheNewOnes() {
         var bench = Bench()

@@ -14,7 +14,7 @@ import Testing
         const big = Array.from({ length: 2000 }, (_, i) => 'element ' + i), long = 'ab'.repeat(100000), o = { a: 1 }
         """
 
-    /// Each turn of these loops is one call that computes much.
+    /// Each iteration of these loops is one expensive call.
     @Test(arguments: [
         "for (;;) db.t.aggregate([{ $group: { _id: '$a' } }]).toArray()",
         "for (;;) db.t.countDocuments({ text: /(a|b)*c/ })",
@@ -52,7 +52,7 @@ import Testing
         #expect(bench.sandbox.now < .hours(24))
     }
 
-    /// As for a submission: all its inputs together may take so much.
+    /// As for a submission, the limit applies to all inputs together.
     @Test func anOuterMeterLimitsAllInputs() {
         let meter = WorkMeter(limit: 20_000)
         var bench = Bench()
@@ -85,7 +85,7 @@ import Testing
         var bench = small()
         #expect(bench.run("for (let i = 0; i < 99; i++) { const s = 'x'.repeat(1e6) + i }") == "")
         #expect(bench.run("let s = ''; for (let i = 0; i < 2e5; i++) s += 'xy'; s.length") == "400000")
-        // All elements are one text.
+        // All elements share one string.
         #expect(bench.run("Array(99).fill('x'.repeat(1e6)).length") == "99")
     }
 

@@ -153,7 +153,7 @@ import Testing
         #expect(bench.run("p.getDatabase('bank').a.findOne()") == refused)
     }
 
-    /// The transaction is committed, but not as was asked.
+    /// The transaction is committed, but without the requested write concern.
     @Test func aCommitTellsThatItsWriteConcernCannotBeMet() {
         var bench = bench()
         for (key, changes) in [

@@ -3,8 +3,8 @@ import Testing
 
 @testable import LabShell
 
-/// What an input computes on large values counts as its work, so that it ends in time. Counted in units of a `WorkMeter`,
-/// which are the same on every machine.
+/// Computation on large values counts towards an input's work limit. It is measured in units of a `WorkMeter`, which
+/// are the same on every machine.
 @Suite struct WorkTests {
     private func work(_ source: String, after setup: String) -> Int {
         var bench = Bench()

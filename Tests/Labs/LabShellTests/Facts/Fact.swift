@@ -1,16 +1,16 @@
 import LabSandbox
 import Testing
 
-/// One fact of the server, of mongosh or of the platform around them: what is run in a shell, and what it prints.
+/// An expected behaviour of the server, mongosh or the platform: a shell input and its output.
 struct Fact: Sendable, CustomTestStringConvertible {
     let name: String
-    /// Run first, each an input of its own; without it the fact does not hold.
+    /// Setup lines, each run as a separate input. The fact does not hold without them.
     let after: [String]
     let run: String
     let prints: String
-    /// Shards to begin with; none where `atlas` makes the cluster.
+    /// The initial number of shards; 0 if `atlas` creates the cluster.
     let shards: Int
-    /// Whether it needs what comes before.
+    /// Whether the output depends on the setup lines.
     let needsIt: Bool
 
     init(
@@ -28,7 +28,7 @@ struct Fact: Sendable, CustomTestStringConvertible {
 
     var testDescription: String { name }
 
-    /// What it prints in a fresh shell, with or without what comes before.
+    /// The output in a new shell, with or without the setup lines.
     func printed(prepared: Bool) -> String {
         var bench = Bench()
         if shards == 0 { bench.sandbox = Self.withoutCluster }

@@ -83,7 +83,7 @@ extension Fact {
             "[ true, true, true ]"),
     ]
 
-    /// What commands reply.
+    /// Command replies.
     static let replies: [Fact] = [
         Fact(
             "hello through a router",
