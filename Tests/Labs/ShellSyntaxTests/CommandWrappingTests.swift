@@ -11,7 +11,7 @@ import Testing
         #expect(CommandWrapping.lines("a.b(1, 2)", width: 32) == ["a.b(1, 2)"])
     }
 
-    /// Each line but the last leaves the input open, so that a copy of all is one input; texts stay as they are.
+    /// Every line but the last leaves the input open, so the pasted lines are one input. Strings are unchanged.
     @Test(arguments: [
         #"const orders = (from, count) => Array.from({ length: count }, (_, i) => ({ n: from + i, c: ["DE", "FR"][i % 2] }))"#,
         #"db.findings.insertOne({ _id: "a text, with a comma and { a brace", t: (b.ts - a.ts) / 1000, s: 'it is, or not' })"#,
