@@ -78,7 +78,7 @@ import Testing
         #expect(scale.share(scale.high) == 1 && scale.share(scale.low) == 0)
     }
 
-    /// Numbers as a learner may chart them: at the edge of what a number can be, and too close to tell apart.
+    /// Extreme values that a learner may chart: at the limits of a double, or too close to tell apart.
     @Test(arguments: [
         [1e17], [1e17, 1e17], [1, 1.000_000_000_000_000_2], [-1e300, 1e300], [1e308, -1e308, 3],
         [.leastNonzeroMagnitude, 0],
@@ -119,7 +119,7 @@ import Testing
         #expect(ChartSVG.embedded(data, id: "a").source.contains("shard-c joined at 0:10:00."))
     }
 
-    /// Joined shards come first if there are too many events; numbers follow the time.
+    /// With too many events, added shards take priority. Marks are numbered in time order.
     @Test func chartMarksComeFromTheTimeline() {
         let election = TimelinePicture.Mark(time: 9, kind: .elected, text: "b is primary")
         let lost = TimelinePicture.Mark(time: 8, kind: .lost, text: "c lost")
@@ -136,7 +136,6 @@ import Testing
         #expect(!marks.contains { $0.text.contains("hot") })
     }
 
-    /// Of many points those stay that a reader looks for.
     @Test func thinningKeepsPeaksAndEnds() throws {
         let values = (0..<10_000).map { $0 == 7_777 ? 90.0 : $0 == 1_234 ? -90 : Double($0 % 7) }
         let points = values.enumerated().map { ChartData.Point(x: Double($0), y: $1) }

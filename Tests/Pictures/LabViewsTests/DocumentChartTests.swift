@@ -33,7 +33,7 @@ import Testing
         #expect(data.xTitle == "shard" && data.yTitle == "cnt")
     }
 
-    /// With one name among them, numbers are names too: an axis has one kind of place.
+    /// If one value is a string, numbers are categories too, because an axis has only one kind of scale.
     @Test func numbersBesideNamesAreNames() {
         let chart: BSONDocument = [
             "title": "c", "points": [["x": 1e300, "y": 1], ["x": 7, "y": 2], ["x": "north", "y": 3]],

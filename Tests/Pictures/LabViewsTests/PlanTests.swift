@@ -5,7 +5,7 @@ import Testing
 @testable import LabViews
 
 @Suite struct PlanTests {
-    /// As a router tells it: two shards, one of which has the index.
+    /// A router's reply for two shards, one of which has the index.
     private static let reply: BSONDocument = [
         "queryPlanner": [
             "namespace": "shop.orders", "winningPlan": ["stage": "SHARD_MERGE", "shards": []],
@@ -72,7 +72,7 @@ import Testing
         #expect(PlanPicture(explain: ["ok": 1]) == nil)
     }
 
-    /// Many shards, and stages within stages: bounded, on the sheet, and said to be.
+    /// A plan with many shards or nested stages is truncated to fit the picture, with a note that says so.
     @Test func largePlansAreBounded() throws {
         var deep: BSONDocument = ["stage": "COLLSCAN"]
         for _ in 0..<90 { deep = ["stage": "FETCH", "inputStage": .document(deep)] }

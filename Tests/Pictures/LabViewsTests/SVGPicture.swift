@@ -19,7 +19,7 @@ struct SVGPicture {
     struct Element {
         let name: String
         let attributes: [String: String]
-        /// What is written, unescaped, without its title.
+        /// The element's unescaped text, without its title.
         let text: String
         let title: String?
 
@@ -58,7 +58,7 @@ struct SVGPicture {
             .replacing("&amp;", with: "&")
     }
 
-    /// Texts in the fixed pitch that the picture asks for, a little narrower than they are reckoned with.
+    /// Assumes the picture's monospace font, slightly narrower than the layout's estimate.
     private static func box(of text: Element) -> Box {
         let width = Double(TextWidth.of(text.text)) * 7.22
         let x = text.number("x")
@@ -72,7 +72,7 @@ struct SVGPicture {
         return Box(left: left, top: y - 9, right: left + width, bottom: y + 3)
     }
 
-    /// Texts that lie on one another, what is not on the sheet, and text that is no XML.
+    /// Overlapping texts, elements outside the picture, and text that is not valid XML.
     var faults: [String] {
         var faults: [String] = []
         let boxes = texts.map { ($0.text, Self.box(of: $0)) }

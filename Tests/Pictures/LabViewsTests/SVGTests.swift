@@ -5,9 +5,9 @@ import Testing
 
 @testable import LabViews
 
-/// Pictures in files: on the sheet, no text on another, well formed, with title and description.
+/// SVG files are well formed, have a title and a description, and have no clipped or overlapping text.
 @Suite struct SVGTests {
-    /// The finder of faults finds each of them.
+    /// Checks that `SVGPicture.faults` detects each kind of problem.
     @Test func faultsAreFound() {
         var drawing = SVGDrawing(width: 100)
         drawing.text("one two", x: 10, y: 20)
@@ -50,7 +50,7 @@ import Testing
         #expect(lines.contains { $0.contains("rs0-a") && $0.contains("(not reachable/healthy)") })
     }
 
-    /// Read from replies as a server gives them.
+    /// The picture is built from replies in the server's format.
     @Test func replicaSetReplies() throws {
         let status: BSONDocument = [
             "set": "rs<0>", "term": .int64(7), "majorityVoteCount": 2, "votingMembersCount": 3,

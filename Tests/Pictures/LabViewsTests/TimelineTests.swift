@@ -88,7 +88,7 @@ import Testing
         #expect(picture.texts.contains { $0.text == TimelineText.nothing })
     }
 
-    /// One event, and a thousand, some of them at one moment: all on the sheet, no text on another, the rest counted.
+    /// With 1 to 1,000 events, some simultaneous, nothing is clipped or overlaps, and omitted events are counted.
     @Test(arguments: [1, 5, 60, 500, 1_000])
     func readableWithFewAndMany(events: Int) {
         var generator = Generator(seed: UInt64(events))
@@ -152,7 +152,7 @@ import Testing
         #expect(drawing.texts.contains { $0.title?.contains("</text>") == true || $0.text.contains("</text>") })
     }
 
-    /// Read off a cluster whose primary is killed and comes back.
+    /// The timeline comes from a cluster whose primary is killed and restarted.
     @Test func tellsAFailover() throws {
         var cluster = Cluster(Topology(shards: ["rs0"], replicas: 3), generator: Generator(seed: 3), at: 0)
         let set = SetRef.shard(ShardID(0))
@@ -176,7 +176,7 @@ import Testing
         #expect(late.start == 100 && !late.lanes.contains { $0.group == .faults })
     }
 
-    /// Nothing else ends a fault that has no span.
+    /// Nothing else ends a fault that has no duration.
     @Test func aRestartEndsItsFault() throws {
         var cluster = Cluster(Topology(shards: ["rs0"], replicas: 3), generator: Generator(seed: 3), at: 0)
         cluster.advance(to: .seconds(30))
