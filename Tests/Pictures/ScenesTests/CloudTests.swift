@@ -6,7 +6,7 @@ import Testing
 @testable import Scenes
 
 @Suite struct CloudTests {
-    /// Each line gets a test connection one stop further.
+    /// Each line lets a test connection pass one more stage.
     private static let setup = [
         #"ec2.createSecurityGroup({ name: "ssh", region: "eu-west-2", inbound: [{ port: 22, source: "203.0.113.10/32" }] })"#,
         #"ec2.runInstance({ name: "host", instanceType: "m4.xlarge", region: "eu-west-2", securityGroup: "ssh" }); wait("1m")"#,
