@@ -24,8 +24,8 @@ import Testing
         }
     }
 
-    /// The module's name in a line such as `@preconcurrency package import struct Glibc.timespec`. An indented
-    /// line is not one of ours: it stands in a text.
+    /// The module's name in a line such as `@preconcurrency package import struct Glibc.timespec`. Indented lines are
+    /// ignored, because they are inside string literals.
     private func importedModule(_ line: Substring) -> String? {
         guard line.first?.isWhitespace == false else { return nil }
         let words = line.split(whereSeparator: { $0 == " " || $0 == "\t" })
