@@ -26,7 +26,7 @@ import Testing
         #expect(keys - traffic.answers < 200)
     }
 
-    /// 32 queues of M/M/1 at half load: a mean response of twice the service.
+    /// 32 M/M/1 queues at half load: the mean response time is twice the service time.
     @Test func queuesAsErlangSays() throws {
         var traffic = KeyTraffic(cluster(), namespace, seed: 2)
         try traffic.run(.seconds(6))

@@ -16,7 +16,7 @@ struct LinearizabilityTests {
         #expect(LinearizabilityCheck.verdict(on: stale, initially: 0) == .notLinearizable)
     }
 
-    /// A write whose outcome nobody knows may be seen late, but not be seen and then be gone.
+    /// A write with an unknown outcome may become visible late, but must not disappear again.
     @Test func unknownWrites() {
         let write = operation(.write(1), 0, .max)
         let late = [write, operation(.read(0), 2, 3), operation(.read(1), 50, 60)]
@@ -25,7 +25,7 @@ struct LinearizabilityTests {
         #expect(LinearizabilityCheck.verdict(on: gone, initially: 0) == .notLinearizable)
     }
 
-    /// Reads at the same time as a write may see either value, but not go back.
+    /// Reads concurrent with a write may see either value, but never the old one after the new one.
     @Test func readsGoForward() {
         let write = operation(.write(1), 0, 100)
         let forward = [write, operation(.read(0), 10, 20), operation(.read(1), 30, 40)]
@@ -34,7 +34,7 @@ struct LinearizabilityTests {
         #expect(LinearizabilityCheck.verdict(on: back, initially: 0) == .notLinearizable)
     }
 
-    /// The search says what trying all orders says.
+    /// Compares the search with a brute-force check of all orders.
     @Test func agreesWithAllOrders() {
         var chance = Generator(seed: 1)
         var linearizable = 0

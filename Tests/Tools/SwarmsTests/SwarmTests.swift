@@ -5,7 +5,7 @@ import Testing
 
 @testable import Swarms
 
-/// What the cluster guarantees, under clients, administrators and faults that seeds choose.
+/// Checks the cluster's guarantees under seeded client operations, admin operations and faults.
 struct SwarmTests {
     #if DEBUG
     static let blocks: [ClosedRange<UInt64>] = [1...1, 2...2]
@@ -38,7 +38,7 @@ struct SwarmTests {
         #expect(report.violations == [], "\(report.replay): once what \(script).txt shows")
     }
 
-    /// Seeds that once failed with batches, of a hundred thousand.
+    /// The seeds out of 100,000 that once failed with batches.
     @Test(
         arguments: [
             (2123, "a member without a sync source was never heard of by a new primary"),
