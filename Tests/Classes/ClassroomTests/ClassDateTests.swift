@@ -28,7 +28,7 @@ import Testing
         #expect(throws: ClassDate.Problem.invalid) { try berlin.seconds(fieldValue: value) }
     }
 
-    @Test("A skipped time is refused, and of a repeated one the later counts")
+    @Test("A skipped time is refused, and an ambiguous one means the later time")
     func daylightSaving() throws {
         #expect(throws: ClassDate.Problem.skipped) { try berlin.seconds(fieldValue: "2027-03-28T02:00") }
         let utc = ClassDate(timeZone: "UTC")

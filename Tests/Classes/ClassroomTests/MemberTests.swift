@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct MemberTests {
     @Test(
-        "Invisible characters do not make a taken name available, and nobody joins as me",
+        "Invisible characters do not make a taken name available, and the name 'me' is reserved",
         arguments: [
             "Ada\u{FE0F}", "Ada\u{3164}", "A\u{34F}da", "Ada\u{E0100}", "Ada\u{2800}", "me", "ME", "me\u{FE0F}",
         ])

@@ -62,7 +62,7 @@ struct PeopleTests {
         #expect(try classes.peopleWithoutClass() == [ann])
     }
 
-    @Test("A name cannot be changed to a classmate's, to nothing or to me", arguments: ["BO", "\u{3164}", "Me"])
+    @Test("A new name cannot be a classmate's, empty or 'me'", arguments: ["BO", "\u{3164}", "Me"])
     func refusedName(name: String) throws {
         let ann = try add("Ann", to: first)
         try add("Bo", to: first)
