@@ -1,7 +1,7 @@
 import Grading
 import Testing
 
-@Suite("Names find their person on the roster, and are never guessed")
+@Suite("Names are matched to the roster, and never guessed")
 struct NameMatchingTests {
     /// A Canvas export in which the IDs count from 101.
     private func roster(_ names: [String]) throws -> Roster {

@@ -14,7 +14,7 @@ struct OpenStepTests {
         ClassReportText(report: ClassReport(try room.verify()), surface: .plain).lines
     }
 
-    @Test("A learner is stuck without a failed check, and one failed check is not stuck")
+    @Test("A learner can be stuck without a failed check, and one failed check does not make them stuck")
     func stuck() throws {
         let room = try Classroom()
         try room.play("ann", Self.mistakes)
@@ -46,7 +46,7 @@ struct OpenStepTests {
         #expect(lines.last?.hasSuffix("help taken 1 hint (lab mode, attempt 1)") == true)
     }
 
-    @Test("In a data folder, a request for help is stuck, and somebody who left long ago is not")
+    @Test("In a data folder, a learner who asks for help is stuck, and one who left long ago is not")
     func dataFolder() throws {
         let room = try Classroom(isOnDisk: true)
         let now = WallTime.now()
