@@ -106,7 +106,7 @@ struct AttemptStatusTests {
         #expect(try status.step == 2 && status.openTasks == ["check-1"] && status.currentStep.inputs == 0)
     }
 
-    @Test("Ten active minutes without a task becoming true are stuck; a long pause is not active")
+    @Test("A learner is stuck after ten active minutes without completing a task; long pauses do not count")
     mutating func stuckByTime() throws {
         try play(.command("1"), .command("2"), pause: 86_400)
         try play(.command("3"), pause: 599)
@@ -120,7 +120,7 @@ struct AttemptStatusTests {
         #expect(try !status.isStuck, "the step has passed")
     }
 
-    @Test("Five errors in a row are stuck, until a command works")
+    @Test("A learner is stuck after five errors in a row, until a command succeeds")
     mutating func stuckByErrors() throws {
         try play(.command("x"), .command("("), .hint, .command("db.a.nope()"), .check, .command("y"))
         #expect(try status.errorsInARow == 4 && !status.isStuck)

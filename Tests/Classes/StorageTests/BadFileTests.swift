@@ -7,7 +7,7 @@ import Testing
 
 @testable import Storage
 
-@Suite("A file that cannot be used is named, and stays as it is")
+@Suite("An unusable progress file is reported and left unchanged")
 struct BadFileTests {
     private func folder(holding bytes: Data) throws -> (URL, URL) {
         let folder = try temporaryFolder()
@@ -25,7 +25,7 @@ struct BadFileTests {
         }
     }
 
-    @Test("A text file in its place is damaged, and is not overwritten")
+    @Test("A text file is reported as damaged, and is not overwritten")
     func notADatabase() throws {
         let bytes = Data(String(repeating: "this is not a database\n", count: 100).utf8)
         let (folder, file) = try folder(holding: bytes)
@@ -47,7 +47,7 @@ struct BadFileTests {
         #expect(error(opening: folder) == .newer(path: store.name))
     }
 
-    @Test("A page overwritten with noise is damaged, not a trap")
+    @Test("A page overwritten with noise is reported as damage, and does not trap")
     func noise() throws {
         let folder = try temporaryFolder()
         let file = folder.appendingPathComponent(ProgressStore.fileName)
@@ -70,14 +70,14 @@ struct BadFileTests {
         }
     }
 
-    @Test("An emptied file is not begun again")
+    @Test("An emptied file is not initialised again")
     func emptied() throws {
         let (folder, file) = try folder(holding: Data())
         #expect(error(opening: folder) == .damaged(path: file.path, detail: "it is empty"))
         #expect(try Data(contentsOf: file).isEmpty)
     }
 
-    @Test("Another program's database gets no tables of ours")
+    @Test("No tables are added to another program's database")
     func foreign() throws {
         let folder = try temporaryFolder()
         let path = folder.appendingPathComponent(ProgressStore.fileName).path
@@ -88,7 +88,7 @@ struct BadFileTests {
     }
 
     @Test(
-        "A value of the wrong type and a missing table are damage, not a trap",
+        "A value of the wrong type and a missing table are reported as damage, and do not trap",
         arguments: [
             "UPDATE attempt SET began = 'soon'", "UPDATE attempt SET seed = x'00'", "UPDATE line SET json = x'ff'",
             "UPDATE line SET json = '{'", "DROP TABLE line", "ALTER TABLE attempt RENAME COLUMN mode TO fashion",
@@ -113,7 +113,7 @@ struct BadFileTests {
         }
     }
 
-    @Test("A transaction that has ended survives a power failure")
+    @Test("A committed transaction survives a power failure")
     func durable() throws {
         let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
@@ -122,7 +122,7 @@ struct BadFileTests {
         #expect(try store.read { try Int.fetchOne($0, sql: "PRAGMA synchronous") } == 3)
     }
 
-    @Test("On a full disk the line is not acknowledged, and what stood before still stands")
+    @Test("On a full disk the line is not acknowledged, and earlier lines are kept")
     func full() throws {
         let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
@@ -137,7 +137,7 @@ struct BadFileTests {
         #expect(try store.lines(of: attempt) == [Samples.line(1)])
     }
 
-    @Test("A folder that cannot be made is said so")
+    @Test("Reports a folder that cannot be created")
     func noFolder() throws {
         let folder = URL(fileURLWithPath: "/dev/null/progress")
         #expect(error(opening: folder) == .unusable(path: "/dev/null/progress", detail: "the folder cannot be created"))

@@ -52,7 +52,7 @@ struct CurrentAttemptTests {
         #expect(try identity("", again: true).attempt == 3)
     }
 
-    @Test("Attempts that an earlier version stored for several courses continue where they stood")
+    @Test("Attempts that an earlier version stored for several courses resume where they stopped")
     func released() throws {
         try begin("", inputAt: 9)
         try begin("autumn", inputAt: 5)

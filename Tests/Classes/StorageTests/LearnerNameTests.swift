@@ -6,7 +6,7 @@ import Testing
 @Suite("Names of learners")
 struct LearnerNameTests {
     @Test(
-        "The same name typed in several ways is one",
+        "Different ways of typing a name give the same name",
         arguments: [
             "Zoë  Müller", " Zoe\u{308} Mu\u{308}ller ", "Zoë\u{A0}Müller", "Zoë\tMüller\n", "\u{200E}Zoë Müller",
         ])
@@ -24,7 +24,7 @@ struct LearnerNameTests {
     }
 
     @Test(
-        "Nothing, or more than a name, is none",
+        "Rejects empty and overlong names",
         arguments: [
             "", " \n", "\u{200D} \u{200C}", "\u{3164}", "\u{FE0F}", "\u{2800}", String(repeating: "x", count: 101),
         ])

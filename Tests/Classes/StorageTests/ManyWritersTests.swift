@@ -15,7 +15,7 @@ struct ManyWritersTests {
         let (learners, inputs) = (20, 5)
         DispatchQueue.concurrentPerform(iterations: learners) { number in
             do {
-                // Each opens the file by itself, as a program does.
+                // Each opens the file separately, as another process would.
                 let store = try TestStore.open(folder: folder)
                 let attempt = try store.begin(
                     Samples.header(learner: "learner \(number)"), texts: Samples.texts, clock: 1)

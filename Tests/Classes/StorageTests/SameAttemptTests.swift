@@ -15,7 +15,7 @@ struct SameAttemptTests {
         try store.begin(Samples.header(learner: learner), texts: Samples.texts, clock: 1)
     }
 
-    @Test("The id of a deleted attempt is not given out again")
+    @Test("The id of a deleted attempt is not reused")
     func ids() throws {
         let store = try TestStore.open()
         let ann = try begin("ann", in: store)
@@ -27,7 +27,7 @@ struct SameAttemptTests {
         #expect(try store.lines(of: bob) == [])
     }
 
-    @Test("Another learner's attempt with the same id, as the released version gave it out, is not written to")
+    @Test("Does not write to another learner's attempt whose id an earlier release has reused")
     func sameID() throws {
         let store = try TestStore.open()
         let ann = try begin("ann", in: store)
@@ -54,7 +54,7 @@ struct SameAttemptTests {
         #expect(try ProgressStore(folder: folder).lines(of: ann) == [])
     }
 
-    @Test("A learner whose attempt is locked by a run is not forgotten")
+    @Test("A learner cannot be deleted while a run has locked their attempt")
     func open() throws {
         let folder = try temporaryFolder()
         let store = try TestStore.open(folder: folder)

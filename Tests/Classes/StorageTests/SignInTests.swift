@@ -29,7 +29,7 @@ struct SignInTests {
         #expect(try store.person(withCookie: session, clock: 3) == nil)
     }
 
-    @Test("Beyond the limit, the oldest link that was never opened goes")
+    @Test("At the limit, the oldest link that was never opened is deleted")
     func linkLimit() throws {
         let opened = try store.addLink(for: ann.id, clock: 0)
         _ = try store.person(withLink: opened)

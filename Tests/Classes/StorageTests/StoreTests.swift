@@ -22,7 +22,7 @@ struct StoreTests {
         #expect(try store.lines(of: attempt).map(\.input) == [.command("sh.status()"), .check])
     }
 
-    @Test("An attempt is found again by learner, course, lab, mode and seed, and by nothing less")
+    @Test("An attempt is found only if learner, course, lab, mode and seed all match")
     func attempts() throws {
         let store = try TestStore.open()
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 100)
@@ -51,7 +51,7 @@ struct StoreTests {
         #expect(errors.withLock { $0.map { "\($0)" } } == [])
     }
 
-    @Test("What was committed survives the process's store; another store on the same data reads it")
+    @Test("Committed data can be read after the store is reopened")
     func reopening() throws {
         let folder = try temporaryFolder()
         let attempt = try TestStore.open(folder: folder).begin(Samples.header(), texts: Samples.texts, clock: 1)
@@ -73,7 +73,7 @@ struct StoreTests {
         #expect(try store.summaries(learner: "bob").count == 1)
     }
 
-    @Test("Forgetting a learner deletes attempts and journals, and nobody else's")
+    @Test("Deleting a learner deletes only their attempts and journals")
     func forgetting() throws {
         let store = try TestStore.open()
         let ann = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
