@@ -78,7 +78,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Files that are no labs by place or name are named by lint and test, and refused by all commands")
+        @Test("Misplaced or misnamed lab files are reported by lint and test, and refused by all commands")
         func files() throws {
             try withShardlab { shardlab in
                 try shardlab.folder.makeFolder("labs/sample/de")
@@ -102,7 +102,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("A failure says how to play it")
+        @Test("A failure says how to reproduce it")
         func failure() throws {
             try withShardlab { shardlab in
                 try shardlab.write(
@@ -115,7 +115,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Watching tests again when a file is written or replaced")
+        @Test("Watch mode reruns the test when a file is written or replaced")
         func watching() throws {
             try withShardlab { shardlab in
                 let terminal = try Terminal(shardlab, "test", "sample/shop", "--watch")
@@ -138,7 +138,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Where no learner is known, a variable is no part of a title")
+        @Test("Without a learner, variables are left out of titles")
         func variables() throws {
             try withShardlab { shardlab in
                 try shardlab.write(

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("What cannot be used is named, and nothing is lost")
+    @Suite("Unusable input is reported, and nothing is lost")
     struct BadInputTests {
         @Test("A newer version's progress file is refused and stays as it is")
         func newer() throws {
@@ -27,7 +27,7 @@ extension CommandLineTests {
             #expect(try Data(contentsOf: file) == before)
         }
 
-        @Test("With its output closed a run ends with 2, and what was done before is there")
+        @Test("A run whose output is closed exits with 2, and keeps the earlier work")
         func closedOutput() throws {
             let shardlab = try Shardlab()
             _ = try shardlab("run", "sample/shop", "--script", "-", input: "db.items.insertOne({ _id: 1 })\n")
@@ -38,7 +38,7 @@ extension CommandLineTests {
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: ":check\n").status == 0)
         }
 
-        @Test("A lab that is too large, is no text, or is a folder is named and not played")
+        @Test("Rejects a lab that is too large, is not text, or is a folder")
         func unreadable() throws {
             let shardlab = try Shardlab()
             try shardlab.write(
@@ -56,7 +56,7 @@ extension CommandLineTests {
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: ":quit\n").status == 0)
         }
 
-        @Test("The bench of a call's length measures the call")
+        @Test("bench version reports a duration")
         func version() throws {
             let shardlab = try Shardlab()
             let bench = try shardlab("bench", "version", "--json")

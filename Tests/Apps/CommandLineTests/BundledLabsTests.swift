@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("The labs that the program carries")
+    @Suite("The bundled labs")
     struct BundledLabsTests {
         private static let list = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/bundled_files.c")
 
@@ -51,7 +51,7 @@ extension CommandLineTests {
                 try String(contentsOf: Self.list, encoding: .utf8) == expected, "Write it again with make record.")
         }
 
-        @Test("Far from any folder labs they are listed, shown, played, linted, tested and verified")
+        @Test("Without a labs folder, they can be listed, shown, played, linted, tested and verified")
         func alone() throws {
             let shardlab = try Shardlab()
             try shardlab.folder.remove("labs")
@@ -69,7 +69,7 @@ extension CommandLineTests {
             #expect(verify.output.contains("3 of 3 steps passed. Graded by scale-out/overview."))
         }
 
-        @Test("The nearest folder labs comes first, and a folder of that name without labs is passed over")
+        @Test("The nearest labs folder takes priority, and one without labs is skipped")
         func nearest() throws {
             let shardlab = try Shardlab()
             #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run sample/shop\n"))

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    /// Thirty learners hand in, and their files arrive as files do: saved again, packed, cut, and beside others.
+    /// Thirty learners submit, and their files arrive re-saved, archived, truncated and mixed with other files.
     @Suite("A class from a folder of files to a gradebook")
     struct ClassTests {
         private static let solved: [Input] = [.command("db.items.insertOne({ _id: 1 })"), .check]
@@ -106,7 +106,7 @@ extension CommandLineTests {
             #expect(list.compactMap { $0["file"] as? String } == ["in/ann.submission"])
         }
 
-        @Test("A cut archive is refused with its cause, and what can be read of it is graded", .requires("python3"))
+        @Test("A truncated archive is reported with the cause, and its readable files are graded", .requires("python3"))
         func cutArchive() throws {
             let shardlab = try Shardlab()
             try shardlab.write(Self.submission("ann"), to: "ann.submission")
@@ -122,7 +122,7 @@ extension CommandLineTests {
             #expect(result.output.contains("cut.tar: refused. Part of the archive cannot be read:"))
         }
 
-        @Test("Equal inputs are named: copies of a file, and long own work in the same order")
+        @Test("Reports identical inputs: copies of a file, and long sequences of typed commands")
         func equal() throws {
             let shardlab = try Shardlab()
             try shardlab.folder.makeFolder("in")
@@ -145,7 +145,7 @@ extension CommandLineTests {
         @Test("Points count until the due date, by the learner's clock, and a clock that is ahead is named")
         func due() throws {
             let shardlab = try Shardlab()
-            // The point for the hint goes before the due date, all others come a minute after it.
+            // The hint's point is deducted before the due date; all other points are earned a minute after it.
             try shardlab.write(Self.submission("ann"), to: "ann.submission")
             try shardlab.write(Self.submission("bob", at: 4_000_000_000), to: "bob.submission")
             let inTime = try shardlab("verify", "ann.submission", "--due", "2026-09-28 10:01 +02:00")

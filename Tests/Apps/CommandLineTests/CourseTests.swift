@@ -34,7 +34,7 @@ extension CommandLineTests {
 
         private static let solved = "db.items.insertOne({ _id: 1 })\n:check\n"
 
-        @Test("It is listed and shown with its labs, needs, resources and answers")
+        @Test("It is listed and shown with its labs, prerequisites, resources and answers")
         func shown() throws {
             let shardlab = try course()
             let courses = try shardlab("list", "--courses", "--plain")
@@ -92,7 +92,7 @@ extension CommandLineTests {
             #expect(equal.status == 0, "\(equal.error)")
         }
 
-        @Test("A lab waits for what it needs, and the next lab is found")
+        @Test("A lab is locked until its prerequisites are done, and the next lab is found")
         func order() throws {
             let shardlab = try course()
             let early = try shardlab("run", "sample/second", "--course", "shops", input: Self.solved)
@@ -134,7 +134,7 @@ extension CommandLineTests {
             #expect(try shardlab("learners", "list").output == "me  1 attempt\n")
         }
 
-        @Test("What a course does not have is refused")
+        @Test("Rejects an unknown course, and a mode that the course does not allow")
         func refused() throws {
             let shardlab = try course()
             let mode = try shardlab("run", "sample/shop", "--course", "shops", "--mode", "expert")

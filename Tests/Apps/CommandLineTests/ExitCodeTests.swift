@@ -6,7 +6,7 @@ extension CommandLineTests {
     @Suite("Exit codes and messages")
     struct ExitCodeTests {
         @Test(
-            "A wrong call ends with 2 and one line on standard error",
+            "A usage error exits with 2 and prints one line on standard error",
             arguments: [
                 (["--bad"], "shardlab: Unknown option '--bad'. See: shardlab --help\n"),
                 (
@@ -58,7 +58,7 @@ extension CommandLineTests {
             #expect(result.output == "")
         }
 
-        @Test("Answers end with 0")
+        @Test("Successful commands exit with 0")
         func answers() throws {
             let shardlab = try Shardlab()
             #expect(try shardlab("--version").output == "0.5.0\n")
@@ -75,7 +75,7 @@ extension CommandLineTests {
             #expect(try shardlab.read("report.xml").contains("<testsuite name=\"sample/shop\""))
         }
 
-        @Test("A lab with a mistake ends lint and test with 1 or 2, and says where")
+        @Test("lint and test exit with 1 or 2 on an invalid lab, and report the position")
         func mistakes() throws {
             let shardlab = try Shardlab()
             try shardlab.write(
@@ -94,7 +94,7 @@ extension CommandLineTests {
                     "wrong answer \"two items\" (learner-1): It should fail \"An item\", but fails no check."))
         }
 
-        @Test("A reader that has gone away is told on standard error")
+        @Test("A broken pipe is reported on standard error")
         func closedOutput() throws {
             let shardlab = try Shardlab()
             let result = try shardlab.startShell("\"$0\" list > /dev/full").finish()

@@ -3,15 +3,15 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("Where the progress file cannot grow, what was acknowledged is kept and no more")
+    @Suite("When the progress file cannot grow, exactly the acknowledged inputs are kept")
     struct FullDiskTests {
-        /// Some hundred inputs of 2 KiB, so that any small room fills up on the way.
+        /// Enough inputs of 2 KiB to fill a small disk.
         private static let script =
             (1...300).map { number in
                 "db.items.insertOne({ _id: \(number), text: \"\(String(repeating: "x", count: 2_000))\" })"
             }.joined(separator: "\n") + "\n"
 
-        @Test("A limit on the file's size: the input is not acknowledged, the next run has all that were")
+        @Test("A file size limit rejects the input, and the next run has all acknowledged ones")
         func limited() throws {
             let shardlab = try Shardlab()
             _ = try shardlab("run", "sample/shop", "--script", "-", input: ":quit\n")
@@ -28,7 +28,7 @@ extension CommandLineTests {
         func full() throws {
             let shardlab = try Shardlab()
             try shardlab.folder.makeFolder("disk")
-            // What is on the small disk lives as long as this namespace: it is copied out of it at the end.
+            // The small disk exists only in this namespace, so its contents are copied out at the end.
             try fill(
                 shardlab, data: "disk",
                 command: """

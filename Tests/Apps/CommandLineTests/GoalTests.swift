@@ -3,8 +3,8 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    /// Golf: a value against par, which the best of the lab's own solutions reaches.
-    @Suite("A goal pays by how close its value comes to par")
+    /// Golf scoring compares a value with par, which the best of the lab's own solutions reaches.
+    @Suite("A goal's points depend on how close its value is to par")
     struct GoalTests {
         private static let lab = """
             ---
@@ -49,13 +49,13 @@ extension CommandLineTests {
             ```
             """
 
-        /// Splits that leave so many ranges.
+        /// Commands that split the collection into `ranges` ranges.
         private func splits(_ ranges: Int) -> String {
             (1..<ranges).map { "sh.splitAt(\"shop.items\", { n: \($0) })\n" }.joined()
         }
 
         @Test(
-            "At par all of its points, off par their share rounded down",
+            "Par earns full points, and a worse value earns a share, rounded down",
             arguments: [(2, 10, "[x]"), (3, 7, "[ ]"), (4, 6, "[ ]"), (5, 5, "[ ]")])
         func points(ranges: Int, points: Int, mark: String) throws {
             let shardlab = try Shardlab()
@@ -74,7 +74,7 @@ extension CommandLineTests {
             #expect(try shardlab("verify", "me.jsonl").status == 0)
         }
 
-        @Test("Before the step holds a goal pays nothing, and the lab's own test holds")
+        @Test("A goal earns nothing until its step passes, and the lab passes its own test")
         func untouched() throws {
             let shardlab = try Shardlab()
             try shardlab.write(Self.lab, to: "labs/sample/golf.md")

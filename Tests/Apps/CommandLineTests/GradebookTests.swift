@@ -6,7 +6,7 @@ import Testing
 
 extension CommandLineTests {
     /// The formats are those of the exports and imports of Canvas and Moodle.
-    @Suite("Gradebooks hold what learning platforms import")
+    @Suite("Gradebooks have the formats that learning platforms import")
     struct GradebookTests {
         private static let canvas = """
             Student,ID,SIS User ID,SIS Login ID,Section,Essay (4711),Current Score,Final Score
@@ -44,7 +44,7 @@ extension CommandLineTests {
             return shardlab
         }
 
-        @Test("A row for each learner, the best of several attempts, and nothing that a spreadsheet runs")
+        @Test("Has one row per learner with their best attempt, and no spreadsheet formulas")
         func plain() throws {
             let shardlab = try shardlab([
                 ("bob", false), ("=HYPERLINK(\"x\")", true), ("Bob", true), ("me", true), ("-1+1", false),
@@ -92,7 +92,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("An assignment that Canvas has already gets the points, and keeps those of others")
+        @Test("An existing Canvas assignment gets the points, and keeps other learners' grades")
         func existing() throws {
             let shardlab = try shardlab([("Ada Lovelace", true)])
             try shardlab.write(Self.canvas.replacing("Essay (4711)", with: "sample/shop (4711)"), to: "list.csv")
@@ -101,7 +101,7 @@ extension CommandLineTests {
                     "Student,ID,SIS User ID,SIS Login ID,Section,sample/shop (4711)\n    Points Possible,,,,,10.00\n"))
         }
 
-        @Test("Moodle: the columns that identify people, in any of its languages; nobody without an identifier")
+        @Test("Moodle: identity columns are found in any language, and every row has an identifier")
         func moodle() throws {
             let shardlab = try shardlab([("Ada Lovelace", true), ("Bo Ek", true), ("eve@uni.example", false)])
             try shardlab.write(

@@ -66,7 +66,7 @@ extension CommandLineTests {
                     "You will continue with the old edition; your instructor may need it"))
         }
 
-        @Test("Work that a corrected lab gives more points moves there on request, and then verifies")
+        @Test("Work moves on request to a corrected lab that gives it more points, and then verifies")
         func corrected() throws {
             let shardlab = try Shardlab()
             try shardlab.write(SampleLab.shop.replacing("== 1", with: "== 2"), to: "labs/sample/shop.md")

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("Learners see how to go on, and can look back")
+    @Suite("Learners see how to continue, and can review earlier material")
     struct GuidanceTests {
         /// Two steps, terms, a text with a question, and a second lab that follows in the course.
         private func withShop(_ body: (Shardlab) throws -> Void) throws {
@@ -86,7 +86,7 @@ extension CommandLineTests {
 
         private static let firstSolved = ":fill 1 1\n:1\n:check\n"
 
-        @Test("After a step, on coming back and under the step")
+        @Test("Guidance appears after a step, on resuming, and below the step")
         func continuing() throws {
             try withShop { shardlab in
                 let first = try shardlab("run", "sample/shop", input: Self.firstSolved).output
@@ -127,7 +127,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Terms and texts can be called back")
+        @Test("Terms and texts can be shown again")
         func lookingUp() throws {
             try withShop { shardlab in
                 let script = """
@@ -158,7 +158,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test(":chart lists what concerns the lab")
+        @Test(":chart lists the metrics that are relevant to the lab")
         func charts() throws {
             try withShop { shardlab in
                 let shown = try shardlab(

@@ -28,7 +28,7 @@ extension CommandLineTests {
             return try shardlab(["run", "sample/shop", "--script", "-"] + arguments, input: lines)
         }
 
-        @Test("Prompts that were copied along are taken off")
+        @Test("Prompts in pasted text are removed")
         func copiedPrompts() throws {
             let result = try output(
                 """
@@ -67,7 +67,7 @@ extension CommandLineTests {
         }
 
         @Test(
-            "What mongosh is left with leaves here too",
+            "mongosh's exit commands also work here",
             arguments: ["exit", "quit", "exit()", "quit(0);", ":q", ":quit"])
         func leaving(word: String) throws {
             let result = try output("\(word)\nnobody.reads.this\n")
@@ -82,7 +82,7 @@ extension CommandLineTests {
             #expect(types == ["welcome", "step", "input", "output", "input", "output", "end"], "\(result.output)")
         }
 
-        @Test("Bytes that are no UTF-8 are named with their line, and nothing runs with them")
+        @Test("Invalid UTF-8 is reported with its line, and is not run")
         func bytes() throws {
             let shardlab = try Shardlab()
             try shardlab.folder.write([0x31, 0x0A, 0x27, 0xE9, 0x27, 0x0A], to: "latin")
@@ -115,7 +115,7 @@ extension CommandLineTests {
             #expect(result.status == (code == 0 ? 0 : 2))
         }
 
-        @Test("What is shown is short, and what a program reads is whole")
+        @Test("Output is abbreviated for people, and complete for programs")
         func brief() throws {
             let source = "for (let i = 1; i <= 3; i++) nodes.add('n' + i)\nnodes.list()\nsh.enableSharding('x')\n"
             let shown = try output(source)

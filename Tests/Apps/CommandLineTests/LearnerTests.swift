@@ -3,11 +3,11 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("Whose work it is, and how often it was begun")
+    @Suite("Learner names and repeated attempts")
     struct LearnerTests {
         private static let solved = "db.items.insertOne({ _id: 1 })\n:check\n"
 
-        @Test("At a terminal a name is asked for once; it goes into what is handed in")
+        @Test("The terminal asks for a name once, and the submission contains it")
         func asked() throws {
             let shardlab = try Shardlab()
             let first = try Terminal(shardlab, "run", "sample/shop")
@@ -42,7 +42,7 @@ extension CommandLineTests {
             #expect(try shardlab("verify", "bo.submission").output.hasPrefix("bo.submission: Bo (recorded as me), "))
         }
 
-        @Test("A lab that is begun again has other values, and the best attempt is handed in")
+        @Test("A restarted lab has different values, and the best attempt is submitted")
         func again() throws {
             let shardlab = try Shardlab()
             let call = ["run", "sample/shop", "--learner", "ann", "--script", "-"]

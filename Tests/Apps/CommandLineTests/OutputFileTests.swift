@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("What a command writes goes into the file that is named, not in its place")
+    @Suite("Commands write into the named output file instead of replacing it")
     struct OutputFileTests {
         private func played() throws -> Shardlab {
             let shardlab = try Shardlab()
@@ -57,7 +57,7 @@ extension CommandLineTests {
 
     @Suite("The data folder")
     struct DataFolderTests {
-        @Test("It lies in HOME, and commands that only read do not make it")
+        @Test("It is in HOME, and read-only commands do not create it")
         func home() throws {
             let shardlab = try Shardlab()
             let result = try TestProcess.run(
@@ -78,7 +78,7 @@ extension CommandLineTests {
             #expect(unnamed.error.contains("--data-dir must not be empty"))
         }
 
-        @Test("An emptied progress file is named, with what to do")
+        @Test("An emptied progress file is reported with a remedy")
         func emptied() throws {
             let shardlab = try Shardlab()
             _ = try shardlab(

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// Asks a server on this machine, one connection per request.
+/// An HTTP client for a local server, with one connection per request.
 struct PageReader {
     let port: Int
     /// A learner's cookie, if the site needs one.
@@ -11,7 +11,7 @@ struct PageReader {
         let status: Int
         let text: String
 
-        /// The number by which the forms of a lab's page say what it shows.
+        /// The attempt's version, which the forms of a lab's page submit.
         var version: String { text.firstMatch(of: /name="n" value="(\d+)"/).map { String($0.1) } ?? "" }
     }
 

@@ -21,7 +21,7 @@ extension CommandLineTests {
             return try shardlab.read("work")
         }
 
-        /// Makes the folder that of a server, with everybody so far in its class.
+        /// Turns the folder into a server's data folder, with all existing learners in its class.
         private func startClass() throws {
             try #require(try shardlab("learners", "link", "--instructor").status == 0)
         }
@@ -88,7 +88,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("The instructor is not a learner, so work without a name is still its only learner's")
+        @Test("The instructor does not count as a learner, so unnamed work still belongs to the only learner")
         func unnamed() throws {
             try play("me")
             try startClass()

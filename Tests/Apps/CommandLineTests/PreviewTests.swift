@@ -36,7 +36,7 @@ extension CommandLineTests {
             #expect(try terminal.status() == 0)
         }
 
-        @Test("Only a lab on disk can be followed")
+        @Test("Only a lab on disk can be previewed")
         func refusals() throws {
             let shardlab = try Shardlab()
             #expect(try shardlab("preview", "sample/none").status == 2)

@@ -5,11 +5,10 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    /// Files that released versions wrote, with what they said of them.
-    ///
-    /// The learners of 0.1.0+202612230745 rely on rules that have changed since: they undo a read and a failed command, improve
-    /// a step that has passed, type a word where a number is wanted, and fill a blank with what cannot be read.
-    @Suite("Work that a released version stored opens whole")
+    /// Files that released versions wrote, with the results that they reported. The learners of 0.1.0+202612230745 rely
+    /// on rules that have changed since: they undo a read and a failed command, improve a step that has passed, type a
+    /// word where a number is expected, and fill a blank with text that cannot be parsed.
+    @Suite("Work that a released version stored opens without loss")
     struct ReleasedTests {
         private typealias Record = [String: NSObject]
 
@@ -85,7 +84,7 @@ extension CommandLineTests {
         }
 
         @Test(
-            "Each learner has the same steps passed and the same points, and continues where the attempt stood",
+            "Each learner has the same passed steps and points, and resumes where they stopped",
             arguments: versions + typed)
         func progress(version: String) throws {
             let shardlab = try shardlab(version)
@@ -104,7 +103,7 @@ extension CommandLineTests {
                 let place =
                     row["passed"] == row["steps"]
                     ? "Done" : text("passed") == "0" ? "Resumed in step 1" : "Resumed after step \(text("passed"))"
-                // The lab's title stands before it.
+                // The first line is the lab's title.
                 let standing = run.output.split(separator: "\n").dropFirst().first ?? ""
                 #expect(
                     standing.contains("\(place): \(text("points")) of \(text("of")) points."),
@@ -218,7 +217,7 @@ extension CommandLineTests {
                 ), "\(verify.output)")
         }
 
-        @Test("Once changed, its file has the tables of a new one", arguments: versions)
+        @Test("After a write, a released progress file has the same tables as a new one", arguments: versions)
         func tables(version: String) throws {
             let shardlab = try shardlab(version)
             let listed = try shardlab("learners", "list").output

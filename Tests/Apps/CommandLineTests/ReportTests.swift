@@ -32,7 +32,7 @@ extension CommandLineTests {
             #expect(try shardlab("report", "sample/shop", "-o", "one").status == 0)
         }
 
-        @Test("What is no report is not written over; a learner without work is told what to do")
+        @Test("Does not overwrite a file that is not a report; tells a learner without work what to do")
         func refused() throws {
             let shardlab = try Shardlab()
             _ = try shardlab("run", "sample/shop", "--script", "-", input: input)
@@ -58,7 +58,7 @@ extension CommandLineTests {
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.appending(path: "new").path))
         }
 
-        @Test("A submission is shown where nothing else of its learner is known, and has the digest of the page")
+        @Test("A submission is shown without its learner's stored work, and has the same digest as the page")
         func submission() throws {
             let shardlab = try Shardlab()
             _ = try shardlab("run", "sample/shop", "--learner", "Ann Lee", "--script", "-", input: input)
@@ -101,7 +101,7 @@ extension CommandLineTests {
             #expect(page.contains("3</strong> of 4 points"))
         }
 
-        @Test("What is no submission is refused with the cause, and a submission names its own learner")
+        @Test("Rejects a file that is not a submission, and takes the learner from the submission")
         func notASubmission() throws {
             let shardlab = try Shardlab()
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: input)

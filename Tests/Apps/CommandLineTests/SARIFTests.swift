@@ -4,9 +4,9 @@ import Testing
 
 extension CommandLineTests {
     /// SARIF 2.1.0, sections 3.4.3 and 3.14.27.
-    @Suite("SARIF logs name places as editors do")
+    @Suite("SARIF logs give locations as editors expect them")
     struct SARIFTests {
-        @Test("A path is a URI, columns count UTF-16 code units, and a message ends once")
+        @Test("A path is a URI, columns count UTF-16 code units, and closing punctuation is not doubled")
         func places() throws {
             let shardlab = try Shardlab()
             let family = "\u{1F468}\u{200D}\u{1F469}\u{200D}\u{1F467}"

@@ -106,7 +106,7 @@ extension CommandLineTests {
             #expect(result.status == 2 && result.error.contains("progress.sqlite was moved or deleted"))
         }
 
-        @Test("A port in use: one that was named is an error, the usual one gives way to another")
+        @Test("A port in use is an error if it was specified; the default port falls back to a free one")
         func portInUse() throws {
             let shardlab = try Shardlab()
             let (first, pages) = try start(shardlab)
@@ -116,7 +116,7 @@ extension CommandLineTests {
                 second.error
                     == "shardlab: Port \(pages.port) is already in use. Choose another with --port, or use --port 0 for any free port.\n"
             )
-            // Whether it is taken here or was before does not matter.
+            // It does not matter whether this server or another process has the port.
             let usual = try shardlab.start(["serve", "--port", "8137"])
             defer { usual.terminate() }
             try usual.greeting()

@@ -29,7 +29,7 @@ struct Shardlab {
         output.replacing(#/ Reached on [-0-9: ]+ UTC\./#, with: "")
     }
 
-    /// A submission's text with these rows, the last of which is its seal; the seal's digest and count are made to fit.
+    /// Builds a submission from these rows, and recomputes the digest and count in the last row, its seal.
     static func sealed(_ rows: [String]) throws -> String {
         let body = rows.dropLast().map { $0 + "\n" }.joined()
         let seal = try #require(rows.last)

@@ -53,7 +53,7 @@ extension CommandLineTests {
             #expect(try shardlab("learners", "list").output == "")
         }
 
-        @Test("The call to come back with works in a shell, whatever the learner and the folder are called")
+        @Test("The printed resume command works in a shell, with any learner name and folder name")
         func comeBack() throws {
             let shardlab = try Shardlab()
             let names = ["--learner", "Ada O'Neil", "--data-dir", "my $data"]
@@ -78,7 +78,7 @@ extension CommandLineTests {
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: solved).status == 0)
         }
 
-        @Test("A learner with an open run is not forgotten; once it has ended, nothing of the learner is left")
+        @Test("A learner cannot be deleted during a run, and is deleted completely afterwards")
         func forgotten() throws {
             let shardlab = try Shardlab()
             let open = try shardlab.start(["run", "sample/shop", "--learner", "ann", "--script", "-"])

@@ -13,7 +13,7 @@ extension CommandLineTests {
             return result.output
         }
 
-        @Test("Two processes, one seed, one trace hash; another seed has another")
+        @Test("A seed gives the same trace hash in two processes, and another seed gives a different one")
         func trace() throws {
             let shardlab = try Shardlab()
             let first = try line("3", shardlab)
@@ -22,7 +22,7 @@ extension CommandLineTests {
             #expect(hashes[0] != hashes[1])
         }
 
-        @Test("A seed that fails says how to replay it, with what was planted and left out, and the replay fails too")
+        @Test("A failing seed prints a command that reproduces it, with the injected bug and the omitted parts")
         func replay() throws {
             let shardlab = try Shardlab()
             let options = ["--plant", "doubleRetry", "--without", "moveUnderFaults"]
@@ -36,7 +36,7 @@ extension CommandLineTests {
             #expect(result.output.contains("failed; replay: \(replay)\n"))
         }
 
-        @Test("A part or a plant that there is not is named")
+        @Test("Reports an unknown part or injected bug")
         func unknown() throws {
             let shardlab = try Shardlab()
             let result = try shardlab("bench", "swarm", "--seed", "1", "--without", "kil")

@@ -78,7 +78,7 @@ extension CommandLineTests {
             #expect(try !screen(of: "Ada", typing: up).contains("secret"))
         }
 
-        @Test("An open input says how to drop it, and does not swallow :quit")
+        @Test("An incomplete input says how to cancel it, and does not swallow :quit")
         func open() throws {
             try withTerminal { terminal in
                 terminal.type("[40 + 2,\r")

@@ -9,7 +9,7 @@ import TestSupport
 struct Transcript {
     struct Call {
         var arguments: [String]
-        /// Lines as they stand in the file, up to the recorded part.
+        /// The file's lines before the recorded part.
         var written: [String]
         var input = ""
         var status: Int32 = 0

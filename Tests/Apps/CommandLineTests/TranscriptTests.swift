@@ -3,9 +3,9 @@ import TestSupport
 import Testing
 
 extension CommandLineTests {
-    @Suite("What a learner sees, to the letter")
+    @Suite("Exact transcripts of the command line")
     struct TranscriptTests {
-        @Test("A transcript is what happens", arguments: Recording.names(in: "Transcripts"))
+        @Test("The output matches the transcript", arguments: Recording.names(in: "Transcripts"))
         func transcript(name: String) throws {
             let file = Recording.url(name, in: "Transcripts")
             var transcript = try Transcript(try Recording.read(file))
@@ -45,7 +45,7 @@ extension CommandLineTests {
                 "\(call.written[0])\noutput line \(place + 1)\nis:  \(line(seen))\nwas: \(line(call.recorded))")
         }
 
-        /// Nothing that moves a terminal's cursor, sets its title or turns its text around.
+        /// Excludes characters that move a terminal's cursor, set its title or reverse the text direction.
         static func isHarmless(_ scalar: Unicode.Scalar) -> Bool {
             switch scalar.value {
             case 0x0A: true
@@ -57,7 +57,6 @@ extension CommandLineTests {
 }
 
 extension Sequence {
-    /// The place of the first element for which it holds.
     fileprivate func firstIndex(where holds: (Element) -> Bool) -> Int? {
         for (index, element) in enumerated() where holds(element) { return index }
         return nil

@@ -11,7 +11,7 @@ extension CommandLineTests {
     struct WrongAnswerTests {
         private static let seed: UInt64 = 7
 
-        @Test("A wrong answer fails at the checks that it names, and is told why", arguments: labs)
+        @Test("A wrong answer fails the checks that it names, with an explanation", arguments: labs)
         func wrongAnswers(lab id: String) throws {
             let shardlab = try Shardlab()
             try shardlab.copyLabs("labs")
