@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A learner whose command takes long")
 struct FairnessTests {
-    /// Something that ends only after others were served; it reports if they never are.
+    /// Work that ends only after other learners were served, and reports if they never are.
     private final class LongWork: Sendable {
         private let others = DispatchSemaphore(value: 0)
         private let (began, beginning) = AsyncStream.makeStream(of: Void.self)

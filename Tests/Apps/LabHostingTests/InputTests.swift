@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Inputs of an attempt on a server")
 struct InputTests {
-    @Test("Of several inputs from one page one is taken; the others get the attempt as it is then")
+    @Test("Only one of several inputs from the same page is accepted; the others get the updated attempt")
     func oneAtATime() async throws {
         let shop = try Shop()
         let attempt = shop.host().attempt(Shop.key())
@@ -83,7 +83,7 @@ struct InputTests {
         let attempt = shop.host().attempt(Shop.key())
         let before = try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let long = "db.items.insertOne({ _id: 2, text: '\(String(repeating: "x", count: 40_000))' })"
-        // SQLite raises it to the pages that there are.
+        // SQLite raises this limit to the current page count.
         try await shop.store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = 1") }
         do {
             try await attempt.run(long, after: 1)
@@ -96,7 +96,7 @@ struct InputTests {
         #expect(try await attempt.run(long, after: 1).session.journal.lines.count == 2)
     }
 
-    @Test("A line that cannot be stored keeps out none of those that are stored with it")
+    @Test("A line that cannot be stored does not fail the other lines in its batch")
     func shared() async throws {
         let shop = try Shop()
         let host = shop.host()
@@ -123,7 +123,7 @@ struct InputTests {
         #expect(results.compactMap(\.self) == ["bob"])
     }
 
-    @Test("What another program has done since is there, even if it was not noticed before the input")
+    @Test("Another process's inputs are kept, even if they were not noticed before this input")
     func elsewhere() async throws {
         let shop = try Shop()
         let (first, second) = (shop.host(), shop.host())
@@ -138,7 +138,7 @@ struct InputTests {
         }
     }
 
-    @Test("A page of an earlier attempt on the lab is old, whatever its number")
+    @Test("A page of an earlier attempt is stale, whatever its version number")
     func begunAgain() async throws {
         let shop = try Shop()
         let attempt = shop.host().attempt(Shop.key())

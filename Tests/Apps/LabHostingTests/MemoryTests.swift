@@ -8,7 +8,7 @@ import Testing
 @Suite("Memory of a server")
 struct MemoryTests {
     @Test(
-        "Evicted attempts come back the same, even those that are not stored",
+        "Evicted attempts are restored unchanged, even those that are not stored",
         arguments: [Mode.lab, .demo])
     func dropped(mode: Mode) async throws {
         let shop = try Shop()
@@ -22,7 +22,7 @@ struct MemoryTests {
         #expect(try #require(after.shown.playable).runs == before.shown.playable?.runs)
     }
 
-    @Test("Attempts are evicted until the process is within its budget, and the work of all is there")
+    @Test("Attempts are evicted until the process is within its budget, and no work is lost")
     func budget() async throws {
         let shop = try Shop()
         let host = shop.host()
@@ -40,7 +40,7 @@ struct MemoryTests {
         }
     }
 
-    @Test("Large attempts go before the small ones that are in use, and the latest large one stays")
+    @Test("Large attempts are evicted before small ones that are in use, except the latest large one")
     func order() async throws {
         let shop = try Shop()
         let host = shop.host()
@@ -74,7 +74,7 @@ struct MemoryTests {
         #expect(MemoryLayout<LiveAttempt>.size <= 64)
     }
 
-    @Test("The limit of a container or service counts, and the lowest of several")
+    @Test("The lowest memory limit of the container or service applies")
     func container() {
         func limit(_ groups: String, _ files: [String: String]) -> Int? {
             MachineMemory.limit(groups: groups) { files[$0] }

@@ -12,7 +12,7 @@ import Testing
 struct RecoveryTests {
     private let insertion = [TypedInput(.command("db.items.insertOne({ size: 1 })"))]
 
-    @Test("The copy of a sandbox is there, and a repeated input runs once", arguments: [Mode.lab, .demo])
+    @Test("The copy of a sandbox is restored, and a repeated input runs once", arguments: [Mode.lab, .demo])
     func copy(mode: Mode) async throws {
         let shop = try Shop()
         func elsewhere() -> HostedAttempt { shop.host().attempt(Shop.key(mode: mode)) }
