@@ -40,7 +40,7 @@ struct DashboardTests {
         #expect(try await group.site.get(String(link), headers: group.assistant.headers).status == 200)
     }
 
-    @Test("Ten active minutes without progress are stuck, but not for somebody who left yesterday")
+    @Test("A learner is stuck after ten active minutes without progress, unless they left yesterday")
     func stuckNow() async throws {
         let group = try await SmallClass()
         let inputs: [Input] = [.command("1"), .command("2"), .command("3")]

@@ -5,7 +5,7 @@ import Testing
 @Suite("The host names that a site answers to")
 struct HostRuleTests {
     @Test(
-        "Loopback names always, others only if they were named",
+        "Allows loopback names always, and other names only if configured",
         arguments: [
             ("localhost", true), ("localhost:8137", true), ("127.0.0.1:8137", true), ("[::1]:8137", true),
             ("LOCALHOST", true), ("labs.example.org:80", true), ("evil.example", false),
@@ -17,7 +17,7 @@ struct HostRuleTests {
         #expect(rule.allows(authority) == isAllowed)
     }
 
-    @Test("Addresses, where others may join")
+    @Test("Allows IP addresses if others may join")
     func addresses() {
         let rule = HostRule(.personalLinks(hostNames: []))
         #expect(!HostRule(.owner).allows("192.168.1.5"))

@@ -13,7 +13,7 @@ import Testing
 struct PageSecretsTests {
     private static let folder = Checkout.root.appending(path: "labs")
     private static let maxBytes = 60_000
-    /// Shorter texts may stand on a page by chance.
+    /// Shorter texts may appear on a page by chance.
     private static let minLength = 24
 
     private static let labs: [String] = {

@@ -49,7 +49,7 @@ struct PreviewTests {
         return choice.address.key("learner")
     }
 
-    @Test("What was typed is repeated when the lab changes, and only then")
+    @Test("Inputs are replayed when the lab changes, and only then")
     func follows() throws {
         let feed = PreviewFeed()
         let practice = PreviewPractice(feed)
@@ -84,7 +84,7 @@ struct PreviewTests {
         #expect(outcome?.isExpected == true)
     }
 
-    @Test("An address that does not fit the lab shows the nearest that does")
+    @Test("A URL that does not match the lab shows the nearest page that does")
     func fitting() throws {
         let fields = ["step": "9", "mode": "expert", "seed": "x", "width": "phone", "play": "wrong7"]
         let choice = PreviewChoice { fields[$0] }.fitting(try Self.edition().lab)
@@ -92,7 +92,7 @@ struct PreviewTests {
         #expect(choice.address.path() == "/labs/preview/lab?seed=1&from=1")
     }
 
-    @Test("Those who wait are told of a change, and others need not wait")
+    @Test("Waiting requests are notified of a change, and outdated ones return immediately")
     func waiting() async {
         let feed = PreviewFeed()
         let seen = feed.now.version
@@ -106,7 +106,7 @@ struct PreviewTests {
         await waiting.value
     }
 
-    @Test("Without a step that can begin there is no page in the frame, only the reason")
+    @Test("If no step can start, the frame shows the reason instead of a page")
     func obstacle() throws {
         var lab = PreviewedLab()
         lab.note(try Self.edition())

@@ -12,7 +12,7 @@ struct RefusalTests {
     private static let shop = "/labs/sample/shop"
 
     @Test(
-        "What does not exist is answered with a page that says so",
+        "An unknown URL gets an error page",
         arguments: [
             ("/none", 404, "Page not found"), ("/files/none.css", 404, "File not found"),
             ("/labs/sample/none", 404, "There is no lab &quot;sample/none&quot;"),
@@ -48,7 +48,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "Forms of other sites and foreign names of this machine",
+        "Rejects cross-site forms and unknown host names",
         arguments: [
             (["Sec-Fetch-Site": "cross-site"], 403), (["Sec-Fetch-Site": "same-site"], 403),
             (["Origin": "http://evil.example"], 403), (["Origin": "null"], 403),
@@ -63,7 +63,7 @@ struct RefusalTests {
         #expect(try await site.get(Self.shop).version == (status == 200 ? "1" : "0"))
     }
 
-    @Test("A form that is too long; what is just short enough is taken")
+    @Test("Rejects a form over the size limit, and accepts one just within it")
     func oversized() async throws {
         let site = try Site()
         let long = try await site.post(Self.shop, ["do": "line", "line": String(repeating: "%", count: 90_000)])
@@ -88,7 +88,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "Bodies that are no forms, and buttons that are unknown",
+        "Rejects bodies that are not forms, and unknown buttons",
         arguments: ["", "&&=&", "%zz=%", "do=%FF", "\0", "do=launch"])
     func nonsense(body: String) async throws {
         let site = try Site()
@@ -101,7 +101,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "An old page gets the newest state, however its number is written",
+        "A stale page gets the latest state, however its version is written",
         arguments: ["0", "", "-1", "x", "99999999999999999999"])
     func old(number: String) async throws {
         let site = try Site()

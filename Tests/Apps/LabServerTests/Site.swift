@@ -16,7 +16,7 @@ import TestSupport
 
 @testable import LabServer
 
-/// A site with one lab, `sample/shop`, asked through its router, and a data folder of its own.
+/// A site with one lab, `sample/shop`, and its own data folder. Requests go directly to its router.
 struct Site {
     let folder: URL
     let labs: LabProvider
@@ -32,7 +32,7 @@ struct Site {
 
         var body: String { String(decoding: bytes, as: UTF8.self) }
 
-        /// The number by which the forms of a lab's page say what it shows.
+        /// The attempt's version, which the forms of a lab's page submit.
         var version: String { text(after: #"name="n" value=""#, until: "\"") ?? "" }
 
         /// The text that follows the markers, each of which is searched after the one before. Faster than a regex.

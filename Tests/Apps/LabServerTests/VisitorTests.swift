@@ -21,7 +21,7 @@ struct VisitorTests {
         return String(cookie.prefix { $0 != ";" })
     }
 
-    @Test("Each has work of their own, and comes back by the personal link")
+    @Test("Each learner has their own work, and returns through their personal link")
     func own() async throws {
         let site = try site()
         let (ann, bob) = (try await cookie("Ann", on: site), try await cookie("Bob", on: site))

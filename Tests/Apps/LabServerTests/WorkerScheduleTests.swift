@@ -17,7 +17,7 @@ struct WorkerScheduleTests {
         return schedule
     }
 
-    @Test("Only the request that crashes on its own fails, and its sender stays apart for a while")
+    @Test("Only the request that crashes on its own fails, and its sender stays isolated for a while")
     func culprit() {
         var schedule = crashed(people: 1...2)
         #expect(
@@ -42,7 +42,7 @@ struct WorkerScheduleTests {
             ])
     }
 
-    @Test("Many suspects take turns in a few workers")
+    @Test("Requests suspected of a crash take turns in a few workers")
     func turns() {
         var schedule = crashed(people: 1...6)
         #expect(schedule.takeActions().count == 2 * WorkerSchedule.maxIsolatedWorkers)

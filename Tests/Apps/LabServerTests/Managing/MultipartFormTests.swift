@@ -59,7 +59,7 @@ struct MultipartFormTests {
         #expect(throws: SiteError.self) { try read(Multipart.file("", named: name)) }
     }
 
-    @Test("Too much is refused before it has arrived")
+    @Test("An oversized body is refused before all of it has arrived")
     func size() async throws {
         let (stream, sender) = AsyncStream.makeStream(of: ByteBuffer.self)
         let declared = await refusal(of: request(RequestBody(asyncSequence: stream), length: 1 << 20))
