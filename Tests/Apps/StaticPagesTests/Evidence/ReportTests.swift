@@ -4,7 +4,7 @@ import Testing
 @testable import LabViews
 @testable import StaticPages
 
-/// The evidence page: what stands in it, that nothing of it can do harm, that it is well formed.
+/// The evidence page has the expected content, escapes all text, and is well formed.
 @Suite struct ReportTests {
     /// Names that would break out of an element, an attribute, a style sheet, a terminal.
     private static let hostile =
@@ -90,7 +90,7 @@ import Testing
         #expect(document(report).contains("shardlab verify accepts this submission."))
     }
 
-    /// Paper cannot be unfolded, and a long output must not be cut there.
+    /// Collapsed sections cannot be opened in print, where long output must be complete.
     @Test func nothingIsFolded() throws {
         let page = document(report("x"))
         #expect(!page.contains("<details") && page.contains("class=\"output\" tabindex=\"0\" role=\"region\""))
@@ -99,7 +99,7 @@ import Testing
         #expect(!page.contains("break-after: page"))
     }
 
-    /// On a phone, long words of code break behind punctuation.
+    /// On a phone, long words in code break after punctuation.
     @Test func codeBreaksAtSensiblePlaces() {
         let code = Markup.code("db.x.find() evidence.batches.insertMany(list)\nwait(1)").source
         #expect(
@@ -131,7 +131,7 @@ import Testing
         #expect(page.contains("default-src 'none'; style-src 'unsafe-inline'"))
     }
 
-    /// Each element is closed in its turn, each id is there once, each anchor leads somewhere, headings do not leap.
+    /// Elements are properly nested, ids are unique, every anchor has a target, and no heading level is skipped.
     @Test(arguments: ["x", ReportTests.hostile])
     func wellFormed(word: String) {
         let page = document(report(word))
@@ -192,7 +192,7 @@ import Testing
         #expect(file.csv.contains("chart,c,,,007,1.0\r\n") && file.csv.contains("chart,c,,,0.5,1.0\r\n"))
     }
 
-    /// WAI-ARIA: what takes the focus has a role and a name.
+    /// WAI-ARIA: a focusable element needs a role and a name.
     @Test func scrollingPartsAreNamed() {
         let page = document(report("x"))
         let parts = page.matches(of: /<div class="(?:wide|output)"([^>]*)>/).map { String($0.1) }
@@ -200,7 +200,7 @@ import Testing
         for part in parts { #expect(part.contains(/tabindex="0" role="region" aria-label="[^"]+"/), "\(part)") }
     }
 
-    /// Names of elements in order; one that ends in itself has a slash behind.
+    /// The tag names in order; a self-closing tag has a trailing slash.
     private func tags(_ page: String) -> [String] {
         page.matches(of: /<(\/?!?[A-Za-z0-9]+)[^>]*?(\/?)>/).map { String($0.1) + String($0.2) }
     }
