@@ -102,7 +102,6 @@ struct QueuedReplays: Sendable {
             try classes.finishReplay(
                 ofAttempt: stored.attempt.id, in: labClass.id, check: check,
                 fingerprint: fingerprint.map { try JSONLine.encode($0) })
-
         case (.storeFailed(let reason), _): throw PlainError(reason)
         default: break
         }

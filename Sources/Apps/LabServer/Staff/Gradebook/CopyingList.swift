@@ -16,8 +16,7 @@ struct CopyingList {
 
     init(_ items: [ReplayItem], of labClass: LabClass, in classes: ClassStore, catalogue: Catalogue) throws {
         labs = try LabCopying.find(among: items, of: labClass.id, in: classes)
-        names = Dictionary(
-            uniqueKeysWithValues: try classes.members(of: labClass.id).map { ($0.person.id, $0.person.name) })
+        names = try classes.members(of: labClass.id).labels
         (address, self.catalogue) = (ClassAddress(labClass), catalogue)
     }
 
@@ -66,7 +65,8 @@ struct CopyingList {
         switch lab.work[place.work] {
         case .attempt(let stored, let name):
             let path = address.work(of: stored.person, lab: lab.lab, attempt: stored.attempt.id)
-            return "<a href=\"\(path + (place.input.map { "&input=\($0)" } ?? ""))\">\(name)</a>"
+            return
+                "<a href=\"\(path + (place.input.map { "&input=\($0)" } ?? ""))\">\(names[stored.person] ?? name)</a>"
         case .upload(let upload):
             return "<a href=\"\(address.upload(upload.id))\">\(upload.person.flatMap { names[$0] } ?? "") (upload)</a>"
         }

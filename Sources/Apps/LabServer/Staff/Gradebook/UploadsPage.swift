@@ -52,7 +52,7 @@ struct UploadsPage {
         <form class="card box" method="post" action="\(address.path("uploads/learners"))">
           <h2>On the roster, but not in the class</h2>
           <p class="dim">\(absent.map(\.label).joined(separator: ", "))</p>
-          <button>Add \(counted(absent.count, "learner")) and assign their files</button>
+          \(Decision.previewField)<button>Add \(counted(absent.count, "learner")) and assign their files</button>
         </form>
         """
     }
