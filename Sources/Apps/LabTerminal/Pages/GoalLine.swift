@@ -23,7 +23,7 @@ struct GoalLine {
             if surface.isPlain { return "\(title)\(points)\(isHeld ? ", done" : "")\(quantity)" }
             return (isHeld ? surface.paint("[x]", .green) : "[ ]") + " \(title)\(points)\(quantity)"
         }
-        let head = surface.paint("Goals:", .bold) + " "
+        let head = surface.paint("Tasks:", .bold) + " "
         if quantities.isEmpty { return Self.flow(texts, head: head, gap: surface.isPlain ? "; " : "  ", surface) }
         let indent = String(repeating: " ", count: TextWidth.of(head))
         return texts.enumerated().flatMap { Self.flow([$1], head: $0 == 0 ? head : indent, gap: "", surface) }
