@@ -33,7 +33,9 @@ struct RecordCard {
             document?[field].map { $0.shortText } ?? "none"
         }
         self.record = record
-        title = "\(record.namespace.collection) \(record.id.shortText)"
+        let (collection, id) = (record.namespace.collection, record.id.shortText)
+        // A long title is cut at its end, where ObjectIds differ.
+        if case .objectID = record.id { title = "\(id) \(collection)" } else { title = "\(collection) \(id)" }
         shard = snapshot.name(of: record.shard)
         owner = fields.first { $0.0 != field && $0.1.string != nil }.map { $0.1.shortText } ?? ""
         if record.change != nil, record.outside == after, before != after {
