@@ -30,12 +30,14 @@ struct RecordCard {
         let changed = fields.first { record.change != nil && before?[$0.0] != $0.1 }
         let field: String = (changed ?? fields.first { $0.1.double != nil } ?? fields.first)?.0 ?? "_id"
         func text(_ document: BSONDocument?) -> String {
-            document?[field].map { String(ValueText.of($0).prefix(40)) } ?? "none"
+            document?[field].map { $0.shortText } ?? "none"
         }
         self.record = record
-        title = "\(record.namespace.collection) \(ValueText.of(record.id).prefix(40))"
+        let (collection, id) = (record.namespace.collection, record.id.shortText)
+        // A long title is cut at its end, where ObjectIds differ.
+        if case .objectID = record.id { title = "\(id) \(collection)" } else { title = "\(collection) \(id)" }
         shard = snapshot.name(of: record.shard)
-        owner = fields.first { $0.0 != field && $0.1.string != nil }.map { String(ValueText.of($0.1).prefix(40)) } ?? ""
+        owner = fields.first { $0.0 != field && $0.1.string != nil }.map { $0.1.shortText } ?? ""
         if record.change != nil, record.outside == after, before != after {
             state = .committed
             lines = [(field, "\(text(before)) \u{2192} \(text(after))"), ("committed", "")]

@@ -45,14 +45,18 @@ extension TransactionsSnapshot {
     }
 }
 
+extension BSONValue {
+    /// Only the end of an ObjectId is shown, because the rest is the same for the documents of a transaction.
+    var shortText: String {
+        if case .objectID(let id) = self { return "\u{2026}" + String(id.hex.suffix(6)) }
+        return String(ValueText.of(self).prefix(40))
+    }
+}
+
 extension TransactionLog.Change {
     /// Such as "accounts 1".
     var subject: String {
-        let id: String? = (after ?? before)?["_id"].map { value in
-            // Only the end of an ObjectId differs between the documents of a transaction.
-            if case .objectID(let id) = value { "\u{2026}" + String(id.hex.suffix(6)) } else { ValueText.of(value) }
-        }
-        return namespace.collection + (id.map { " " + $0.prefix(40) } ?? "")
+        namespace.collection + ((after ?? before)?["_id"].map { " " + $0.shortText } ?? "")
     }
 
     var verb: String {
