@@ -15,5 +15,5 @@ def test_documents_are_labelled_by_the_end_of_their_object_id(start):
         with urllib.request.urlopen(sandbox.ready["web"], timeout=TIMEOUT) as response:
             return response.read().decode()
 
-    eventually(lambda: f"orders …{str(inserted)[-6:]}" in page(), "the document's label")
+    eventually(lambda: f">…{str(inserted)[-6:]} " in page(), "the document's label")
     assert "$oid" not in page()
