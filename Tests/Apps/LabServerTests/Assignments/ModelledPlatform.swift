@@ -98,7 +98,11 @@ final class ModelledPlatform {
                     SELECT class, person, CAST(person AS TEXT) FROM member WHERE class = ? ON CONFLICT DO NOTHING
                     """, arguments: [classID])
             if db.changesCount > 0 { try ProgressStore.recordGradeChange(in: classID, db) }
-            let query = "SELECT person, subject FROM platform_member WHERE class = ? ORDER BY person"
+            // Person ids are random, so sorting by them would make the same seed pick different people.
+            let query = """
+                SELECT person, subject FROM platform_member JOIN learner USING (person)
+                WHERE class = ? ORDER BY learner.id
+                """
             return try Row.fetchAll(db, sql: query, arguments: [classID]).map {
                 (try $0.decode(PersonID.self, atIndex: 0), try $0.decode(String.self, atIndex: 1))
             }
