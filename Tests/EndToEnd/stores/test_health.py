@@ -66,7 +66,9 @@ def test_read_only_database(program):
             server, learner, "read_only", "the database is read-only"
         )
         Visitor(server.port).sign_in(server.instructor_link).post("/sign-out")
-        assert "Ada" in program.learners("--store", postgres.url())
+        # The command exits while a background thread looks for a writable host. One run would rarely show a crash.
+        for _ in range(40):
+            assert "Ada" in program.learners("--store", postgres.url())
         assert "is read-only" in program.refusal(
             "serve", "--port", 0, "--store", postgres.url()
         )
