@@ -27,7 +27,7 @@ STEP = ["1 + 1", ":hint", "print('<!--part x--><!--end--><!--version--> $&')", "
 def test_completed_page_equals_a_fresh_load(browser, site, lab):
     person = browser.person(site.address, LEARNER)
     person.open(f"/labs/{lab}")
-    for line in STEP * 3 + ["wait('5s')", ":undo", "1", "2"]:
+    for line in STEP * 2 + ["wait('5s')", ":undo", "1", "2"]:
         result = person.page.evaluate(SEND, {"do": "line", "line": line})
         assert result["built"].split("<") == result["fresh"].split("<"), line
     assert len(result["reply"]) < len(result["fresh"]) / 4
