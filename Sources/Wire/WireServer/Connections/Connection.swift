@@ -60,13 +60,6 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
         process()
     }
 
-    func channelReadComplete(context: ChannelHandlerContext) {
-        guard case .idle = state, bufferedBytes == 0 else { return }
-        try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self) { socket in
-            registry.busyPoll.awaitRequest(of: id, on: socket)
-        }
-    }
-
     /// Reading continues while a command waits, to notice when the client disconnects.
     func read(context: ChannelHandlerContext) {
         if inbox.hasMessage { hasDeferredRead = true } else { context.read() }

@@ -15,7 +15,6 @@ final class ConnectionRegistry: @unchecked Sendable {
     /// How often the backend has returned to an earlier state.
     private(set) var rewinds: UInt32 = 0
     var traffic = Traffic()
-    var busyPoll = BusyPoll()
     private var bufferedBytes = 0
 
     init(backend: any WireBackend, loop: any EventLoop) {
