@@ -34,6 +34,13 @@ import Testing
         #expect(playback.end - playback.start >= 180)
     }
 
+    /// The second run is stopped in its last second, inside the loop that calls the listeners.
+    @Test func aWaitWithAListenerEnds() throws {
+        var session = try session("Look.")
+        let playback = try play("events.on('NODE_STATUS_CHANGED', e => print(e)); sleep(10500)", in: &session)
+        #expect(playback.end - playback.start > 10.4)
+    }
+
     @Test func eachForkIsARunOfItsOwn() throws {
         var session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
         let code = "fork(() => wait('10s')); fork(() => { sh.addShard('c'); fork(() => wait('1h')); wait('20s') })"

@@ -46,7 +46,8 @@ extension Machine {
         } catch {
             throw .error(ShellError(error, at: place))
         }
-        if world.remote != nil, stop.isMade { throw .error(.limit("Stopped.", at: place, remedy: "")) }
+        // No time passes after a stop, so a caller that waits in a loop would never end.
+        if stop.isMade { throw .error(.limit("Stopped.", at: place, remedy: "")) }
     }
 }
 
