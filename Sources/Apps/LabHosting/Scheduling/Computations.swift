@@ -19,8 +19,8 @@ final class Computations: Sendable {
     static let maxCPUMinutes = 5
     /// A single database command does not notice an interruption, but ends at the step limit well before this.
     static let maxSecondsToStop = 60
-    /// The interval between scheduling decisions.
-    private static let tickMs = 10
+    /// The interval between scheduling decisions and memory checks. An input can allocate about 50 MB in this time.
+    private static let tickMs = 25
 
     private let pool: FairPool
     /// The CPU time after which a computation counts as long.
@@ -167,9 +167,9 @@ final class Computations: Sendable {
         state.ticks += 1
         timer.asyncAfter(deadline: .now() + .milliseconds(Self.tickMs)) { [self, ticks = state.ticks] in
             // Trimming the heap and measuring threads are too slow for every tick.
-            let isThorough = ticks % 25 == 0
-            // An input can allocate about 40 MB in two ticks.
-            if isThorough || ticks % 2 == 0 && memory.isExceeded { memory.enforce(on: cache, self) }
+            let isThorough = ticks % 10 == 0
+
+            if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
             self.state.withLock { state in
                 for (id, run) in state.running.filter(\.value.isActive) where run.cpuTime >= longAfter {

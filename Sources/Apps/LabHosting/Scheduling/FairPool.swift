@@ -37,8 +37,8 @@ package final class FairPool: Sendable {
         var count = 0
         var running: [Int: Running] = [:]
         var idle: [IdleThread] = []
-        /// Whether a check for long jobs is scheduled.
-        var isTimerSet = false
+        /// The delays of the checks for long jobs that are scheduled.
+        var timers: Set<Duration> = []
 
         /// The running jobs that still have their slots, oldest first.
         var slots: [Int] = []
@@ -123,6 +123,7 @@ package final class FairPool: Sendable {
 
     /// The next job, if there is a slot for it.
     private func dequeue(_ state: inout State) -> Job? {
+        defer { setTimer(&state) }
         guard state.slots.count < width,
             let index = state.owners.firstIndex(where: { state.canStartJob(of: $0) })
         else { return nil }
@@ -136,7 +137,7 @@ package final class FairPool: Sendable {
         state.running[job.number] = Running(owner: owner)
         state.slots.append(job.number)
         state.counts[owner, default: 0] += 1
-        if !state.isTimerSet { setTimer(&state) }
+
         return job
     }
 
@@ -190,9 +191,11 @@ package final class FairPool: Sendable {
 
     // MARK: Long jobs
 
+    /// A timer wakes several threads, so the time slice is only enforced promptly while a job waits for a slot.
     private func setTimer(_ state: inout State) {
-        state.isTimerSet = true
-        timer.asyncAfter(deadline: .now() + timeSlice / .seconds(2)) { [self] in demoteLongJobs() }
+        let delay = (state.owners.isEmpty ? timeSlice + gracePeriod : timeSlice) / 2
+        guard !state.slots.isEmpty, state.timers.insert(delay).inserted else { return }
+        timer.asyncAfter(deadline: .now() + delay / .seconds(1)) { [self] in demoteLongJobs(after: delay) }
     }
 
     /// - Parameter start: The CPU seconds of its thread at the first check, which include those of earlier jobs.
@@ -207,9 +210,9 @@ package final class FairPool: Sendable {
     }
 
     /// Frees the slots of jobs that have used up their time slice.
-    private func demoteLongJobs() {
+    private func demoteLongJobs(after delay: Duration) {
         state.withLock { state in
-            state.isTimerSet = false
+            state.timers.remove(delay)
             while let number = state.slots.first, let job = state.running[number],
                 state.running.count - state.slots.count < maxLongJobs, ContinuousClock.now - job.since >= timeSlice
             {
@@ -218,7 +221,7 @@ package final class FairPool: Sendable {
                 }
                 watchCPUTime(ofJob: number, since: nil)
             }
-            if !state.slots.isEmpty { setTimer(&state) }
+
         }
         startWaitingJobs()
     }

@@ -9,7 +9,7 @@ struct LongQueue {
         let activeTicks: Int
 
         /// Rises each time the running time has quadrupled.
-        fileprivate var level: Int { (Int.bitWidth - (activeTicks / 8).leadingZeroBitCount) / 2 }
+        fileprivate var level: Int { (Int.bitWidth - (activeTicks / 4).leadingZeroBitCount) / 2 }
     }
 
     var entries: [Entry] = []
