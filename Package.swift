@@ -190,7 +190,7 @@ let package = Package(
             ["LabServer", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
-        tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap"]),
+        tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
         tools.module("Swarms", ["CloudPlatform"]),
         tools.tests("SwarmsTests", ["Swarms"]),
         tools.tests("ArchitectureTests"),

@@ -17,8 +17,8 @@ package struct LiveAttempt: Sendable {
     package internal(set) var editionOffer: String?
     /// The learner's other attempts at this lab in this mode, oldest first.
     package internal(set) var otherAttempts: [OtherAttempt] = []
-    package let pageCache = PageCache()
-    private var storedBox = CopyOnWrite(Stored())
+    package var pageCache: PageCache { box.value.pageCache }
+    private var box = CopyOnWrite((stored: Stored(), pageCache: PageCache()))
 
     /// The state that is compared with the store, in addition to its journals.
     struct Stored: Sendable {
@@ -30,8 +30,8 @@ package struct LiveAttempt: Sendable {
     }
 
     var stored: Stored {
-        get { storedBox.value }
-        set { storedBox.value = newValue }
+        get { box.value.stored }
+        set { box.value.stored = newValue }
     }
 
     package init(_ session: Session, exchanges: [Exchange] = [], playable: Playable? = nil) {
