@@ -16,17 +16,21 @@ struct RoleTests {
         case signedOut, expired, learner, assistant, instructor, administrator, otherAssistant, otherInstructor
     }
 
-    /// Who may call what, stated independently of the route table. Whatever is not named here is for instructors if it
+    /// Who may call what, stated independently of the routes. Whatever is not named here is for instructors if it
     /// belongs to a class, and for administrators otherwise.
     private enum Expected {
-        static let everyone: Set<String> = [
-            "GET /", "POST /name", "GET /me/{token}", "GET /join", "GET /join/{code}", "POST /join/{code}",
-            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{version}", "GET /files/{version}/{name}",
-            "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz", "POST /me/{token}",
-            "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
+        static let anyone: Set<String> = [
+            "GET /", "POST /name", "GET /me/{token}", "POST /me/{token}", "GET /join", "GET /join/{code}",
+            "POST /join/{code}", "GET /sign-out", "POST /sign-out",
+        ]
+        static let anonymous: Set<String> = [
+            "GET /health", "GET /healthz", "GET /readyz", "GET /files/{version}", "GET /files/{version}/{name}",
+            "GET /labs/{topic}/{name}/thumbnail.svg", "GET /lti/login", "POST /lti/login", "POST /lti/launch",
+            "POST /lti/deep-link", "GET /lti/jwks", "GET /lti/register", "GET /preview", "POST /preview",
+            "GET /preview/version",
         ]
         /// The routes below these only concern the caller's own work and account.
-        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]
+        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join", "driver-port"]
         /// The list has only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"
@@ -42,13 +46,25 @@ struct RoleTests {
             ].map { "GET /classes/{class}\($0)" } + [
                 "POST /classes/{class}/help/{request}", "POST /classes/{class}/questions/{topic}/{name}/{question}",
             ])
+        static let formsAfterEnd: Set<String> = Set(
+            ["grades", "grades/roster", "people/{person}", "settings"].map { "/classes/{class}/\($0)" })
+
+        static func audience(of route: SiteRouter.Route) -> Audience {
+            let name = "\(route.method) \(route.path)"
+            if anonymous.contains(name) { return .anonymous }
+            if anyone.contains(name) { return .anyone }
+            let root: Substring = route.path.split(separator: "/").first ?? ""
+            if name == classList || ownRoots.contains(root) { return .signedIn }
+            guard route.path.hasPrefix("/classes/{class}") else { return .administrator }
+            return .member(assistants.contains(name) ? Role.assistant : Role.instructor)
+        }
 
         /// The status of the refusal; nil if the caller may use the route.
-        static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {
+        static func refusal(of caller: Caller, _ route: SiteRouter.Route) -> Int? {
             let name = "\(route.method) \(route.path)"
-            if everyone.contains(name) { return nil }
             // It needs the ticket from a launch, and no session replaces that.
             if name == "POST /lti/deep-link" { return 403 }
+            if anyone.contains(name) || anonymous.contains(name) { return nil }
             if caller == .signedOut || caller == .expired { return 401 }
             if route.path == askingForHelp { return caller == .learner ? nil : 403 }
             if caller == .administrator || name == classList { return nil }
@@ -63,30 +79,28 @@ struct RoleTests {
         }
     }
 
-    private func routes(of router: Router<SiteContext>) -> Set<RouteTable.Route> {
-        Set(router.routes.map { RouteTable.Route(method: $0.method, path: $0.path.description) })
-    }
-
-    @Test("The table has a row for each route, and a route for each row")
-    func table() throws {
+    @Test("Each route is registered for the expected audience")
+    func audiences() throws {
         let (site, single) = (try Site.shared(), try Site())
         let file = site.folder.appending(path: "labs/sample/shop.md").path
         let preview = try PreviewSite(file: file, library: LabSearchPath(from: site.folder))
-        for router in [site.site.router(), single.site.router(), preview.router()] { try router.validate() }
-        let registered = [site.site.router(), single.site.router(), preview.router()].map(routes).reduce([]) {
-            $1.union($0)
+        for router in [site.site.router(), single.site.router(), preview.router()] {
+            try router.validate()
+            for (route, rule) in router.rules {
+                let worksAfterEnd: Bool = route.method == .get || Expected.formsAfterEnd.contains(route.path)
+                #expect(rule.audience == Expected.audience(of: route), "\(route.method) \(route.path)")
+                #expect(rule.worksAfterEnd == worksAfterEnd, "\(route.method) \(route.path)")
+            }
         }
-        #expect(registered.subtracting(RouteTable.audiences.keys) == [])
-        #expect(Set(RouteTable.audiences.keys).subtracting(registered) == [])
     }
 
-    @Test("A route that is not in the table is refused")
-    func unlisted() async throws {
+    @Test("A route for the server process is refused even to an administrator")
+    func serverOnly() async throws {
         let site = try Site.shared()
         let router = site.site.router()
-        router.get("/unlisted") { _, _ in Response.text("secret") }
+        router.get("/internal", for: .server) { _, _ in Response.text("secret") }
         let headers = try site.session(of: site.classStore.setUp(clock: 0))
-        #expect(try await site.routed(by: router).get("/unlisted", headers: headers).status == 404)
+        #expect(try await site.routed(by: router).get("/internal", headers: headers).status == 404)
     }
 
     @Test("Each is answered or refused", arguments: Caller.allCases)
@@ -104,8 +118,8 @@ struct RoleTests {
         let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
         // Joining and signing out come last, because they change the caller's role.
         let ranks: [String: Int] = ["/join": 1, "/join/{code}": 1, "/sign-out": 2]
-        let order = { (route: RouteTable.Route) in (ranks[route.path] ?? 0, route.path, "\(route.method)") }
-        for route in routes(of: site.site.router()).sorted(by: { order($0) < order($1) }) {
+        let order = { (route: SiteRouter.Route) in (ranks[route.path] ?? 0, route.path, "\(route.method)") }
+        for route in site.site.router().rules.keys.sorted(by: { order($0) < order($1) }) {
             let path = route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" }
             let refusal = Expected.refusal(of: caller, route)
             for method in route.method == .get && refusal != nil ? [.get, .head] : [route.method] {

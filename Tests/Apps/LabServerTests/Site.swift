@@ -95,7 +95,7 @@ struct Site {
     }
 
     /// The same site with other routes.
-    func routed(by router: Router<SiteContext>) -> Site {
+    func routed(by router: SiteRouter) -> Site {
         var site = self
         site.responder = SiteResponder(router, publicURL: nil)
         return site

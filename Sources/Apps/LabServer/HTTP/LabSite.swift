@@ -1,5 +1,5 @@
 import Grading
-package import Hummingbird
+import Hummingbird
 import LTI
 package import LabHosting
 import Logging
@@ -56,10 +56,10 @@ package struct LabSite: Sendable {
             access, services: SiteServices(host: host, forms: forms), trustedProxies: trustedProxies)
     }
 
-    package func router() -> Router<SiteContext> {
+    package func router() -> SiteRouter {
         let services = authenticator.services
         let monitoring = MonitoringRoutes(monitor: monitor, token: metricsToken)
-        let router = Router.site(access, authenticator, monitoring: monitoring)
+        let router = SiteRouter.site(access, authenticator, monitoring: monitoring)
         monitoring.addHealth(to: router, services: services)
         if access != .owner {
             let assignments = AssignmentRoutes(services: services, labs: labs)
@@ -83,12 +83,12 @@ package struct LabSite: Sendable {
     }
 }
 
-extension Router<SiteContext> {
+extension SiteRouter {
     /// A router with the middleware and the static files that every site needs.
     static func site(_ access: LabSite.Access, _ authenticator: Authenticator, monitoring: MonitoringRoutes? = nil)
-        -> Router
+        -> SiteRouter
     {
-        let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
+        let router = SiteRouter()
         if let monitor = monitoring?.monitor {
             router.add(middleware: RequestLogMiddleware(metrics: monitor.requests))
             router.add(middleware: DrainMiddleware(monitor: monitor))
@@ -110,10 +110,10 @@ extension Router<SiteContext> {
     /// Adds the routes of style sheets, scripts and the icon.
     func addPageFiles() {
         // Here the parameter is the file's name. In a debug build, Hummingbird traps if sibling parameters differ in name.
-        get("/files/:version") { request, context in
+        get("/files/:version", for: .anonymous) { request, context in
             try Response.file(named: context.parameters.get("version") ?? "", for: request)
         }
-        get("/files/:version/:name") { request, context in
+        get("/files/:version/:name", for: .anonymous) { request, context in
             try Response.file(
                 named: context.parameters.get("name") ?? "", version: context.parameters.get("version"), for: request)
         }

@@ -13,13 +13,13 @@ struct LTIRoutes: Sendable {
     let labs: LabProvider
     let keys: KeySetCache
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let services: SiteServices = authenticator.services
         LoginRoutes(services: services).add(to: router)
         LaunchRoutes(authenticator: authenticator, labs: labs, keys: keys).add(to: router)
         DeepLinkRoutes(services: services, labs: labs).add(to: router)
         RegistrationRoutes(services: services).add(to: router)
-        router.get(RouterPath(ToolURLs.jwksPath)) { request, context -> Response in
+        router.get(ToolURLs.jwksPath, for: .anonymous) { request, context -> Response in
             let keys: [SigningKey] = try await services.query(for: context.anonymousOwner(of: request)) {
                 try $0.publishedKeys(clock: WallTime.now())
             }

@@ -17,8 +17,8 @@ struct LaunchRoutes: Sendable {
     /// Marks a launch that our own page has sent again.
     private static let resentField = "resent"
 
-    func add(to router: Router<SiteContext>) {
-        router.post(RouterPath(ToolURLs.launchPath)) { try await launch($0, $1) }
+    func add(to router: SiteRouter) {
+        router.post(ToolURLs.launchPath, for: .anonymous) { try await launch($0, $1) }
     }
 
     private func respond(to launch: VerifiedLaunch, _ request: Request, _ context: SiteContext) async throws -> Response

@@ -15,9 +15,9 @@ struct LoginRoutes: Sendable {
     private static let inFrameField = "in_frame"
     private static let maxParameterBytes = 8 << 10
 
-    func add(to router: Router<SiteContext>) {
-        router.get(RouterPath(ToolURLs.loginPath)) { try await login($0.query, $0, $1) }
-        router.post(RouterPath(ToolURLs.loginPath)) { try await login(services.forms.fields(of: $0), $0, $1) }
+    func add(to router: SiteRouter) {
+        router.get(ToolURLs.loginPath, for: .anonymous) { try await login($0.query, $0, $1) }
+        router.post(ToolURLs.loginPath, for: .anonymous) { try await login(services.forms.fields(of: $0), $0, $1) }
     }
 
     private func login(_ fields: FormFields, _ request: Request, _ context: SiteContext) async throws -> Response {

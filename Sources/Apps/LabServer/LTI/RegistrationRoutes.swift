@@ -9,8 +9,8 @@ import Storage
 struct RegistrationRoutes: Sendable {
     let services: SiteServices
 
-    func add(to router: Router<SiteContext>) {
-        router.get(RouterPath(ToolURLs.registrationPath)) { try await register($0, $1) }
+    func add(to router: SiteRouter) {
+        router.get(ToolURLs.registrationPath, for: .anonymous) { try await register($0, $1) }
     }
 
     private func register(_ request: Request, _ context: SiteContext) async throws -> Response {

@@ -1,5 +1,5 @@
 import HTTPTypes
-package import Hummingbird
+import Hummingbird
 import LabEngine
 import LabHosting
 package import LabLibrary
@@ -35,12 +35,12 @@ package struct PreviewSite: Sendable {
         PreviewFollower(path: file, library: library, feed: feed, pool: pool).start()
     }
 
-    package func router() -> Router<SiteContext> {
-        let router = Router.site(.owner, Authenticator(.owner, services: SiteServices(host: host, forms: forms)))
-        router.get("/") { request, _ in start(request) }
-        router.get("/preview") { request, _ in await page(request) }
-        router.post("/preview") { request, _ in try await restart(request) }
-        router.get("/preview/version") { request, _ in await version(request) }
+    package func router() -> SiteRouter {
+        let router = SiteRouter.site(.owner, Authenticator(.owner, services: SiteServices(host: host, forms: forms)))
+        router.get("/", for: .anyone) { request, _ in start(request) }
+        router.get("/preview", for: .anonymous) { request, _ in await page(request) }
+        router.post("/preview", for: .anonymous) { request, _ in try await restart(request) }
+        router.get("/preview/version", for: .anonymous) { request, _ in await version(request) }
         ImageRoutes(host: host, source: .preview(feed)).add(to: router)
         FinishRoutes(host: host, labs: nil, images: .preview(feed)).add(to: router)
         LabRoutes(

@@ -6,7 +6,7 @@ import LabLibrary
 import NIOCore
 import Storage
 
-/// A worker's route for `EditionChecks`. It is not in the route table, so no browser can call it.
+/// A worker's route for `EditionChecks`.
 struct EditionCheckRoutes: Sendable {
     private static let path = "/edition-check"
 
@@ -14,9 +14,9 @@ struct EditionCheckRoutes: Sendable {
     let labs: LabProvider
 
     /// Also sets the delegate, so that the worker's own pages use the same limits.
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         labs.editionChecks.delegate { try await check($0, of: $1.learner, packs: $2) }
-        router.get("\(Self.path)/:attempt") { _, context -> Response in
+        router.get("\(Self.path)/:attempt", for: .server) { _, context -> Response in
             let id: Int64 = context.parameters.get("attempt", as: Int64.self) ?? 0
             let matches: Bool = try await check(id, of: context.visitor.person.learner, packs: context.packs)
             return Response(status: matches ? .ok : .noContent)

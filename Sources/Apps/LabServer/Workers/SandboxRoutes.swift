@@ -1,4 +1,3 @@
-import Hummingbird
 import LabHosting
 
 /// The routes that run a sandbox. `shardlab serve` answers them in worker processes, where a crash does no harm.
@@ -6,7 +5,7 @@ struct SandboxRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let host = services.host
         let views = ViewCommands(library: labs.library, isPreview: false)
         LabRoutes(host: host, forms: services.forms, views: views, images: .library(labs)).add(to: router)

@@ -20,7 +20,7 @@ package struct SiteWorker: Sendable {
             kill(getpid(), SIGXCPU)
         }
         services = SiteServices(host: host, forms: FormReader())
-        let router = Router(context: SiteContext.self)
+        let router = SiteRouter()
         router.add(middleware: ErrorPageMiddleware())
         SandboxRoutes(services: services, labs: labs).add(to: router)
         DriverRoutes(host: host).add(to: router)

@@ -57,7 +57,7 @@ struct AnswerKeyTests {
             "topic": "sample", "name": "vault", "id": "vaults", "question": "1.1", "class": "\(classes[0])",
             "person": lab.learner.id,
         ]
-        let routes = RouteTable.audiences.keys.map { route in
+        let routes = lab.managed.site.site.router().rules.keys.map { route in
             (method: route.method, path: route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" })
         }.sorted { ($0.path, $0.method.rawValue) < ($1.path, $1.method.rawValue) }
         let paths = routes.filter { $0.method == .get }.map(\.path).filter {

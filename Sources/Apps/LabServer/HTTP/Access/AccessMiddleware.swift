@@ -3,21 +3,23 @@ import HTTPTypes
 import Hummingbird
 import Storage
 
-/// Authenticates a request, and refuses it unless the route table allows it.
+/// Authenticates a request, and refuses it unless the sender is in its route's audience.
 struct AccessMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 
     let authenticator: Authenticator
 
+    private static let notFound = SiteError(.notFound, "Page not found.")
+
     func handle(
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
     ) async throws -> Response {
-        guard let audience = context.endpointPath.flatMap({ RouteTable.audience(request.method, $0) }) else {
-            throw SiteError(.notFound, "Page not found.")
-        }
+        let method: HTTPRequest.Method = request.method == .head ? .get : request.method
+        let route = SiteRouter.Route(method: method, path: context.endpointPath ?? "")
+        guard let rule = context.routeRules[route] else { throw Self.notFound }
         var context = context
         context.trustedProxies = authenticator.trustedProxies
-        guard audience != .anonymous else {
+        guard rule.audience != .anonymous else {
             // The thumbnail of an uploaded lab is only for those who have the lab.
             if let lab = context.labID, let account = try await authenticator.account(of: request, context) {
                 let grant = try await authenticator.grant(
@@ -31,7 +33,8 @@ struct AccessMiddleware: RouterMiddleware {
         }
         context.knownAccount = try await authenticator.account(of: request, context)
         context.knownVisitor = context.knownAccount.map { visitor($0, request) }
-        switch audience {
+        switch rule.audience {
+        case .server: throw Self.notFound
         case .anyone, .anonymous: break
         case .signedIn:
             if context.knownVisitor == nil, request.isReadOnly, let path = ReturnPath(request.head.path) {
@@ -43,11 +46,7 @@ struct AccessMiddleware: RouterMiddleware {
             (context.packs, context.classChoices) = (grant.packs, grant.choices)
         case .member(let role):
             let membership = try membership(context, atLeast: role)
-            if membership.labClass.ended != nil, !request.isReadOnly,
-                !RouteTable.worksAfterEnd(context.endpointPath ?? "")
-            {
-                throw SiteError.classHasEnded
-            }
+            if membership.labClass.ended != nil, !rule.worksAfterEnd { throw SiteError.classHasEnded }
             context.knownMembership = membership
             await authenticator.joinLimiter.expect(
                 membership.labClass.code, from: context.clientAddress(of: request), using: authenticator.services)

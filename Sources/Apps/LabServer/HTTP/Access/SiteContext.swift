@@ -25,6 +25,8 @@ struct Visitor: Sendable, Hashable, Codable {
 package struct SiteContext: RequestContext {
     package var coreContext: CoreRequestContextStorage
     let remoteAddress: SocketAddress?
+    /// `AccessMiddleware` refuses a route that has no rule here.
+    var routeRules: [SiteRouter.Route: SiteRouter.Rule] = [:]
     /// Nil unless the server was started with `--public-url`.
     var publicURL: SiteURL?
     /// The site's address as the browser knows it.

@@ -30,9 +30,9 @@ struct MonitoringRoutes: Sendable {
     fileprivate static let metricsPath = "/metrics"
 
     /// Call this before the middleware that checks host names and sessions is added.
-    func addUnchecked(to router: Router<SiteContext>) {
-        router.get("/healthz") { _, _ -> Response in .text("ok\n") }
-        router.get("/readyz") { _, _ -> Response in
+    func addUnchecked(to router: SiteRouter) {
+        router.get("/healthz", for: .anonymous) { _, _ -> Response in .text("ok\n") }
+        router.get("/readyz", for: .anonymous) { _, _ -> Response in
             guard let notReadyReason = await monitor.notReadyReason() else { return .text("ok\n") }
             return .text("not ready: \(notReadyReason)\n", status: .serviceUnavailable)
         }
@@ -40,8 +40,8 @@ struct MonitoringRoutes: Sendable {
     }
 
     /// Adds `/health` for external monitoring. It reads the store the way a page does, so it fails when pages fail.
-    func addHealth(to router: Router<SiteContext>, services: SiteServices) {
-        router.get("/health") { _, _ -> Response in
+    func addHealth(to router: SiteRouter, services: SiteServices) {
+        router.get("/health", for: .anonymous) { _, _ -> Response in
             _ = try await services.query { try $0.progress.serverAddress() }
             guard let fault = await monitor.store.fault() else { return .text("ok\n") }
             return .text("not healthy: \(fault.text)\n", status: .serviceUnavailable)
@@ -49,8 +49,8 @@ struct MonitoringRoutes: Sendable {
     }
 
     /// Adds `/metrics` for signed-in administrators.
-    func addMetrics(to router: Router<SiteContext>) {
-        router.get("\(Self.metricsPath)") { _, _ -> Response in await metrics() }
+    func addMetrics(to router: SiteRouter) {
+        router.get(Self.metricsPath, for: .administrator) { _, _ -> Response in await metrics() }
     }
 
     fileprivate func metrics() async -> Response {

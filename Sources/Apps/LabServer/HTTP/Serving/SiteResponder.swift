@@ -2,11 +2,12 @@ import HTTPTypes
 import Hummingbird
 import Logging
 
-/// Sets the site's URL in each request's context, and strips the path prefix before routing.
+/// Sets the site's URL and access rules in each request's context, and strips the path prefix before routing.
 struct SiteResponder: HTTPResponder {
     typealias Context = SiteContext
 
     private let router: RouterResponder<SiteContext>
+    private let rules: [SiteRouter.Route: SiteRouter.Rule]
     private let publicURL: SiteURL?
     private let logger: Logger?
     /// The first path segments of all routes, such as `labs`.
@@ -15,8 +16,9 @@ struct SiteResponder: HTTPResponder {
     private static let forwardedScheme = HTTPField.Name("X-Forwarded-Proto")!
 
     /// - Parameter logger: replaces the one that a request arrives with.
-    init(_ router: Router<SiteContext>, publicURL: SiteURL?, logger: Logger? = nil) {
-        roots = Set(router.routes.compactMap { $0.path.description.split(separator: "/").first })
+    init(_ router: SiteRouter, publicURL: SiteURL?, logger: Logger? = nil) {
+        rules = router.rules
+        roots = Set(router.rules.keys.compactMap { $0.path.split(separator: "/").first })
         self.router = router.buildResponder()
         (self.publicURL, self.logger) = (publicURL, logger)
     }
@@ -24,6 +26,7 @@ struct SiteResponder: HTTPResponder {
     func respond(to request: Request, context: SiteContext) async throws -> Response {
         var context = context
         if let logger { context.logger = logger }
+        context.routeRules = rules
         context.publicURL = publicURL
         context.siteURL =
             publicURL

@@ -1,6 +1,6 @@
 import Dispatch
 import Foundation
-package import Hummingbird
+import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
@@ -43,7 +43,7 @@ package struct SiteServer: Sendable {
 
     /// - Parameter drainSeconds: how long to keep serving after SIGTERM.
     package init(
-        router: Router<SiteContext>, address: String, publicURL: SiteURL? = nil, monitor: Monitor? = nil,
+        router: SiteRouter, address: String, publicURL: SiteURL? = nil, monitor: Monitor? = nil,
         drainSeconds: Int = 0
     ) {
         responder = SiteResponder(router, publicURL: publicURL, logger: .server)

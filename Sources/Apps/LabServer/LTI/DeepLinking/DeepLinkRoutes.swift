@@ -15,8 +15,8 @@ struct DeepLinkRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
 
-    func add(to router: Router<SiteContext>) {
-        router.post(RouterPath(Self.path)) { request, context -> Response in
+    func add(to router: SiteRouter) {
+        router.post(Self.path, for: .anonymous) { request, context -> Response in
             let fields: FormFields = try await services.forms.fields(of: request)
             return try await services.query(for: context.anonymousOwner(of: request)) {
                 try complete(fields, $0, context)

@@ -46,8 +46,8 @@ struct PassbackRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(ClassAddress.route)/\(Self.part)") { request, context in
+    func add(to router: SiteRouter) {
+        router.get("\(ClassAddress.route)/\(Self.part)", for: .instructor) { request, context in
             let membership: Membership = try context.membership
             let notice = Notice(Action.self, in: request)
             let before: Int64? = request.query["before"].flatMap { Int64($0) }
@@ -58,14 +58,14 @@ struct PassbackRoutes: Sendable {
                 return .page(page.html(notice: notice))
             }
         }
-        router.get("\(ClassAddress.route)/\(Self.part).json") { _, context in
+        router.get("\(ClassAddress.route)/\(Self.part).json", for: .instructor) { _, context in
             let membership: Membership = try context.membership
             return try await run(membership) { classes, _ in
                 let status = Status(try classes.passbackReport(of: membership.labClass.id))
                 return .download(try JSONEncoder().encode(status), named: "platform.json", type: "application/json")
             }
         }
-        router.post("\(ClassAddress.route)/\(Self.part)") { request, context in
+        router.post("\(ClassAddress.route)/\(Self.part)", for: .instructor) { request, context in
             let membership: Membership = try context.membership
             let fields: FormFields = try await services.forms.fields(of: request)
             return try await run(membership) { classes, _ in try Self.perform(fields, in: membership.labClass, classes)

@@ -29,20 +29,20 @@ struct AccountRoutes: Sendable {
     static let path = "/account"
     static let signOutPath = "/sign-out"
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(PersonalLink.route)") { try await signIn($0, $1) }
+    func add(to router: SiteRouter) {
+        router.get(PersonalLink.route, for: .anyone) { try await signIn($0, $1) }
         guard !authenticator.isSingleUser else { return }
-        router.post("\(PersonalLink.route)") { try await signIn($0, $1) }
-        router.get("\(Self.path)") { request, context in
+        router.post(PersonalLink.route, for: .anyone) { try await signIn($0, $1) }
+        router.get(Self.path, for: .signedIn) { request, context in
             Response.secretPage(try AccountPage(context).markup(notice: Notice(Outcome.self, in: request)))
         }
-        router.post("\(Self.path)") { try await change($0, $1) }
-        router.get("\(Self.signOutPath)") { request, context -> Response in
+        router.post(Self.path, for: .signedIn) { try await change($0, $1) }
+        router.get(Self.signOutPath, for: .anyone) { request, context -> Response in
             let next = ReturnPath(in: request.query)
             guard context.knownVisitor != nil else { return .seeOther(next.pathOrHome) }
             return .page(try AccountPage(context).signOut(next: next))
         }
-        router.post("\(Self.signOutPath)") { try await signOut($0, $1) }
+        router.post(Self.signOutPath, for: .anyone) { try await signOut($0, $1) }
     }
 
     private func signIn(_ request: Request, _ context: SiteContext) async throws -> Response {

@@ -14,8 +14,8 @@ struct AssignmentRoutes: Sendable {
 
     static let part = "assignment"
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Self.part)") { request, context -> Response in
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Self.part)", for: .signedIn) { request, context -> Response in
             let address = try LabAddress(request, context)
             guard context.classChoices.isEmpty else {
                 return .page(MessagePage.classChoice(context.classChoices, for: address, part: Self.part))

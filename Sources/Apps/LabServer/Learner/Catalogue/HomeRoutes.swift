@@ -11,10 +11,12 @@ struct HomeRoutes: Sendable {
     let labs: LabProvider
     let authenticator: Authenticator
 
-    func add(to router: Router<SiteContext>) {
-        router.get("/") { try await catalogue($0, $1) }
-        router.get("/courses/:id/\(CheatSheetPage.part)") { _, context in try await course(context, isSheet: true) }
-        router.get("/courses/:id") { _, context in try await course(context) }
+    func add(to router: SiteRouter) {
+        router.get("/", for: .anyone) { try await catalogue($0, $1) }
+        router.get("/courses/:id/\(CheatSheetPage.part)", for: .signedIn) { _, context in
+            try await course(context, isSheet: true)
+        }
+        router.get("/courses/:id", for: .signedIn) { _, context in try await course(context) }
         JoinRoutes(authenticator).add(to: router)
         AccountRoutes(authenticator: authenticator).add(to: router)
     }

@@ -5,21 +5,21 @@ import LabHosting
 import NIOCore
 import Storage
 
-/// A worker's route for the batches of `DriverGateway`. It is not in the route table, so no browser can call it.
+/// A worker's route for the batches of `DriverGateway`.
 struct DriverRoutes: Sendable {
     static let part = "external"
 
     let host: LabHost
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         for path in [LabAddress.route, LabAddress.sandboxPath] {
-            router.post("\(path)/\(Self.part)") { try await run($0, $1) }
+            router.post("\(path)/\(Self.part)", for: .server) { try await run($0, $1) }
         }
     }
 
     /// The server's route that a page's script polls.
-    static func addStatus(of gateway: DriverGateway?, to router: Router<SiteContext>) {
-        router.get("/driver-port") { _, _ -> Response in
+    static func addStatus(of gateway: DriverGateway?, to router: SiteRouter) {
+        router.get("/driver-port", for: .signedIn) { _, _ -> Response in
             guard let gateway else { throw SiteError(.notFound, "This server has no driver port.") }
             return .text(try JSONLine.encode(gateway.status), type: "application/json")
         }

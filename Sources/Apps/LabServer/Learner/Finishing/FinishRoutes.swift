@@ -11,8 +11,8 @@ struct FinishRoutes: Sendable {
 
     static let part = "finish"
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Self.part)") { try await show($0, $1) }
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Self.part)", for: .signedIn) { try await show($0, $1) }
     }
 
     private func show(_ request: Request, _ context: SiteContext) async throws -> Response {

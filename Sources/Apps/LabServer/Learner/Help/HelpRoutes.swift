@@ -37,10 +37,10 @@ struct HelpRoutes: Sendable {
 
     static let part = "help"
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Self.part)") { try await card(for: Asker($0, $1)) }
-        router.post("\(LabAddress.route)/\(Self.part)") { try await act(Asker($0, $1), $0) }
-        router.post("\(ClassAddress.route)/\(Self.part)/:request") { try await reply($0, $1) }
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Self.part)", for: .signedIn) { try await card(for: Asker($0, $1)) }
+        router.post("\(LabAddress.route)/\(Self.part)", for: .signedIn) { try await act(Asker($0, $1), $0) }
+        router.post("\(ClassAddress.route)/\(Self.part)/:request", for: .assistant) { try await reply($0, $1) }
     }
 
     // MARK: Learners

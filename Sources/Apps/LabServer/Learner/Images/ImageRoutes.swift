@@ -21,11 +21,11 @@ struct ImageRoutes: Sendable {
         (self.host, self.source) = (host, source)
     }
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Self.folder)/:image") { request, context in
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Self.folder)/:image", for: .signedIn) { request, context in
             try await respond(request, context) { source.images(ofLab: context.labID ?? "", packs: context.packs) }
         }
-        router.get("/courses/:id/\(Self.folder)/:image") { request, context in
+        router.get("/courses/:id/\(Self.folder)/:image", for: .signedIn) { request, context in
             try await respond(request, context) { source.images(ofCourse: context.courseID, packs: context.packs) }
         }
     }

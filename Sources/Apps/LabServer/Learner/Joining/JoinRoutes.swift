@@ -18,13 +18,13 @@ struct JoinRoutes: Sendable {
         self.authenticator = authenticator
     }
 
-    func add(to router: Router<SiteContext>) {
-        router.post("/name") { try await joinByName($0, $1, as: nil) }
+    func add(to router: SiteRouter) {
+        router.post("/name", for: .anyone) { try await joinByName($0, $1, as: nil) }
         guard !authenticator.isSingleUser else { return }
-        router.get("\(Self.path)") { try await askForCode($0, $1) }
-        router.post("\(Self.path)") { try await joinByName($0, $1, as: $1.account.person) }
-        router.get("\(Self.path)/:code") { try await joinByCode(Self.code(in: $1), $0, $1) }
-        router.post("\(Self.path)/:code") { try await joinByCode(Self.code(in: $1), $0, $1) }
+        router.get(Self.path, for: .anyone) { try await askForCode($0, $1) }
+        router.post(Self.path, for: .signedIn) { try await joinByName($0, $1, as: $1.account.person) }
+        router.get("\(Self.path)/:code", for: .anyone) { try await joinByCode(Self.code(in: $1), $0, $1) }
+        router.post("\(Self.path)/:code", for: .anyone) { try await joinByCode(Self.code(in: $1), $0, $1) }
     }
 
     /// The first page of a visitor who is not signed in.

@@ -35,17 +35,21 @@ struct LabRoutes: Sendable {
 
     private static let maxCompletions = 50
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         for path in [LabAddress.route, LabAddress.sandboxPath] { add(to: router, at: path) }
     }
 
-    private func add(to router: Router<SiteContext>, at path: String) {
-        router.get("\(path)") { try await show(visit($0, $1), query: $0.query) }
-        router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
-        router.get("\(path)/film") { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
-        router.get("\(path)/complete") { try await complete(visit($0, $1), line: $0.query["line"] ?? "") }
-        router.get("\(path)/queue") { Response.text(try visit($0, $1).attempt.isQueued ? StatusLine.queued : "") }
-        router.get("\(path)/output") { try await output(visit($0, $1), number: $0.query.number("n")) }
+    private func add(to router: SiteRouter, at path: String) {
+        router.get(path, for: .signedIn) { try await show(visit($0, $1), query: $0.query) }
+        router.post(path, for: .signedIn) { try await act(visit($0, $1), $0, $1) }
+        router.get("\(path)/film", for: .signedIn) { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
+        router.get("\(path)/complete", for: .signedIn) {
+            try await complete(visit($0, $1), line: $0.query["line"] ?? "")
+        }
+        router.get("\(path)/queue", for: .signedIn) {
+            Response.text(try visit($0, $1).attempt.isQueued ? StatusLine.queued : "")
+        }
+        router.get("\(path)/output", for: .signedIn) { try await output(visit($0, $1), number: $0.query.number("n")) }
     }
 
     private func visit(_ request: Request, _ context: SiteContext) throws -> Visit {

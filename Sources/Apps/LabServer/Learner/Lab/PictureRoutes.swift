@@ -20,9 +20,9 @@ struct PictureRoutes: Sendable {
     /// Browsers follow up to 20 redirects.
     private static let maxRetries = 18
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Thumbnails.fileName)") { try await thumbnail($0, $1) }
-        router.get("\(LabAddress.route)/\(Self.currentScene)") { try await scene($0, $1) }
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Thumbnails.fileName)", for: .anonymous) { try await thumbnail($0, $1) }
+        router.get("\(LabAddress.route)/\(Self.currentScene)", for: .signedIn) { try await scene($0, $1) }
     }
 
     private func thumbnail(_ request: Request, _ context: SiteContext) async throws -> Response {

@@ -24,13 +24,13 @@ struct SubmissionRoutes: Sendable {
     private static let duringExam = SiteError(
         .forbidden, "A submission cannot be downloaded until the exam has closed. Your work is already handed in.")
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(LabAddress.route)/\(Self.labPart)") { request, context in
+    func add(to router: SiteRouter) {
+        router.get("\(LabAddress.route)/\(Self.labPart)", for: .signedIn) { request, context in
             let address = try LabAddress(request, context)
             guard try !context.visitor.access.hasExam(now: WallTime.now()) else { throw Self.duringExam }
             return try await respond(to: context, course: address.course) { try Self.file(address.lab, of: $0) }
         }
-        router.get("/courses/:id/\(Self.coursePart)") { _, context in
+        router.get("/courses/:id/\(Self.coursePart)", for: .signedIn) { _, context in
             let id = context.courseID
             let course = try await host.pages.run(for: "") { () throws -> Course? in
                 try labs.including(context.packs).catalogue().course(id)

@@ -1,5 +1,5 @@
 import HTTPTypes
-package import Hummingbird
+import Hummingbird
 package import LabSandbox
 import Storage
 
@@ -22,13 +22,13 @@ package struct LiveSite: Sendable {
         token = isPrivate ? Token.random() : nil
     }
 
-    package func router() -> Router<SiteContext> {
-        let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
+    package func router() -> SiteRouter {
+        let router = SiteRouter()
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(.owner)))
         router.addPageFiles()
-        router.get("/") { request, _ in try page(request) }
+        router.get("/", for: .anonymous) { request, _ in try page(request) }
         return router
     }
 

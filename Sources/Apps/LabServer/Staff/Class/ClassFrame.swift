@@ -1,5 +1,4 @@
 import Classroom
-import HTTPTypes
 import LabViews
 
 /// The shared layout of a class's staff pages: its name, the tabs and the join code.
@@ -8,6 +7,14 @@ struct ClassFrame {
     enum Tab: String, CaseIterable {
         case live = ""
         case gradebook, people, labs, settings
+
+        /// The lowest role that sees the tab and may open its page.
+        var role: Role {
+            switch self {
+            case .live, .gradebook, .people: .assistant
+            case .labs, .settings: .instructor
+            }
+        }
 
         fileprivate var title: String {
             switch self {
@@ -63,11 +70,7 @@ struct ClassFrame {
             """)
     }
 
-    private func isAllowed(_ tab: Tab) -> Bool {
-        let path = "/classes/{class}" + (tab == .live ? "" : "/\(tab.rawValue)")
-        guard case .member(let role)? = RouteTable.audience(.get, path) else { return false }
-        return membership.role >= role
-    }
+    private func isAllowed(_ tab: Tab) -> Bool { membership.role >= tab.role }
 
     private func link(_ tab: Tab) -> Markup {
         "<a href=\"\(address.path(tab.rawValue))\"\(if: tab == self.tab, " aria-current=\"page\"")>\(tab.title)</a>"

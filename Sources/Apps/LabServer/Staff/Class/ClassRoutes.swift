@@ -1,5 +1,4 @@
 import Grading
-import Hummingbird
 import LabHosting
 import LabViews
 import Storage
@@ -11,7 +10,7 @@ struct ClassRoutes: Sendable {
     let grader: Grader
     let jobs: JobRunner
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         GradebookRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
         RegradeRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
         QuestionRoutes(services: services, labs: labs).add(to: router)

@@ -17,8 +17,8 @@ struct DashboardRoutes: Sendable {
         (self.services, self.labs) = (services, labs)
     }
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(ClassAddress.route)") { request, context in
+    func add(to router: SiteRouter) {
+        router.get(ClassAddress.route, for: .tab(.live)) { request, context in
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let address = DashboardAddress(joining.membership.labClass, request)
             let page = try await services.query(for: context.visitor.person.learner) { classes in
@@ -26,7 +26,7 @@ struct DashboardRoutes: Sendable {
             }
             return Response.page(page)
         }
-        router.get("\(ClassAddress.route)/projector") { _, context in
+        router.get("\(ClassAddress.route)/projector", for: .assistant) { _, context in
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let labClass = joining.membership.labClass
             let joined = try await services.query { try $0.learners(of: labClass.id).count }

@@ -24,15 +24,21 @@ struct ExportRoutes: Sendable {
         }
     }
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/grades"
-        router.get("\(route)") { request, context in
+        router.get(route, for: .instructor) { request, context in
             try await preview(context.membership, form: Self.form(of: request), Notice(Outcome.self, in: request))
         }
-        router.post("\(route)") { request, context in try await correct(request, context.membership) }
-        router.get("\(route).csv") { request, context in try await download(request, context.membership) }
-        router.post("\(route)/roster") { request, context in try await replaceRoster(request, context.membership) }
-        router.get("\(route)/people/:person") { _, context in try await matchPage(context) }
+        router.post(route, for: .instructor, worksAfterEnd: true) { request, context in
+            try await correct(request, context.membership)
+        }
+        router.get("\(route).csv", for: .instructor) { request, context in
+            try await download(request, context.membership)
+        }
+        router.post("\(route)/roster", for: .instructor, worksAfterEnd: true) { request, context in
+            try await replaceRoster(request, context.membership)
+        }
+        router.get("\(route)/people/:person", for: .instructor) { _, context in try await matchPage(context) }
     }
 
     private static func form(of request: Request) -> GradeExport.Format {

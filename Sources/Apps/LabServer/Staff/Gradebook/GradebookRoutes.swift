@@ -19,14 +19,20 @@ struct GradebookRoutes: Sendable {
         replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader)
     }
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(ClassAddress.route)/gradebook") { _, context in try await gradebook(context.membership) }
-        router.get("\(ClassAddress.route)/verify") { _, context in try await verification(context.membership) }
-        router.post("\(ClassAddress.route)/verify") { _, context in try await verify(context.membership.labClass) }
-        router.get("\(ClassAddress.route)/verify/progress") { _, context in
+    func add(to router: SiteRouter) {
+        router.get("\(ClassAddress.route)/gradebook", for: .tab(.gradebook)) { _, context in
+            try await gradebook(context.membership)
+        }
+        router.get("\(ClassAddress.route)/verify", for: .assistant) { _, context in
+            try await verification(context.membership)
+        }
+        router.post("\(ClassAddress.route)/verify", for: .instructor) { _, context in
+            try await verify(context.membership.labClass)
+        }
+        router.get("\(ClassAddress.route)/verify/progress", for: .assistant) { _, context in
             try await progress(context.membership.labClass, of: .all)
         }
-        router.get("\(ClassAddress.route)/uploads/progress") { _, context in
+        router.get("\(ClassAddress.route)/uploads/progress", for: .assistant) { _, context in
             try await progress(context.membership.labClass, of: .uploads)
         }
         UploadRoutes(services: services, labs: labs, grader: grader, replayer: replayer, jobs: jobs).add(to: router)

@@ -29,20 +29,23 @@ struct UploadRoutes: Sendable {
         }
     }
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/uploads"
-        router.get("\(route)") { request, context in
+        router.get(route, for: .assistant) { request, context in
             .page(try await list(context.membership, notice: Notice(Outcome.self, in: request))) as Response
         }
-        router.post("\(route)") { request, context in try await receive(request, context.membership) }
-        router.post("\(route)/refused") { request, context in try await deleteRefused(request, context) }
-        router.post("\(route)/learners") { request, context in try await addLearners(request, context) }
-        router.get("\(route)/:upload") { request, context in
+        router.post(route, for: .instructor) { request, context in try await receive(request, context.membership) }
+        router.post("\(route)/refused", for: .instructor) { request, context in
+            try await deleteRefused(request, context)
+        }
+        router.post("\(route)/learners", for: .instructor) { request, context in try await addLearners(request, context)
+        }
+        router.get("\(route)/:upload", for: .assistant) { request, context in
             .page(try await page(upload(context), context.membership, notice: Notice(Outcome.self, in: request)))
                 as Response
         }
-        router.post("\(route)/:upload") { request, context in try await change(request, context) }
-        router.get("\(route)/:upload/file") { _, context in try await download(upload(context)) }
+        router.post("\(route)/:upload", for: .instructor) { request, context in try await change(request, context) }
+        router.get("\(route)/:upload/file", for: .instructor) { _, context in try await download(upload(context)) }
     }
 
     private func list(_ membership: Membership, notice: Notice?) async throws -> String {

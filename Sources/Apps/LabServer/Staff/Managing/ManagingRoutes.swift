@@ -17,69 +17,79 @@ struct ManagingRoutes: Sendable {
     private typealias Page = @Sendable (StaffRequest, Notice?) throws -> String
     private typealias Handler = @Sendable (StaffRequest) throws -> Response
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let base = ClassAddress.route
         let people: Page = { try PeoplePage(ClassRequest($0)).html(notice: $1) }
-        add(ClassAddress.list, to: router) {
+        add(ClassAddress.list, to: router, for: .signedIn, formFor: .administrator) {
             try ClassListPage($0).html(notice: $1)
         } form: {
             try ClassListForm(request: $0).perform()
         }
-        add(PlatformsPage.path, to: router) {
+        add(PlatformsPage.path, to: router, for: .administrator) {
             try PlatformsPage(request: $0).html(notice: $1)
         } form: {
             try PlatformsForm(request: $0).perform()
         }
-        add("\(base)/people", to: router, page: people) { try PeopleForm(request: ClassRequest($0)).perform() }
-        add("\(base)/people/:person", to: router) {
+        add("\(base)/people", to: router, for: .tab(.people), formFor: .instructor, page: people) {
+            try PeopleForm(request: ClassRequest($0)).perform()
+        }
+        add("\(base)/people/:person", to: router, for: .assistant, formFor: .instructor, worksAfterEnd: true) {
             try PersonPage(ClassRequest($0)).html(notice: $1)
         } form: {
             try PersonForm(ClassRequest($0)).perform()
         }
-        add("\(base)/labs", to: router) {
+        add("\(base)/labs", to: router, for: .tab(.labs), formFor: .instructor) {
             try LabsPage(ClassRequest($0)).html(notice: $1)
         } form: {
             try LabsForm(request: ClassRequest($0)).perform()
         }
-        add("\(base)/labs/:topic/:name", to: router) {
+        add("\(base)/labs/:topic/:name", to: router, for: .instructor) {
             try RulesPage(request: ClassRequest($0), form: RulesForm(ClassRequest($0))).html(notice: $1)
         } form: {
             var form = try RulesForm(ClassRequest($0))
             return try form.perform()
         }
-        add(GradeRequest.route, to: router) {
+        add(GradeRequest.route, to: router, for: .assistant, formFor: .instructor) {
             try GradePage(target: GradeRequest(ClassRequest($0))).html(notice: $1)
         } form: {
             try GradeForm(target: GradeRequest(ClassRequest($0))).perform()
         }
-        add("\(base)/extensions", to: router) {
+        add("\(base)/extensions", to: router, for: .instructor) {
             try ExtensionsPage(ClassRequest($0)).html(notice: $1)
         } form: {
             try ExtensionsForm(request: ClassRequest($0)).perform()
         }
-        add("\(base)/settings", to: router) {
+        add("\(base)/settings", to: router, for: .tab(.settings), formFor: .instructor, worksAfterEnd: true) {
             try SettingsPage(request: ClassRequest($0)).html(notice: $1)
         } form: {
             try SettingsForm(request: ClassRequest($0)).perform()
         }
-        add("\(base)/\(CopyRulesForm.part)", to: router) {
+        add("\(base)/\(CopyRulesForm.part)", to: router, for: .instructor) {
             try CopyRulesPage(form: CopyRulesForm(ClassRequest($0))).html(notice: $1)
         } form: {
             try CopyRulesForm(ClassRequest($0)).perform()
         }
-        router.post("\(base)/roster") { request, context in try await uploadRoster(request, context, page: people) }
-        router.get("\(base)/export") { _, context in try await run(context) { try Self.exportClass(ClassRequest($0)) } }
-        router.get("\(base)/people/:person/export") { _, context in
+        router.post("\(base)/roster", for: .instructor) { request, context in
+            try await uploadRoster(request, context, page: people)
+        }
+        router.get("\(base)/export", for: .instructor) { _, context in
+            try await run(context) { try Self.exportClass(ClassRequest($0)) }
+        }
+        router.get("\(base)/people/:person/export", for: .instructor) { _, context in
             try await run(context) { try PersonForm(ClassRequest($0)).export() }
         }
     }
 
-    private func add(_ path: String, to router: Router<SiteContext>, page: @escaping Page, form: @escaping Handler) {
-        router.get(RouterPath(path)) { request, context in
+    /// - Parameter senders: Who may send the form, if not everyone who may read the page.
+    private func add(
+        _ path: String, to router: SiteRouter, for readers: Audience, formFor senders: Audience? = nil,
+        worksAfterEnd: Bool = false, page: @escaping Page, form: @escaping Handler
+    ) {
+        router.get(path, for: readers) { request, context in
             let notice = Notice(Change.self, in: request)
             return try await run(context, fields: request.query) { .page(try page($0, notice)) }
         }
-        router.post(RouterPath(path)) { request, context in
+        router.post(path, for: senders ?? readers, worksAfterEnd: worksAfterEnd) { request, context in
             try await submit(context, fields: try await services.forms.fields(of: request), page: page, form: form)
         }
     }

@@ -27,18 +27,19 @@ struct PackRoutes: Sendable {
         checks = PackCheckQueue(classes: ClassStore(labs.store), checker: checker)
     }
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/packs"
-        router.post("\(route)") { try await receive($0, $1) }
-        router.get("\(route)/:pack") { request, context in
+        router.post(route, for: .instructor) { try await receive($0, $1) }
+        router.get("\(route)/:pack", for: .instructor) { request, context in
             let notice = Notice(Change.self, in: request)
             return try await run(context) { try page(of: pack(in: $0), $0, notice: notice) }
         }
-        router.post("\(route)/:pack") { request, context in
+        router.post("\(route)/:pack", for: .instructor) { request, context in
             try await run(context, fields: try await services.forms.fields(of: request)) { try change($0) }
         }
-        router.get("\(route)/:pack/file") { _, context in try await run(context) { try download($0) } }
-        router.get("\(route)/:pack/progress") { _, context in
+        router.get("\(route)/:pack/file", for: .instructor) { _, context in try await run(context) { try download($0) }
+        }
+        router.get("\(route)/:pack/progress", for: .instructor) { _, context in
             try await run(context) { request in
                 let pack = try pack(in: request)
                 return .page(pack.state == .pending ? PackPage.meter(of: pack).source : "")

@@ -12,25 +12,25 @@ struct QuestionRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/questions/:topic/:name"
-        router.get("\(route)") { request, context in
+        router.get(route, for: .assistant) { request, context in
             let notice = Notice(AnswerForm.Outcome.self, in: request)
             return try await services.handle(context, labs: labs) {
                 .page(try QuestionsPage(target: LabAnswers($0)).html(notice: notice))
             }
         }
-        router.get("\(route)/:question") { request, context in
+        router.get("\(route)/:question", for: .assistant) { request, context in
             try await services.handle(context, labs: labs, fields: request.query) {
                 .page(try AnswerPage(queue: AnswerQueue(LabAnswers($0))).html())
             }
         }
-        router.post("\(route)/:question") { request, context in
+        router.post("\(route)/:question", for: .assistant) { request, context in
             try await services.handle(context, labs: labs, fields: services.forms.fields(of: request)) {
                 try AnswerForm(queue: AnswerQueue(LabAnswers($0))).perform()
             }
         }
-        router.get("\(ClassAddress.route)/answers/:topic/:name") { _, context in
+        router.get("\(ClassAddress.route)/answers/:topic/:name", for: .instructor) { _, context in
             try await services.handle(context, labs: labs) { request in
                 let target = try LabAnswers(request)
                 let text = try target.grader.table(of: target.answers, in: request.labClass.id).spreadsheetCSV

@@ -23,18 +23,18 @@ struct RegradeRoutes: Sendable {
         replayer = RegradeReplayer(classes: ClassStore(labs.store), grader: grader, library: labs.library)
     }
 
-    func add(to router: Router<SiteContext>) {
+    func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/regrade/:topic/:name"
-        router.get("\(route)") { request, context in
+        router.get(route, for: .instructor) { request, context in
             let notice = Notice(Change.self, in: request)
             return try await services.handle(context, labs: labs) { .page(try page($0).html(notice: notice)) }
         }
-        router.post("\(route)") { request, context in
+        router.post(route, for: .instructor) { request, context in
             try await services.handle(context, labs: labs, fields: services.forms.fields(of: request)) {
                 try perform($0)
             }
         }
-        router.get("\(route)/progress") { _, context in
+        router.get("\(route)/progress", for: .instructor) { _, context in
             try await services.handle(context, labs: labs) { .page(try RegradePage.meter($0)?.meter.source ?? "") }
         }
         jobs.poll(for: "regrades", due: replayer.dueJobs)

@@ -19,10 +19,10 @@ struct ReviewRoutes: Sendable {
         reviewer = AttemptReviewer(host: host, labs: labs)
     }
 
-    func add(to router: Router<SiteContext>) {
-        router.get("\(ReviewAddress.route)") { try await show($0, $1) }
-        router.get("\(ReviewAddress.route)/film") { try await film($0, $1) }
-        router.get("\(ReviewAddress.route)/output") { request, context in
+    func add(to router: SiteRouter) {
+        router.get(ReviewAddress.route, for: .assistant) { try await show($0, $1) }
+        router.get("\(ReviewAddress.route)/film", for: .assistant) { try await film($0, $1) }
+        router.get("\(ReviewAddress.route)/output", for: .assistant) { request, context in
             try await replay(work(request, context), context).live.output(ofInput: request.query.number("n"))
         }
     }

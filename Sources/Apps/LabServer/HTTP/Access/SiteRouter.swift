@@ -1,0 +1,48 @@
+import HTTPTypes
+import Hummingbird
+
+/// A router that requires an audience for each route. `AccessMiddleware` enforces it.
+package final class SiteRouter {
+    typealias Handler = @Sendable (Request, SiteContext) async throws -> Response
+
+    struct Route: Sendable, Hashable {
+        let method: HTTPRequest.Method
+        /// The pattern, with parameters written as `{name}`.
+        let path: String
+    }
+
+    struct Rule: Sendable {
+        let audience: Audience
+        /// Whether the route may be called in a class that has ended.
+        let worksAfterEnd: Bool
+    }
+
+    private(set) var rules: [Route: Rule] = [:]
+    private let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
+
+    /// The route also answers HEAD.
+    func get(_ path: String, for audience: Audience, use handler: @escaping Handler) {
+        register(.get, RouterPath(path), Rule(audience: audience, worksAfterEnd: true), handler)
+    }
+
+    /// - Parameter worksAfterEnd: Accepts the form in a class that has ended. The handler must then refuse the actions
+    ///   that need an open class.
+    func post(_ path: String, for audience: Audience, worksAfterEnd: Bool = false, use handler: @escaping Handler) {
+        register(.post, RouterPath(path), Rule(audience: audience, worksAfterEnd: worksAfterEnd), handler)
+    }
+
+    func add(middleware: any MiddlewareProtocol<Request, Response, SiteContext>) {
+        router.add(middleware: middleware)
+    }
+
+    /// Throws if one route hides another.
+    func validate() throws { try router.validate() }
+
+    func buildResponder() -> RouterResponder<SiteContext> { router.buildResponder() }
+
+    private func register(_ method: HTTPRequest.Method, _ path: RouterPath, _ rule: Rule, _ handler: @escaping Handler)
+    {
+        rules[Route(method: method, path: path.description)] = rule
+        router.on(path, method: method, use: handler)
+    }
+}
