@@ -95,7 +95,6 @@ extension SiteRouter {
         }
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: CompressionMiddleware())
-        router.add(middleware: PathPrefixMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         monitoring?.addUnchecked(to: router)
         router.add(middleware: TextLimitMiddleware())

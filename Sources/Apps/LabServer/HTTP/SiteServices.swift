@@ -12,6 +12,6 @@ struct SiteServices: Sendable {
         for owner: String = "", _ body: @escaping @Sendable (ClassStore) throws -> Value
     ) async throws -> Value {
         let classes = ClassStore(host.store)
-        return try await host.pages.run(for: owner) { try body(classes) }
+        return try await host.render(for: owner) { try body(classes) }
     }
 }

@@ -53,8 +53,14 @@ package struct SiteWorker: Sendable {
 
     /// Empty if there is no response, which the server reports as its own error.
     private func answer(_ payload: ByteBuffer, from channel: any Channel) async -> ByteBuffer {
+        guard let forwarded = try? WorkerRequest(decoding: payload) else { return ByteBuffer() }
+        return await URLPrefix.$current.withValue(forwarded.facts.urlPrefix) {
+            await respond(to: forwarded, from: channel)
+        }
+    }
+
+    private func respond(to forwarded: WorkerRequest, from channel: any Channel) async -> ByteBuffer {
         do {
-            let forwarded = try WorkerRequest(decoding: payload)
             var context = SiteContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
             context.requestID = forwarded.facts.requestID
             context.knownVisitor = forwarded.facts.visitor

@@ -16,6 +16,7 @@ struct WorkerRequest: Sendable {
         var delivery = Delivery.first
         var requestID: String?
         var driverPort: DriverPortStatus?
+        var urlPrefix = ""
     }
 
     var head: HTTPRequest

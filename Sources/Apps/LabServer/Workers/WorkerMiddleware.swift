@@ -22,6 +22,7 @@ struct WorkerMiddleware: RouterMiddleware {
                 visitor: context.knownVisitor, classID: context.knownMembership?.labClass.id, packs: context.packs))
         forwarded.facts.requestID = context.requestID
         forwarded.facts.driverPort = context.driverPort
+        forwarded.facts.urlPrefix = URLPrefix.current
         // The router drops the body of the response.
         if request.method == .head { forwarded.head.method = .get }
         var outcome = await workers.send(forwarded)

@@ -22,7 +22,7 @@ extension Response {
     }
 
     static func seeOther(_ path: String, setting cookie: Cookie? = nil) -> Response {
-        var response = Response(status: .seeOther, headers: [.location: path])
+        var response = Response(status: .seeOther, headers: [.location: URLPrefix.applied(to: path)])
         if let cookie { response.setCookie(cookie) }
         return response
     }

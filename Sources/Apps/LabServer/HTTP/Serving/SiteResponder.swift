@@ -34,13 +34,19 @@ struct SiteResponder: HTTPResponder {
                 isSecure: request.headers[Self.forwardedScheme]?.lowercased().hasPrefix("https") ?? false,
                 authority: request.head.authority ?? "")
         guard let prefix = publicURL?.prefix, !prefix.isEmpty, let rest = path(of: request, below: prefix) else {
-            return try await router.respond(to: request, context: context)
+            return try await route(request, context)
         }
         // Browsers only send the cookies to URLs with the trailing slash.
         guard rest.hasPrefix("/") else { return Response(status: .seeOther, headers: [.location: "\(prefix)/\(rest)"]) }
         var head = request.head
         head.path = rest
-        return try await router.respond(to: Request(head: head, body: request.body), context: context)
+        return try await route(Request(head: head, body: request.body), context)
+    }
+
+    private func route(_ request: Request, _ context: SiteContext) async throws -> Response {
+        try await URLPrefix.$current.withValue(context.siteURL.prefix) {
+            try await router.respond(to: request, context: context)
+        }
     }
 
     /// The path without the prefix; nil if the proxy has already removed it. With the prefix `/labs`, only the next

@@ -13,8 +13,10 @@ enum LinkReminder {
     static func isDue(_ request: Request) -> Bool { request.cookies[cookieName] != nil }
 
     /// A lab's page is compressed, so it cannot show the link itself.
-    static let markup: Markup = """
+    static var markup: Markup {
+        """
         <p class="notice" id="link-reminder">To return on another device, <a
           href="\(AccountRoutes.path)#personal-link" target="_blank">save your personal link</a>.</p>
         """
+    }
 }

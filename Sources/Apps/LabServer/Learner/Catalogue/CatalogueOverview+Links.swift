@@ -8,6 +8,10 @@ extension CatalogueOverview {
     ///
     /// Nil if the target is not listed or is still locked.
     func address(of target: LinkTarget, course: String = "") -> String? {
+        path(of: target, course: course).map(URLPrefix.applied(to:))
+    }
+
+    private func path(of target: LinkTarget, course: String) -> String? {
         switch target {
         case .course(let id, let anchor):
             guard let course = catalogue.course(id) else { return nil }

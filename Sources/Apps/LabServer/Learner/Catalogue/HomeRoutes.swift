@@ -53,7 +53,7 @@ struct HomeRoutes: Sendable {
     ) async throws -> Response {
         let account = try context.account
         let classes = try await authenticator.classes(account.memberships.filter(context.visitor.follows))
-        return try await host.pages.run(for: account.person.learner) {
+        return try await host.render(for: account.person.learner) {
             try render(CatalogueOverview(labs.including(classes.packs), person: account.person, classes: classes))
         }
     }

@@ -20,7 +20,7 @@ struct FinishRoutes: Sendable {
         let address = try LabAddress(request, context)
         guard !address.isSandbox else { return .seeOther(address.path()) }
         let live = try await host.attempt(address.key(in: context)).view().live
-        let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
+        let page = try await host.render(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }
             let images = PageImages(ofLab: address.lab, in: address.classID, from: images, packs: context.packs)
             return FinishPage(

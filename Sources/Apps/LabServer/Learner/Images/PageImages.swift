@@ -18,12 +18,12 @@ final class PageImages {
 
     init(ofLab id: String, in classID: ClassID? = nil, from source: ImageSource, packs: [ClassPacks]) {
         query = classID.map { "?class=\($0)" } ?? ""
-        folder = LabAddress(lab: id).path(ImageRoutes.folder)
+        folder = URLPrefix.applied(to: LabAddress(lab: id).path(ImageRoutes.folder))
         load = { source.images(ofLab: id, packs: packs) }
     }
 
     init(of course: Course, from labs: LabProvider) {
-        folder = course.pagePath(ImageRoutes.folder)
+        folder = URLPrefix.applied(to: course.pagePath(ImageRoutes.folder))
         load = { labs.images(of: course) }
     }
 

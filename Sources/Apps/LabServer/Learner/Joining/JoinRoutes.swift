@@ -173,7 +173,7 @@ struct JoinRoutes: Sendable {
 
     private func respond(_ page: JoinPage, status: HTTPResponse.Status = .ok) async -> Response {
         let host = services.host
-        let markup = await host.pages.run(for: "") { () -> String in
+        let markup = await host.render(for: "") { () -> String in
             guard case .library(let labs) = host.source else { return page.markup(Catalogue()) }
             return page.markup(labs.catalogue())
         }

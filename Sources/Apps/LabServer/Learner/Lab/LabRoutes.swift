@@ -151,7 +151,7 @@ struct LabRoutes: Sendable {
         configure: @escaping @Sendable (LabPage) -> Void
     ) async -> Response {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
-        return await host.pages.run(for: learner) {
+        return await host.render(for: learner) {
             let labs = labs(of: visit)
             let catalogue: Catalogue = labs?.catalogue() ?? Catalogue()
             let page = LabPage(live: live, address: address, visitor: visit.visitor)

@@ -24,7 +24,7 @@ final class PageLinks {
         switch target {
         case .lab(plan.lab.id, let anchor):
             guard let step = plan.step(atAnchor: anchor), let path = path(ofStep: step.number) else { return nil }
-            return "\(path)#\(step.heading.map(ProseMarkup.id(ofHeading:)) ?? "step")"
+            return URLPrefix.applied(to: path) + "#\(step.heading.map(ProseMarkup.id(ofHeading:)) ?? "step")"
         case .enhancements(let topic, let anchor):
             guard !page.isReadOnly, let found = plan.enhancement(topic: topic, anchor: anchor) else { return nil }
             if !enhancements.contains(where: { $0.id == found.id }) { enhancements.append(found) }

@@ -38,7 +38,8 @@ struct UploadRoutes: Sendable {
         router.post("\(route)/refused", for: .instructor) { request, context in
             try await deleteRefused(request, context)
         }
-        router.post("\(route)/learners", for: .instructor) { request, context in try await addLearners(request, context)
+        router.post("\(route)/learners", for: .instructor) { request, context in
+            try await addLearners(request, context)
         }
         router.get("\(route)/:upload", for: .assistant) { request, context in
             .page(try await page(upload(context), context.membership, notice: Notice(Outcome.self, in: request)))

@@ -37,7 +37,8 @@ struct PackRoutes: Sendable {
         router.post("\(route)/:pack", for: .instructor) { request, context in
             try await run(context, fields: try await services.forms.fields(of: request)) { try change($0) }
         }
-        router.get("\(route)/:pack/file", for: .instructor) { _, context in try await run(context) { try download($0) }
+        router.get("\(route)/:pack/file", for: .instructor) { _, context in
+            try await run(context) { try download($0) }
         }
         router.get("\(route)/:pack/progress", for: .instructor) { _, context in
             try await run(context) { request in

@@ -44,7 +44,7 @@ struct ReviewRoutes: Sendable {
         let (visitor, query) = (try context.visitor, request.query)
         let work = try await work(request, context)
         guard work.attempt != nil else {
-            return .page(try await host.pages.run(for: visitor.person.learner) { try notStarted(work, context) })
+            return .page(try await host.render(for: visitor.person.learner) { try notStarted(work, context) })
         }
         let review = Review(work: work, replay: try await replay(work, context))
         let live = review.replay.live
@@ -57,7 +57,7 @@ struct ReviewRoutes: Sendable {
                 return Still(playback, run: run, query: query)
             }
         }
-        let markup = await host.pages.run(for: visitor.person.learner) { [address, still] in
+        let markup = await host.render(for: visitor.person.learner) { [address, still] in
             let page = LabPage(live: live, address: address, visitor: visitor)
             page.review = review
             page.still = still

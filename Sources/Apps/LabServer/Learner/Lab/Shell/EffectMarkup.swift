@@ -20,8 +20,10 @@ struct EffectMarkup {
     func markup(_ effect: Effect) -> Markup {
         switch effect {
         case .output(let text, let briefs):
-            OutputMarkup(fullOutputPath: page.address.path("output", [("n", String(inputNumber))]))
-                .markup(text, briefs: briefs)
+            OutputMarkup(
+                fullOutputPath: URLPrefix.applied(to: page.address.path("output", [("n", String(inputNumber))]))
+            )
+            .markup(text, briefs: briefs)
         case .error(let error, let source):
             "<pre class=\"error\" translate=\"no\">\(error.rendered(source: source))</pre>"
         case .failed(let text): "<p class=\"error\">\(text)</p>"
