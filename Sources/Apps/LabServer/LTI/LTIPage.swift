@@ -8,7 +8,7 @@ import Logging
 enum LTIPage {
     static func page(_ title: String, content: Markup) -> String {
         PageFrame.page(
-            title, head: "<script type=\"module\" src=\"\(PageFiles.address("lti.js"))\"></script>",
+            title, head: "<script type=\"module\" src=\"\(url: PageFiles.address("lti.js"))\"></script>",
             """
             <main id="content" class="single"><div class="dialog card lti"><h1>\(title)</h1>\(content)</div></main>
             """)
@@ -34,10 +34,10 @@ enum LTIPage {
             <div id="before">
               <p class="lead">ShardLab runs in its own window. Your course stays open here.</p>
               <p class="buttons">
-                <a class="button main" id="new-window" href="\(login)" target="_blank" rel="noopener">Open in a new window</a>
+                <a class="button main" id="new-window" href="\(url: login)" target="_blank" rel="noopener">Open in a new window</a>
               </p>
               <details class="for-staff"><summary>For instructors</summary>
-                <a id="this-frame" href="\(inFrame)">Choose labs for this course</a></details>
+                <a id="this-frame" href="\(url: inFrame)">Choose labs for this course</a></details>
             </div>
             <p class="lead" id="after" role="status" hidden>ShardLab is open in another window. To open it again, reload
               this page.</p>
@@ -48,7 +48,7 @@ enum LTIPage {
     /// A page that reposts a launch from this site's own origin.
     static func resending(_ fields: [(String, String)]) -> Response {
         let content: Markup = """
-            <form method="post" action="\(ToolURLs.launchPath)" data-submit>
+            <form method="post" action="\(url: ToolURLs.launchPath)" data-submit>
               \(fields.map { Markup.hidden($0.0, $0.1) })
               <p class="buttons"><button class="main">Continue</button></p>
             </form>

@@ -102,7 +102,7 @@ struct VerifiedLaunch: Sendable {
             isInstructor ? (ClassAddress(labClass).path("labs"), "Assignments") : ("/", "All labs")
         let content: Markup = """
             <p class="lead" role="alert">This link opens the \(kind) \(id.quoted), which the class does not have. \(advice)</p>
-            <p class="buttons"><a class="button main" href="\(target)">\(label)</a></p>
+            <p class="buttons"><a class="button main" href="\(url: target)">\(label)</a></p>
             """
         return .page(LTIPage.page("The \(kind) is not available", content: content), status: .notFound)
     }

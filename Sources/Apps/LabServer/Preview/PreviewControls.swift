@@ -27,13 +27,13 @@ struct PreviewControls {
             <nav aria-label="Step"><span>Step</span><ul role="list">\(stepLinks)</ul></nav>
             <nav aria-label="Mode"><span>Mode</span><ul role="list">\(modes)</ul></nav>
             <nav aria-label="Width"><span>Width</span><ul role="list">\(widths)</ul></nav>
-            <form action="/preview" class="seed">
+            <form action="\(url: "/preview")" class="seed">
               \(hiddenFields(except: "seed"))
               <label for="seed">Seed</label>
               <input id="seed" name="seed" value="\(choice.seed)" inputmode="numeric">
               <button>Apply</button>
             </form>
-            <form method="post" action="/preview" class="answers">
+            <form method="post" action="\(url: "/preview")" class="answers">
               \(hiddenFields(except: "play"))
               \(button("Unsolved", nil))
               \(button("Solve up to here", .solution))
@@ -46,7 +46,7 @@ struct PreviewControls {
     private func link(_ text: String, title: String = "", isCurrent: Bool, to target: PreviewChoice) -> Markup {
         let tooltip: Markup = title.isEmpty ? "" : " title=\"\(title)\""
         return """
-            <li><a href="\(target.path)"\(tooltip)\(if: isCurrent, " aria-current=\"true\"")>\(text)</a></li>
+            <li><a href="\(url: target.path)"\(tooltip)\(if: isCurrent, " aria-current=\"true\"")>\(text)</a></li>
             """
     }
 

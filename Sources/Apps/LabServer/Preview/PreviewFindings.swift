@@ -75,7 +75,7 @@ struct PreviewFindings {
           <p class="place">line \(result.line)</p>
           <p>\(result.step.map { "\($0): " })\(result.kind.name) &quot;\(result.subject)&quot;</p>
           <p>\(Markup.prose(result.failure ?? ""))</p>
-          \(play(result).map { "<p><a href=\"\($0.path)\">Show it</a></p>" })
+          \(play(result).map { "<p><a href=\"\(url: $0.path)\">Show it</a></p>" })
         </li>
         """
     }

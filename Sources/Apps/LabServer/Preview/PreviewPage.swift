@@ -18,8 +18,8 @@ struct PreviewPage {
         PageFrame.page(
             "Preview of \(file)", style: "preview",
             head: """
-                <link rel="stylesheet" href="\(PageFiles.address("preview.css"))">
-                <script type="module" src="\(PageFiles.address("preview.js"))"></script>
+                <link rel="stylesheet" href="\(url: PageFiles.address("preview.css"))">
+                <script type="module" src="\(url: PageFiles.address("preview.js"))"></script>
                 """,
             """
             <header class="bar" id="head">
@@ -70,7 +70,7 @@ struct PreviewPage {
         guard lab.edition != nil, obstacle == nil else { return "<div id=\"view\"></div>" }
         return """
             <div id="view" class="\(choice.width.rawValue)\(if: lab.isBroken, " old")">
-              <iframe id="frame" title="The learner's page" src="\(choice.address.path())"></iframe>
+              <iframe id="frame" title="The learner's page" src="\(url: choice.address.path())"></iframe>
             </div>
             """
     }

@@ -12,7 +12,7 @@ enum Logo {
 
     static func markup(showsName: Bool) -> Markup {
         """
-        <a class="logo" href="/"\(if: !showsName, " aria-label=\"All labs\" title=\"All labs\"")>
+        <a class="logo" href="\(url: "/")"\(if: !showsName, " aria-label=\"All labs\" title=\"All labs\"")>
           \(picture)
           \(if: showsName, "ShardLab")
         </a>

@@ -9,7 +9,7 @@ enum MessagePage {
             title,
             """
             <p class="lead" role="alert">\(text)</p>
-            <p class="buttons"><a class="button main" href="/">All labs</a></p>
+            <p class="buttons"><a class="button main" href="\(url: "/")">All labs</a></p>
             """)
     }
 
@@ -28,9 +28,9 @@ enum MessagePage {
             "Continue your work",
             """
             <p class="lead">\(offer)</p>
-            <form class="buttons" method="post" action="\(path)">
+            <form class="buttons" method="post" action="\(url: path)">
               <button class="main" name="do" value="replay">Replay and continue</button>
-              <a class="button" href="/">Not now</a>
+              <a class="button" href="\(url: "/")">Not now</a>
             </form>
             """)
     }
@@ -40,7 +40,7 @@ enum MessagePage {
         let links: [Markup] = classes.map { labClass in
             var target: LabAddress = address
             target.classID = labClass.id
-            return "<a class=\"button\" href=\"\(target.path(part))\"><bdi>\(labClass.name)</bdi></a>"
+            return "<a class=\"button\" href=\"\(url: target.path(part))\"><bdi>\(labClass.name)</bdi></a>"
         }
         return page(
             "Choose a class",
@@ -60,10 +60,10 @@ enum MessagePage {
             "This attempt cannot be opened",
             """
             <p class="lead" role="alert">\(problem)\(if: isKept, " If you start over, its points stay saved.")</p>
-            <form class="buttons" method="post" action="\(address.path())">
+            <form class="buttons" method="post" action="\(url: address.path())">
               <button class="main" name="do" value="again">Start over</button>
-              <a class="button" href="\(address.path())">Try again</a>
-              <a class="button" href="/">All labs</a>
+              <a class="button" href="\(url: address.path())">Try again</a>
+              <a class="button" href="\(url: "/")">All labs</a>
             </form>
             """)
     }

@@ -13,9 +13,9 @@ enum PageFrame {
               <meta charset="utf-8">
               <meta name="viewport" content="width=device-width, initial-scale=1">
               <title>\(title) - ShardLab</title>
-              <link rel="stylesheet" href="\(PageFiles.address("site.css"))">
-              <link rel="icon" href="\(PageFiles.address("icon.svg"))">
-              <script type="module" src="\(PageFiles.address("site.js"))"></script>
+              <link rel="stylesheet" href="\(url: PageFiles.address("site.css"))">
+              <link rel="icon" href="\(url: PageFiles.address("icon.svg"))">
+              <script type="module" src="\(url: PageFiles.address("site.js"))"></script>
               \(head)
             </head>
             <body class="\(style)">

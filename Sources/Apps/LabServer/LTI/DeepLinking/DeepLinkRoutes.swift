@@ -67,7 +67,7 @@ struct DeepLinkRoutes: Sendable {
         let claims: JSON = selection.request.response(
             with: links, to: selection.platform.platform, nonce: Token.random(), clock: clock)
         let form: Markup = """
-            <form method="post" action="\(selection.request.returnURL)" data-submit>
+            <form method="post" action="\(url: selection.request.returnURL)" data-submit>
               \(Markup.hidden("JWT", try classes.signingKey(clock: clock).sign(claims)))
               <p class="buttons"><button class="main">Continue</button></p>
             </form>

@@ -25,13 +25,13 @@ struct LabPickerPage {
             """
         }
         let head: Markup = """
-            <link rel="stylesheet" href="\(PageFiles.address("lab-picker.css"))">
-            <script type="module" src="\(PageFiles.address("lab-picker.js"))"></script>
+            <link rel="stylesheet" href="\(url: PageFiles.address("lab-picker.css"))">
+            <script type="module" src="\(url: PageFiles.address("lab-picker.js"))"></script>
             """
         return PageFrame.page(
             title, style: "lab-picker", head: head,
             """
-            <form method="post" action="\(DeepLinkRoutes.path)">
+            <form method="post" action="\(url: DeepLinkRoutes.path)">
               <input type="hidden" name="platform" value="\(String(selection.platform.id))">
               <input type="hidden" name="ticket" value="\(selection.ticket)">
               <header class="bar"><span class="logo">\(Logo.picture)</span><h1>\(title)</h1>
@@ -73,7 +73,7 @@ struct LabPickerPage {
     private func row(_ lab: ListedLab) -> Markup {
         let picture: Markup =
             publicLabs.labs[lab.id] == nil
-            ? Logo.picture : "<img src=\"\(lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
+            ? Logo.picture : "<img src=\"\(url: lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
         return """
             <li><label>
               <input type="\(isMultiple ? "checkbox" : "radio")" name="lab" value="\(lab.id)"

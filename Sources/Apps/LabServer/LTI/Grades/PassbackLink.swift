@@ -17,11 +17,11 @@ struct PassbackLink {
         unsent = report.count(.refused) + report.count(.kept) + (report.outage == nil ? 0 : report.count(.waiting))
     }
 
-    var button: Markup { "<a class=\"button\" href=\"\(path)\">Grades in \(platform)</a>" }
+    var button: Markup { "<a class=\"button\" href=\"\(url: path)\">Grades in \(platform)</a>" }
 
     var warning: Markup? {
         guard unsent > 0 else { return nil }
         let grades: String = counted(unsent, "grade has", plural: "grades have")
-        return "<p class=\"notice\">\(grades) not reached \(platform). <a href=\"\(path)\">See why</a></p>"
+        return "<p class=\"notice\">\(grades) not reached \(platform). <a href=\"\(url: path)\">See why</a></p>"
     }
 }

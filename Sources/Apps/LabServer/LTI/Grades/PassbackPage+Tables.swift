@@ -74,7 +74,7 @@ extension PassbackPage {
                 """
         }
         let link: (String, [(String, String)]) -> Markup = {
-            "<a class=\"button small\" href=\"\(address.path(PassbackRoutes.part, $1))#score-log\">\($0)</a>"
+            "<a class=\"button small\" href=\"\(url: address.path(PassbackRoutes.part, $1))#score-log\">\($0)</a>"
         }
         var links: [Markup] = isFirstLogPage ? [] : [link("Newest", [])]
         if log.count > page.count, let last = page.last { links.append(link("Older", [("before", String(last.id))])) }
@@ -100,7 +100,7 @@ extension PassbackPage {
 
     private func cells(of column: PassbackReport.Column) -> Markup {
         let unsent: Int = (column.counts[.refused] ?? 0) + (column.counts[.kept] ?? 0)
-        let undated: Markup = " <a class=\"tag warn\" href=\"\(address.rules(of: column.lab))\">No due date</a>"
+        let undated: Markup = " <a class=\"tag warn\" href=\"\(url: address.rules(of: column.lab))\">No due date</a>"
         let numbers: [Markup] = [column.counts[.sent] ?? 0, column.counts[.waiting] ?? 0, unsent].map {
             "<td class=\"number\">\($0)</td>"
         }
@@ -110,7 +110,7 @@ extension PassbackPage {
 
     private func cells(_ person: PersonID, lab: String, _ points: Double, of maxPoints: Double) -> Markup {
         """
-        <th scope="row"><a href="\(address.person(person))">\(names[person] ?? "")</a></th>
+        <th scope="row"><a href="\(url: address.person(person))">\(names[person] ?? "")</a></th>
         <td class="lab-name">\(catalogue.title(ofLab: lab))</td><td class="number">\(Points.text(points)) of \(Points.text(maxPoints))</td>
         """
     }

@@ -64,7 +64,7 @@ struct PassbackPage {
     }
 
     func form(_ content: Markup) -> Markup {
-        "<form class=\"buttons\" method=\"post\" action=\"\(address.path(PassbackRoutes.part))\">\(content)</form>"
+        "<form class=\"buttons\" method=\"post\" action=\"\(url: address.path(PassbackRoutes.part))\">\(content)</form>"
     }
 
     private var warnings: [Markup] {
@@ -131,7 +131,7 @@ struct PassbackPage {
             ("Did not join through the platform", learners.filter { !report.linked.contains($0.id) }),
         ]
         return groups.filter { !$0.1.isEmpty }.map { title, people in
-            let items: [Markup] = people.map { "<li><a href=\"\(address.person($0.id))\">\($0.name)</a></li>" }
+            let items: [Markup] = people.map { "<li><a href=\"\(url: address.person($0.id))\">\($0.name)</a></li>" }
             return """
                 <details><summary>\(title): \(people.count)</summary>
                   <p class="dim">Their work stays here, and their grades are not sent.</p><ul>\(items)</ul></details>

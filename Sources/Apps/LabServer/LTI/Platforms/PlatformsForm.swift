@@ -67,7 +67,7 @@ struct PlatformsForm {
               \(Markup.copyable(url, label: "Registration link"))
               <p class="dim">It registers one platform, expires in \(Int(ClassStore.registrationCodeHours)) hours and is
                 only shown once.</p>
-              <p class="buttons"><a class="button main" href="\(PlatformsPage.path)">Done</a></p>
+              <p class="buttons"><a class="button main" href="\(url: PlatformsPage.path)">Done</a></p>
             </section>
             """
         return .secretPage(ClassListPage.frame("Registration link", content))

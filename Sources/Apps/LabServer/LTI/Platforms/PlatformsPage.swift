@@ -22,7 +22,7 @@ struct PlatformsPage {
               LTI 1.3 platform, and their grades are sent back.</p>
             """
         let content: Markup = """
-            <div class="page-head"><a class="crumb" href="\(ClassAddress.list)">Classes</a><h1>Learning platforms</h1></div>
+            <div class="page-head"><a class="crumb" href="\(url: ClassAddress.list)">Classes</a><h1>Learning platforms</h1></div>
             <div class="columns platforms">
               <div class="stack">\(if: cards.isEmpty, empty)\(cards)\(newPlatform)</div>
               <div class="stack">\(addresses)</div>
@@ -51,7 +51,7 @@ struct PlatformsPage {
               <dt>Classes</dt><dd>\(classCount)</dd>
             </dl>
             <details\(if: isRefused || platform.deployments.isEmpty, " open")><summary>Settings</summary>
-              <form method="post" action="\(Self.path)">
+              <form method="post" action="\(url: Self.path)">
                 \(Markup.hidden("platform", String(stored.id)))
                 <div class="pairs">\(inputs)</div>
                 <p class="buttons">\(Markup.submit(Action.save, "Save", style: "main"))
@@ -70,11 +70,11 @@ struct PlatformsPage {
             "Add a platform", id: "add",
             """
             <p class="dim">Canvas, Moodle and Brightspace can fill in all settings from a registration link.</p>
-            <form method="post" action="\(Self.path)">
+            <form method="post" action="\(url: Self.path)">
               \(Markup.submit(Action.invite, "Create a registration link", style: "main"))
             </form>
             <details\(if: isRefused, " open")><summary>Enter the settings manually</summary>
-              <form method="post" action="\(Self.path)">
+              <form method="post" action="\(url: Self.path)">
                 <div class="pairs">\(inputs)</div>
                 \(Markup.submit(Action.add, "Add platform"))
               </form>

@@ -23,7 +23,7 @@ struct AccountPage {
             <div class="title-row">
               <h1>Your account</h1>
               <p class="buttons">
-                <a class="button" href="/">All labs</a><a class="button" href="\(AccountRoutes.signOutPath)">Sign out</a>
+                <a class="button" href="\(url: "/")">All labs</a><a class="button" href="\(url: AccountRoutes.signOutPath)">Sign out</a>
               </p>
             </div>
             \(notice?.markup)\(personalLink)\(name)\(classes)
@@ -39,7 +39,7 @@ struct AccountPage {
               <h2>Personal link</h2>
               <p>Your link signs you in on any device. Save it, and keep it private: there is no password.</p>
               \(link.map { "<p class=\"own\">\($0.markup)</p>" } ?? create)
-              <form class="buttons" method="post" action="\(AccountRoutes.path)">
+              <form class="buttons" method="post" action="\(url: AccountRoutes.path)">
                 \(if: link == nil, Self.button("Create a personal link", .link, style: "main"))
                 \(Self.button("Replace all links", .replaceLinks))
                 \(Self.button("Sign out everywhere", .signOutEverywhere))
@@ -52,7 +52,7 @@ struct AccountPage {
         """
         <section class="panel card">
           <h2><label for="name">Name</label></h2>
-          <form class="join" method="post" action="\(AccountRoutes.path)">
+          <form class="join" method="post" action="\(url: AccountRoutes.path)">
             <input id="name" name="name" value="\(visitor.person.name)" autocomplete="name" required
               maxlength="\(LearnerName.maxLength)" aria-describedby="why">
             \(Self.button("Change name", .rename))
@@ -65,7 +65,7 @@ struct AccountPage {
     private var classes: Markup {
         let rows = memberships.map { membership -> Markup in
             let (labClass, role) = (membership.labClass, membership.role)
-            let link: Markup = "<a href=\"\(ClassAddress(labClass).path())\">\(labClass.name)</a>"
+            let link: Markup = "<a href=\"\(url: ClassAddress(labClass).path())\">\(labClass.name)</a>"
             return
                 "<li>\(role == .learner ? .text(labClass.name) : link)<span class=\"tag\">\(role.rawValue)</span></li>"
         }
@@ -74,7 +74,7 @@ struct AccountPage {
             <section class="panel card">
               <h2>Classes</h2>
               \(rows.isEmpty ? "<p>You are not in a class.</p>" : list)
-              \(if: !visitor.person.isAdministrator, "<a class=\"button\" href=\"\(JoinRoutes.path)\">Join a class</a>")
+              \(if: !visitor.person.isAdministrator, "<a class=\"button\" href=\"\(url: JoinRoutes.path)\">Join a class</a>")
             </section>
             """
     }
@@ -82,7 +82,7 @@ struct AccountPage {
     /// It does not show the link, because often it is the next user of the computer who opens this page.
     private var returnAdvice: Markup {
         let byLink: Markup = """
-            To come back you need your personal link, so <a href="\(AccountRoutes.path)#personal-link">save it first</a>.
+            To come back you need your personal link, so <a href="\(url: AccountRoutes.path)#personal-link">save it first</a>.
             """
         return hasPlatform ? "\(Self.returnByPlatform)" : byLink
     }
@@ -96,7 +96,7 @@ struct AccountPage {
               to <b translate="no">\(person.name)</b>. If you switch, your work from now on is saved in that
               account. \(returnAdvice)</p>
             <form class="buttons" method="post">
-              <a class="button main" href="/">Stay signed in</a>
+              <a class="button main" href="\(url: "/")">Stay signed in</a>
               <button>Switch to \(person.name)</button>
             </form>
             """)
@@ -107,10 +107,10 @@ struct AccountPage {
             "Sign out?",
             """
             <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. \(returnAdvice)</p>
-            <form class="buttons" method="post" action="\(AccountRoutes.signOutPath)">
+            <form class="buttons" method="post" action="\(url: AccountRoutes.signOutPath)">
               \(next.hiddenField)
               <button class="main">Sign out</button>
-              <a class="button" href="/">Cancel</a>
+              <a class="button" href="\(url: "/")">Cancel</a>
             </form>
             """)
     }
@@ -134,10 +134,10 @@ struct AccountPage {
             "\(label)?",
             """
             <p class="lead">\(consequence)</p>
-            <form class="buttons" method="post" action="\(AccountRoutes.path)">
+            <form class="buttons" method="post" action="\(url: AccountRoutes.path)">
               \(Markup.hidden(Confirmation.field, "1"))
               \(Self.button(label, action, style: "main"))
-              <a class="button" href="\(AccountRoutes.path)">Cancel</a>
+              <a class="button" href="\(url: AccountRoutes.path)">Cancel</a>
             </form>
             """)
     }

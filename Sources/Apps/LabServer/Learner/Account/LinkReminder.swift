@@ -16,7 +16,7 @@ enum LinkReminder {
     static var markup: Markup {
         """
         <p class="notice" id="link-reminder">To return on another device, <a
-          href="\(AccountRoutes.path)#personal-link" target="_blank">save your personal link</a>.</p>
+          href="\(url: AccountRoutes.path)#personal-link" target="_blank">save your personal link</a>.</p>
         """
     }
 }

@@ -32,18 +32,19 @@ struct AssignmentPage {
     }
 
     private var action: Markup {
-        let back: Markup = "<a class=\"button\" href=\"/\">All labs</a>"
+        let back: Markup = "<a class=\"button\" href=\"\(url: "/")\">All labs</a>"
         if let reason = visitor.access.closedReason(now: now) {
             return "<p class=\"lead\" role=\"alert\">\(reason)</p><p class=\"buttons\">\(back)</p>"
         }
         let modes: [Mode] = visitor.access.modes(of: lab, now: now).filter(\.counts)
         let target: LabAddress = modes.contains(address.mode) ? address : address.with(mode: modes.first ?? .lab)
         guard enrolment.isLimited, !enrolment.startedModes.contains(target.mode) else {
-            return "<p class=\"buttons\"><a class=\"button main\" href=\"\(target.path())\">Open the lab</a>\(back)</p>"
+            return
+                "<p class=\"buttons\"><a class=\"button main\" href=\"\(url: target.path())\">Open the lab</a>\(back)</p>"
         }
         return """
             <p class="lead">\(warning)</p>
-            <form class="buttons" method="post" action="\(target.path())">
+            <form class="buttons" method="post" action="\(url: target.path())">
               \(Markup.submit(LabAction.Kind.start, "Start", style: "main"))\(back)
             </form>
             """

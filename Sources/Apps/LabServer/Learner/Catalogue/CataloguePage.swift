@@ -30,9 +30,9 @@ struct CataloguePage {
         guard !visitor.isOwner else { return "<h1 class=\"visually-hidden\">Labs</h1>" }
         let title = memberships.count == 1 ? memberships[0].labClass.name : "Your labs"
         let taught = memberships.filter { $0.role > .learner }
-        let join: Markup = "<a href=\"\(JoinRoutes.path)\">Join \(memberships.isEmpty ? "a" : "another") class</a>"
+        let join: Markup = "<a href=\"\(url: JoinRoutes.path)\">Join \(memberships.isEmpty ? "a" : "another") class</a>"
         let path = taught.count == 1 ? ClassAddress(taught[0].labClass).path() : ClassAddress.list
-        let dashboard: Markup = "<a class=\"button\" href=\"\(path)\">Dashboard</a>"
+        let dashboard: Markup = "<a class=\"button\" href=\"\(url: path)\">Dashboard</a>"
         let isStaff = visitor.person.isAdministrator || !taught.isEmpty
         return "<div class=\"title-row\"><h1>\(title)</h1>\(isStaff ? dashboard : join)</div>"
     }
@@ -88,7 +88,7 @@ struct CataloguePage {
     private func section(_ section: CourseSection) -> Markup {
         let course = section.course
         let title: Markup =
-            course.map { "<a href=\"\($0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
+            course.map { "<a href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
             ?? "\(section.title)"
         let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
         let (subtitle, story) = (course?.subtitle ?? "", course?.description ?? course?.story ?? "")

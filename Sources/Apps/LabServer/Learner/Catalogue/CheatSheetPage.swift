@@ -9,7 +9,7 @@ import Storage
 struct CheatSheetPage {
     static let part = "sheet"
     /// It is not part of site.css, which every lab has to load.
-    static var styleSheet: Markup { "<link rel=\"stylesheet\" href=\"\(PageFiles.address("summary.css"))\">" }
+    static var styleSheet: Markup { "<link rel=\"stylesheet\" href=\"\(url: PageFiles.address("summary.css"))\">" }
 
     let course: Course
     let section: CourseSection
@@ -26,7 +26,7 @@ struct CheatSheetPage {
               <header>
                 <div><p class="kicker">Cheat sheet</p><h1\(Markup.language(course.language))>\(course.title)</h1></div>
                 <p class="buttons">
-                  <a class="button" href="\(course.pagePath())">Back to the course</a>
+                  <a class="button" href="\(url: course.pagePath())">Back to the course</a>
                   <button type="button" class="main" id="print">Print</button>
                 </p>
               </header>

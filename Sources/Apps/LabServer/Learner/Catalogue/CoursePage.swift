@@ -51,20 +51,20 @@ struct CoursePage {
     private var nextLab: Markup? {
         section.next(after: nil).map { lab in
             let action = lab.best == nil ? "Start" : "Continue"
-            return "<a class=\"button main\" href=\"\(lab.address.path())\">\(action): \(lab.markedTitle)</a>"
+            return "<a class=\"button main\" href=\"\(url: lab.address.path())\">\(action): \(lab.markedTitle)</a>"
         }
     }
 
     private var cheatSheet: Markup? {
         let hasSummaries: Bool = section.labs.contains { overview.catalogue.labs[$0.id]?.summary.isEmpty == false }
         guard hasSummaries else { return nil }
-        return "<a class=\"button\" href=\"\(course.pagePath(CheatSheetPage.part))\">Cheat sheet</a>"
+        return "<a class=\"button\" href=\"\(url: course.pagePath(CheatSheetPage.part))\">Cheat sheet</a>"
     }
 
     private var download: Markup {
         """
         <a class="button\(if: section.isDone, " main")"
-          href="\(course.pagePath(SubmissionRoutes.coursePart))">Download submissions</a>
+          href="\(url: course.pagePath(SubmissionRoutes.coursePart))">Download submissions</a>
         """
     }
 
@@ -101,7 +101,7 @@ struct CoursePage {
         let rows = course.resources.map { resource -> Markup in
             let isWeb = resource.url.hasPrefix("https://") || resource.url.hasPrefix("http://")
             let title = prose.title(resource.title, allowsLinks: !isWeb)
-            let link: Markup = "<a href=\"\(resource.url)\" rel=\"noreferrer\" target=\"_blank\">\(title)</a>"
+            let link: Markup = "<a href=\"\(url: resource.url)\" rel=\"noreferrer\" target=\"_blank\">\(title)</a>"
             return "<dt>\(isWeb ? link : title)</dt><dd>\(prose.inline(resource.reason))</dd>"
         }
         return rows.isEmpty ? nil : SiteFrame.panel("Further reading", "<dl>\(rows)</dl>")

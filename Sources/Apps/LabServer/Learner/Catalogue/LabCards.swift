@@ -17,10 +17,10 @@ enum LabCards {
             <h2 id="feature-title">\(lab.markedTitle)</h2>
             \(if: !lab.description.isEmpty, "<p class=\"lead\">\(lab.description)</p>")
             \(deadline(lab))
-            <a class="button\(if: isMain, " main")" href="\(lab.address.path())"
+            <a class="button\(if: isMain, " main")" href="\(url: lab.address.path())"
               aria-describedby="feature-title">\(action)</a>
           </div>
-          <img src="\(picture ?? lab.thumbnailPath)" alt="">
+          <img src="\(url: picture ?? lab.thumbnailPath)" alt="">
         </section>
         """
     }
@@ -43,11 +43,12 @@ enum LabCards {
 
     private static func card(_ lab: ListedLab) -> Markup {
         let isLocked = !lab.requires.isEmpty
-        let title: Markup = isLocked ? "\(lab.markedTitle)" : "<a href=\"\(lab.address.path())\">\(lab.markedTitle)</a>"
+        let title: Markup =
+            isLocked ? "\(lab.markedTitle)" : "<a href=\"\(url: lab.address.path())\">\(lab.markedTitle)</a>"
         let prerequisites = listed((isLocked ? lab.requires : lab.buildsOn).map { "\u{201C}\($0)\u{201D}" })
         return """
             <li class="card\(if: isLocked, " locked")">
-              <img src="\(lab.thumbnailPath)" alt="" loading="lazy">
+              <img src="\(url: lab.thumbnailPath)" alt="" loading="lazy">
               <h3>\(title)</h3>
               \(if: !lab.description.isEmpty, "<p>\(lab.description)</p>")
               \(if: !isLocked && !lab.isDone && !lab.buildsOn.isEmpty, "<p class=\"builds-on\">Builds on \(prerequisites)</p>")

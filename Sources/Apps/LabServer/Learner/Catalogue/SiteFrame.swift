@@ -24,11 +24,11 @@ enum SiteFrame {
 
     private static func links(for visitor: Visitor) -> Markup {
         let name = visitor.person.name
-        let sandbox: Markup = "<a class=\"button small\" href=\"\(LabAddress.sandboxPath)\">Free sandbox</a>"
+        let sandbox: Markup = "<a class=\"button small\" href=\"\(url: LabAddress.sandboxPath)\">Free sandbox</a>"
         guard !visitor.isOwner else { return "<p class=\"who\">\(name)</p>\(sandbox)" }
         return """
-            <a class="who" href="\(AccountRoutes.signOutPath)">Not <span translate="no">\(name)</span>?</a>
-            <a class="button small" href="\(AccountRoutes.path)">Account</a>\(sandbox)
+            <a class="who" href="\(url: AccountRoutes.signOutPath)">Not <span translate="no">\(name)</span>?</a>
+            <a class="button small" href="\(url: AccountRoutes.path)">Account</a>\(sandbox)
             """
     }
 

@@ -79,15 +79,15 @@ struct FinishPage {
 
     private func buttons(in section: CourseSection?) -> Markup {
         let download: Markup = """
-            <a class="button" href="\(address.path(SubmissionRoutes.labPart))">Download submission</a>
+            <a class="button" href="\(url: address.path(SubmissionRoutes.labPart))">Download submission</a>
             """
         guard session.isFinished else {
-            return "<a class=\"button main\" href=\"\(address.path())\">Continue</a>\(if: canDownload, download)"
+            return "<a class=\"button main\" href=\"\(url: address.path())\">Continue</a>\(if: canDownload, download)"
         }
         return """
-            \(onward(in: section).map { "<a class=\"button main\" href=\"\($0.path)\">\($0.label)</a>" })
+            \(onward(in: section).map { "<a class=\"button main\" href=\"\(url: $0.path)\">\($0.label)</a>" })
             \(if: canDownload, download)
-            <a class="button" href="\(address.path())">Back to the lab</a>
+            <a class="button" href="\(url: address.path())">Back to the lab</a>
             """
     }
 
@@ -148,7 +148,7 @@ struct FinishPage {
         let (number, title) = (step.number, prose.marked(step.title))
         let hasPassed = session.hasPassed(step: number)
         let mark: Markup = hasPassed ? "<i role=\"img\" aria-label=\"Passed\">\u{2713}</i>" : "<i>\(number)</i>"
-        let link: Markup = "<a href=\"\(address.path("", [("step", String(number))]))\">\(title)</a>"
+        let link: Markup = "<a href=\"\(url: address.path("", [("step", String(number))]))\">\(title)</a>"
         let isUnwritten = number <= session.stepNumber && !session.unwritten(in: step).isEmpty
         let earned = session.points(ofStep: number).points
         let points: Markup = "<span>\(earned) of \(step.points)</span>\(LabCards.bar(earned, of: step.points))"
@@ -163,7 +163,7 @@ struct FinishPage {
 
     private func rules(in section: CourseSection?) -> Markup? {
         let link: Markup? = section?.course.map {
-            "<p class=\"note\"><a href=\"\($0.pagePath(CheatSheetPage.part))\">Cheat sheet for the whole course</a></p>"
+            "<p class=\"note\"><a href=\"\(url: $0.pagePath(CheatSheetPage.part))\">Cheat sheet for the whole course</a></p>"
         }
         return SiteFrame.panel("What you learned", "\(prose.summary(plan.lab.summary))\(link)")
     }

@@ -26,7 +26,7 @@ struct AskForHelp {
         }
         let openQuestion = page.visitor.help.flatMap { $0.isOpen ? $0.text : nil }
         return """
-            <form method="post" action="\(page.address.path(HelpRoutes.part))" data-help>
+            <form method="post" action="\(url: page.address.path(HelpRoutes.part))" data-help>
               <label for="question">What do you need help with?</label>
               <textarea id="question" name="text" rows="3" maxlength="\(HelpRequest.maxLength)" required dir="auto"
                 aria-describedby="question-note" data-keep>\(openQuestion ?? "")</textarea>

@@ -19,10 +19,10 @@ struct HelpCard {
         let reply = request.reply ?? ""
         return """
             <section class="help-card\(if: !reply.isEmpty, " answered")" aria-labelledby="help-head" tabindex="0"
-              \(if: request.isOpen, " data-source=\"\(path)\"")>
+              \(if: request.isOpen, " data-source=\"\(url: path)\"")>
               <header>
                 <h2 id="help-head">\(title)</h2>
-                <form method="post" action="\(path)" data-help>
+                <form method="post" action="\(url: path)" data-help>
                   <input type="hidden" name="request" value="\(request.id)">
                   <button name="do" value="\(action.rawValue)" class="small quiet">\(label)</button>
                 </form>

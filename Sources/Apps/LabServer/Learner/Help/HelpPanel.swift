@@ -46,9 +46,9 @@ struct HelpPanel {
     private var form: Markup {
         var page = LabAddress(lab: request.lab)
         page.review = ReviewAddress(classAddress: address, person: request.person, hidesName: name == nil)
-        let link: Markup = "<a class=\"button small\" href=\"\(page.path())\">Open their page</a>"
+        let link: Markup = "<a class=\"button small\" href=\"\(url: page.path())\">Open their page</a>"
         return """
-            <form method="post" action="\(address.path("help/\(request.id)"))">
+            <form method="post" action="\(url: address.path("help/\(request.id)"))">
               <input type="hidden" name="return" value="\(returnPath)">
               <textarea id="\(id)-reply" name="text" rows="1" maxlength="\(HelpRequest.maxLength)" required dir="auto"
                 aria-label="Reply to \(name ?? "this learner")" placeholder="Write a reply"></textarea>

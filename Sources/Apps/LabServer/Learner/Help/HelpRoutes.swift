@@ -106,7 +106,7 @@ struct HelpRoutes: Sendable {
                 <section class="card empty">
                   <h1>Nothing was sent</h1>
                   <p role="alert">\(error.message)</p>
-                  <a class="button main" href="\(returnPath)">Go back</a>
+                  <a class="button main" href="\(url: returnPath)">Go back</a>
                 </section>
                 """
             let page = ClassFrame(membership: membership, tab: .live).page("Nothing was sent", content)

@@ -37,7 +37,7 @@ struct JoinPage: Sendable {
     func markup(_ catalogue: Catalogue) -> String {
         let wanted = next?.lab.flatMap { catalogue.labs[$0]?.id }
         let picture: Markup? = (wanted ?? catalogue.orderedLabs.first).map {
-            "<img src=\"\(LabAddress(lab: $0).path(Thumbnails.fileName))\" alt=\"\">"
+            "<img src=\"\(url: LabAddress(lab: $0).path(Thumbnails.fileName))\" alt=\"\">"
         }
         return SiteFrame.page(
             title, visitor: visitor, style: "single",
@@ -97,14 +97,14 @@ struct JoinPage: Sendable {
             \(nameForm("/name", button: "Join", fields: Self.choice(of: classes)))
             \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
             \(secondAccountOffer("/name"))
-            \(alternatives("<a href=\"\(JoinRoutes.path + next.query)\">Enter a join code</a>"))
+            \(alternatives("<a href=\"\(url: JoinRoutes.path + next.query)\">Enter a join code</a>"))
             """
         case .code(let classes): "\(codeForm)\(alternatives(withoutCode(classes)))"
         case .invitation(let labClass): invitation(to: labClass)
         case .roster(let labClass, let question): roster(of: labClass, question)
         case .member(let labClass):
             """
-            <p class="buttons"><a class="button main" href="\(next.pathOrHome)">Continue as \(visitor?.person.name ?? "")</a>
+            <p class="buttons"><a class="button main" href="\(url: next.pathOrHome)">Continue as \(visitor?.person.name ?? "")</a>
               \(somebodyElse(joining: labClass))</p>
             """
         }
@@ -116,7 +116,7 @@ struct JoinPage: Sendable {
 
     private func nameForm(_ action: String, button: String, isMain: Bool = true, fields: Markup? = nil) -> Markup {
         """
-        <form class="join" method="post" action="\(action)">
+        <form class="join" method="post" action="\(url: action)">
           \(next.hiddenField)\(fields)
           <label for="name">Name</label>
           <input id="name" name="name" value="\(text)" autocomplete="name" required
@@ -135,7 +135,7 @@ struct JoinPage: Sendable {
 
     private var codeForm: Markup {
         """
-        <form class="join" action="\(JoinRoutes.path)">
+        <form class="join" action="\(url: JoinRoutes.path)">
           \(next.hiddenField)
           <label for="code">Join code</label>
           <input id="code" name="code" value="\(String(text.prefix(20)))" class="code" required maxlength="20"
@@ -157,11 +157,11 @@ struct JoinPage: Sendable {
 
     private func withoutCode(_ classes: [LabClass]) -> Markup? {
         guard !classes.isEmpty else { return nil }
-        guard visitor != nil else { return "<a href=\"/\(next.query)\">Join without a code</a>" }
+        guard visitor != nil else { return "<a href=\"\(url: "/")\(next.query)\">Join without a code</a>" }
         let buttons: [Markup] = classes.map { "<button name=\"class\" value=\"\($0.id)\">Join \($0.name)</button>" }
         return """
             <span>No code needed:</span>
-            <form class="buttons" method="post" action="\(JoinRoutes.path)">\(buttons)</form>
+            <form class="buttons" method="post" action="\(url: JoinRoutes.path)">\(buttons)</form>
             """
     }
 
@@ -184,7 +184,7 @@ struct JoinPage: Sendable {
                 """
         }
         return """
-            <form class="buttons" method="post" action="\(Self.path(of: labClass))">
+            <form class="buttons" method="post" action="\(url: Self.path(of: labClass))">
               \(next.hiddenField)<button class="main">Join as \(name)</button>\(somebodyElse(joining: labClass))
             </form>
             """
@@ -192,7 +192,7 @@ struct JoinPage: Sendable {
 
     private func somebodyElse(joining labClass: LabClass) -> Markup {
         let path = AccountRoutes.signOutPath + ReturnPath(Self.path(of: labClass)).query
-        return "<a class=\"button\" href=\"\(path)\">Join as somebody else</a>"
+        return "<a class=\"button\" href=\"\(url: path)\">Join as somebody else</a>"
     }
 
     private func roster(of labClass: LabClass, _ question: Applicant.Question) -> Markup {
@@ -204,7 +204,7 @@ struct JoinPage: Sendable {
         let retry: Markup? = visitor == nil ? nameForm(action, button: "Try again", isMain: isUnknown) : nil
         return """
             \(isUnknown ? retry : nil)\(if: question.hasNamesakes, identifierForm(action))
-            <form class="choices" method="post" action="\(action)">
+            <form class="choices" method="post" action="\(url: action)">
               \(next.hiddenField)\(Markup.hidden("name", text))\(buttons)
               <button name="\(field)" value="\(Applicant.Choice.notListedValue)">Join as \(text) anyway</button>
             </form>
@@ -215,7 +215,7 @@ struct JoinPage: Sendable {
 
     private func identifierForm(_ action: String) -> Markup {
         """
-        <form class="join" method="post" action="\(action)">
+        <form class="join" method="post" action="\(url: action)">
           \(next.hiddenField)\(Markup.hidden("name", text))
           <label for="identifier">Your student ID, login or e-mail address</label>
           <input id="identifier" name="\(Applicant.Choice.identifierField)" required maxlength="200"

@@ -18,7 +18,7 @@ enum SecondAccount {
     /// The form that is offered when a name is taken.
     static func offer(action: String, fields: Markup) -> Markup {
         """
-        <form class="choices" method="post" action="\(action)">
+        <form class="choices" method="post" action="\(url: action)">
           \(fields)<button name="\(Applicant.Choice.field)" value="\(Applicant.Choice.lostLinkValue)">Continue without my link</button>
         </form>
         <p class="note">You start without your earlier work. Your instructor is asked to merge both accounts,
@@ -31,7 +31,7 @@ enum SecondAccount {
         let people = members.map(\.person).filter { $0.name.hasSuffix(")") && $0.name.contains(marker) }
         guard !people.isEmpty else { return nil }
         let links: [Markup] = people.enumerated().map { index, person in
-            "\(if: index > 0, ", ")<a href=\"\(address.person(person.id))\">\(person.name)</a>"
+            "\(if: index > 0, ", ")<a href=\"\(url: address.person(person.id))\">\(person.name)</a>"
         }
         return """
             <p class="notice">Joined a second time: \(links). Ask the learner whether it was them, then merge the accounts.</p>

@@ -115,7 +115,7 @@ struct ExerciseBox {
 
     private func box(_ title: Markup, _ content: Markup, feedback: Markup, offersAnswer: Bool) -> Markup {
         // Without a script, the fragment scrolls the new page back to the exercise.
-        let button: Markup = "class=\"small\" value=\"\(index)\" formaction=\"\(page.address.path())#\(id)\""
+        let button: Markup = "class=\"small\" value=\"\(index)\" formaction=\"\(url: page.address.path())#\(id)\""
         return """
             <fieldset class="exercise" id="\(id)">
               <legend>\(title)</legend>

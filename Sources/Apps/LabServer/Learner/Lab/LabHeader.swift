@@ -18,7 +18,7 @@ struct LabHeader {
         """
         <header class="bar" id="bar">
           \(Logo.markup(showsName: false))
-          \(page.course.map { "<a class=\"crumb\" href=\"\($0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" })
+          \(page.course.map { "<a class=\"crumb\" href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" })
           <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
           \(page.address.isSandbox ? "<p class=\"facts end\">Not graded</p>" : progress)
           \(AskForHelp(page: page).markup())
@@ -44,7 +44,7 @@ struct LabHeader {
             let (text, style) = status(in: enrolment, now: WallTime.now())
         else { return nil }
         return """
-            <a id="deadline" class="\(style)" href="\(page.address.path(AssignmentRoutes.part))" title="Rules and grade">\(text)</a>
+            <a id="deadline" class="\(style)" href="\(url: page.address.path(AssignmentRoutes.part))" title="Rules and grade">\(text)</a>
             """
     }
 

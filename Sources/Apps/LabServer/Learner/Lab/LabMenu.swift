@@ -17,7 +17,7 @@ struct LabMenu {
         <details id="menu" class="menu">
           <summary class="button small">Menu</summary>
           <div>
-            \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"/\">All labs</a></li>\(accountLinks)</ul>" : labItems)
+            \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"\(url: "/")\">All labs</a></li>\(accountLinks)</ul>" : labItems)
             <div id="keys" data-keep></div>
           </div>
         </details>
@@ -40,11 +40,11 @@ struct LabMenu {
         let canSubmit =
             session.plan.mode.counts && address.seed == nil && address.start == nil
             && !page.visitor.access.hasExam(now: WallTime.now())
-        let rules: Markup = "<li><a href=\"\(address.path(AssignmentRoutes.part))\">Rules and grade</a></li>"
+        let rules: Markup = "<li><a href=\"\(url: address.path(AssignmentRoutes.part))\">Rules and grade</a></li>"
         return """
-            <li><a href="\(address.path("finish"))">Results</a></li>
+            <li><a href="\(url: address.path("finish"))">Results</a></li>
             \(if: page.visitor.enrolment != nil, rules)
-            \(if: canSubmit, "<li><a href=\"\(address.path("submission"))\">Download your submission</a></li>")
+            \(if: canSubmit, "<li><a href=\"\(url: address.path("submission"))\">Download your submission</a></li>")
             \(accountLinks)
             """
     }
@@ -53,15 +53,15 @@ struct LabMenu {
     private var accountLinks: Markup? {
         guard !page.visitor.isOwner else { return nil }
         return """
-            <li><a href="\(AccountRoutes.path)#personal-link">Your personal link</a></li>
-            <li><a href="\(AccountRoutes.signOutPath)">Not \(page.visitor.person.name)? Sign out</a></li>
+            <li><a href="\(url: AccountRoutes.path)#personal-link">Your personal link</a></li>
+            <li><a href="\(url: AccountRoutes.signOutPath)">Not \(page.visitor.person.name)? Sign out</a></li>
             """
     }
 
     private func link(to mode: Mode) -> Markup {
         """
         <li>
-          <a href="\(page.address.with(mode: mode).path())">\(capitalised(mode.rawValue)) mode <span
+          <a href="\(url: page.address.with(mode: mode).path())">\(capitalised(mode.rawValue)) mode <span
             class="dim">\(capitalised(mode.summary))</span></a>
         </li>
         """

@@ -71,7 +71,7 @@ final class LabPage {
         return PageFrame.page(
             review.map { "\($0.work.who) - \(title)" } ?? title, style: isReadOnly ? "lab review" : "lab",
             head: """
-                <script type="module" src="\(PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
+                <script type="module" src="\(url: PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
             """
@@ -179,7 +179,7 @@ final class LabPage {
             return "<fieldset class=\"read-only\" disabled><div\(class: style)>\(content)</div></fieldset>"
         }
         return """
-            <form method="post" action="\(path)"\(class: style)>
+            <form method="post" action="\(url: path)"\(class: style)>
               <input type="hidden" name="n" value="\(partialReply == nil ? "\(version)" : PartialReply.version)">
               \(number.map { "<input type=\"hidden\" name=\"number\" value=\"\($0)\">" })
               \(content)

@@ -22,6 +22,6 @@ struct SandboxPanel {
 
     private func link(to point: StartingPoint) -> Markup {
         let current: Markup = point.labID == page.address.lab ? " aria-current=\"page\"" : ""
-        return "<li><a href=\"\(LabAddress(lab: point.labID).path())\"\(current)>\(point.title)</a></li>"
+        return "<li><a href=\"\(url: LabAddress(lab: point.labID).path())\"\(current)>\(point.title)</a></li>"
     }
 }

@@ -58,10 +58,10 @@ struct StepButtons {
 
     private func finish(isMain: Bool) -> Markup {
         let path = page.address.path("finish")
-        return isMain ? link("Finish", to: path) : "<a class=\"button\" href=\"\(path)\">Finish</a>"
+        return isMain ? link("Finish", to: path) : "<a class=\"button\" href=\"\(url: path)\">Finish</a>"
     }
 
     private func link(_ label: String, to path: String) -> Markup {
-        "<a id=\"main-button\" class=\"button main\" href=\"\(path)\">\(label)</a>"
+        "<a id=\"main-button\" class=\"button main\" href=\"\(url: path)\">\(label)</a>"
     }
 }

@@ -38,7 +38,7 @@ struct StepCode {
         let hasRun = session.hasRun(line: number)
         let isNext = isNext && session.predictionToMake == nil
         let edit: Markup = """
-            <a class="button small edit" href="\(editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
+            <a class="button small edit" href="\(url: editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
             """
         let form = page.form(
             number: number, style: hasRun ? "line ran" : "line",

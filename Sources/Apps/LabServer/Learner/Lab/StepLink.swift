@@ -17,7 +17,7 @@ struct StepLink {
             "Step \(number): \(page.replaced(step.title))\(hasPassed ? " (passed)" : session.hasGivenUp(step: number) ? " (given up)" : "")"
         return """
             <li>
-              <a href="\(path)"\(class: hasPassed ? "passed" : "")\(if: isShown, " aria-current=\"step\"")
+              <a href="\(url: path)"\(class: hasPassed ? "passed" : "")\(if: isShown, " aria-current=\"step\"")
                 title="\(label)" aria-label="\(label)">\(hasPassed ? Markup.tick : "\(number)")</a>
             </li>
             """

@@ -134,7 +134,7 @@ struct StepText {
         let names = step.words.map { "`\($0.call.prefix { $0 != "(" })`" }
         let rows: [Markup] = step.words.map { word in
             let help = page.address.path("", [("line", "help(\"\(word.call.prefix { $0 != "(" })\")")])
-            let link: Markup = " <a class=\"edit\" href=\"\(help)#command\">Options and example</a>"
+            let link: Markup = " <a class=\"edit\" href=\"\(url: help)#command\">Options and example</a>"
             return """
                 <dt><code>\(word.call)</code></dt>
                 <dd>\(word.summary)\(if: !page.isReadOnly, link)</dd>

@@ -23,8 +23,8 @@ struct LivePage {
         return PageFrame.page(
             "Sandbox", style: "live-sandbox",
             head: """
-                <link rel="stylesheet" href="\(PageFiles.address("live-sandbox.css"))">
-                <script type="module" src="\(PageFiles.address("live-sandbox.js"))"></script>
+                <link rel="stylesheet" href="\(url: PageFiles.address("live-sandbox.css"))">
+                <script type="module" src="\(url: PageFiles.address("live-sandbox.js"))"></script>
                 <noscript><meta http-equiv="refresh" content="5"></noscript>
                 """,
             """

@@ -38,10 +38,10 @@ struct ClassFrame {
     func page(_ title: String, script: String? = nil, notice: Notice? = nil, _ content: Markup) -> String {
         let bar: Markup = """
             \(Logo.markup(showsName: false))
-            <a class="class-name" href="\(ClassAddress.list)" title="All classes">\(labClass.name)</a>
+            <a class="class-name" href="\(url: ClassAddress.list)" title="All classes">\(labClass.name)</a>
             <nav class="tabs" aria-label="Class">\(Tab.allCases.filter(isAllowed).map(link))</nav>
             \(joining)
-            <a class="button small" href="\(address.path(LearnerView.part))">View as a learner</a>
+            <a class="button small" href="\(url: address.path(LearnerView.part))">View as a learner</a>
             """
         return Self.page(
             "\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, "\(waitingNotice)\(content)")
@@ -49,7 +49,7 @@ struct ClassFrame {
 
     private var waitingNotice: Markup? {
         guard showsWaitingNotice, labClass.awaitsRules, labClass.ended == nil else { return nil }
-        let link: Markup = " <a href=\"\(address.path(CopyRulesForm.part))\">Set up the class</a>"
+        let link: Markup = " <a href=\"\(url: address.path(CopyRulesForm.part))\">Set up the class</a>"
         return """
             <p class="notice">This course looks like a copy, so learners cannot open labs until an instructor has chosen
               its rules.\(if: membership.role >= .instructor, link)</p>
@@ -59,13 +59,13 @@ struct ClassFrame {
     /// The bare layout, which is also used for pages that belong to no single class.
     static func page(_ title: String, bar: Markup, script: String?, notice: Notice?, _ content: Markup) -> String {
         let modules: [Markup] = ["class.js", script].compactMap(\.self).map {
-            "<script type=\"module\" src=\"\(PageFiles.address($0))\"></script>"
+            "<script type=\"module\" src=\"\(url: PageFiles.address($0))\"></script>"
         }
         return PageFrame.page(
             title, style: "class",
-            head: "<link rel=\"stylesheet\" href=\"\(PageFiles.address("class.css"))\">\(modules)",
+            head: "<link rel=\"stylesheet\" href=\"\(url: PageFiles.address("class.css"))\">\(modules)",
             """
-            <header class="bar">\(bar)<a class="account" href="/account">Account</a></header>
+            <header class="bar">\(bar)<a class="account" href="\(url: "/account")">Account</a></header>
             <main id="content">\(notice?.markup)\(content)</main>
             """)
     }
@@ -73,7 +73,7 @@ struct ClassFrame {
     private func isAllowed(_ tab: Tab) -> Bool { membership.role >= tab.role }
 
     private func link(_ tab: Tab) -> Markup {
-        "<a href=\"\(address.path(tab.rawValue))\"\(if: tab == self.tab, " aria-current=\"page\"")>\(tab.title)</a>"
+        "<a href=\"\(url: address.path(tab.rawValue))\"\(if: tab == self.tab, " aria-current=\"page\"")>\(tab.title)</a>"
     }
 
     private var joining: Markup {
@@ -83,7 +83,7 @@ struct ClassFrame {
         guard labClass.admission != .closed else { return "<p class=\"facts end\">Joining is closed</p>" }
         return """
             <p class="facts end">Join code <b class="join-code" translate="no">\(labClass.code.description)</b></p>
-            <a class="button small" href="\(address.path("projector"))">Show on the projector</a>
+            <a class="button small" href="\(url: address.path("projector"))">Show on the projector</a>
             """
     }
 }

@@ -20,12 +20,12 @@ struct Confirmation {
     var markup: Markup {
         let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }
         return """
-            <form class="confirmation card" method="post" action="\(action)">
+            <form class="confirmation card" method="post" action="\(url: action)">
               <h1>\(title)</h1>
               \(details)
               \(hidden)
               <p class="buttons"><button class="main\(if: isDangerous, " danger")">\(button)</button>
-                <a class="button" href="\(back ?? action)">Cancel</a></p>
+                <a class="button" href="\(url: back ?? action)">Cancel</a></p>
             </form>
             """
     }

@@ -25,7 +25,7 @@ struct LearnerView: Sendable, Hashable, Codable {
         """
         <aside class="banner" aria-label="Learner view">
           <span><b>Learner view</b> of <bdi>\(className)</bdi>. Your work here is not part of its grades.</span>
-          <a href="\(ClassAddress(id: classID).path(Self.part, [("do", "leave")]))">Back to the dashboard</a>
+          <a href="\(url: ClassAddress(id: classID).path(Self.part, [("do", "leave")]))">Back to the dashboard</a>
         </aside>
         """
     }

@@ -36,15 +36,17 @@ struct DashboardPage {
 
     private func head(_ live: LiveRegion) -> Markup {
         let names = address.hidesNames ? "Show names" : "Hide names"
-        let questions: Markup = "<a class=\"button\" href=\"\(address.classAddress.questions(of: lab))\">Questions</a>"
-        let grades: Markup = "<a class=\"button\" href=\"\(address.classAddress.path("grades"))\">Download grades</a>"
+        let questions: Markup =
+            "<a class=\"button\" href=\"\(url: address.classAddress.questions(of: lab))\">Questions</a>"
+        let grades: Markup =
+            "<a class=\"button\" href=\"\(url: address.classAddress.path("grades"))\">Download grades</a>"
         return """
             <header class="page-head" id="live-head">
               \(chooser.markup(showing: lab, address))
               \(deadline)
               <p class="buttons">
                 \(live.controls)
-                <a class="button" id="names" href="\(address.path { $0.hidesNames.toggle() })">\(names)</a>
+                <a class="button" id="names" href="\(url: address.path { $0.hidesNames.toggle() })">\(names)</a>
                 \(if: board.lab.hasQuestionResults, questions)
                 \(if: membership.role >= .instructor, grades)
               </p>

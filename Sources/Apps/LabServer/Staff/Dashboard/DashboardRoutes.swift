@@ -81,7 +81,7 @@ struct DashboardRoutes: Sendable {
         let path = ClassAddress(membership.labClass).path("labs")
         let remedy: Markup =
             membership.role >= .instructor
-            ? "<a class=\"button main\" href=\"\(path)\">Choose labs</a>" : "An instructor can choose them."
+            ? "<a class=\"button main\" href=\"\(url: path)\">Choose labs</a>" : "An instructor can choose them."
         return
             "<section class=\"card welcome\" id=\"no-labs\"><h1>This class has no labs</h1><p>\(remedy)</p></section>"
     }

@@ -12,11 +12,11 @@ struct JoinInstructions {
     private var address: ClassAddress { ClassAddress(labClass) }
 
     func welcome() -> Markup {
-        let roster: Markup = "<a class=\"button\" href=\"\(address.path("people"))\">Upload a roster</a>"
-        let labs: Markup = "<a class=\"button\" href=\"\(address.path("labs"))\">Choose labs and due dates</a>"
+        let roster: Markup = "<a class=\"button\" href=\"\(url: address.path("people"))\">Upload a roster</a>"
+        let labs: Markup = "<a class=\"button\" href=\"\(url: address.path("labs"))\">Choose labs and due dates</a>"
         let buttons: Markup = """
             <p class="buttons">
-              <a class="button main" href="\(address.path("projector"))">Show on the projector</a>
+              <a class="button main" href="\(url: address.path("projector"))">Show on the projector</a>
               \(if: membership.role >= .instructor, "\(labs)\(roster)")
             </p>
             """
@@ -41,14 +41,14 @@ struct JoinInstructions {
             \(labClass.admission == .closed ? closed : steps)
             <p class="joined" id="joined" role="status">\(count)</p>
             <nav class="buttons" aria-label="Projector">
-              <a class="button" href="\(back)">Dashboard, without names</a>\(live.controls)
+              <a class="button" href="\(url: back)">Dashboard, without names</a>\(live.controls)
             </nav>
             """
         return PageFrame.page(
             "Join \(labClass.name)", style: "class projector",
             head: """
-                <link rel="stylesheet" href="\(PageFiles.address("class.css"))">
-                <script type="module" src="\(PageFiles.address(LiveRegion.script))"></script>
+                <link rel="stylesheet" href="\(url: PageFiles.address("class.css"))">
+                <script type="module" src="\(url: PageFiles.address(LiveRegion.script))"></script>
                 """,
             "<main id=\"content\">\(live.markup(content))</main>")
     }
@@ -67,7 +67,7 @@ struct JoinInstructions {
     private var closed: Markup {
         let remedy: Markup =
             membership.role >= .instructor
-            ? "Open it in <a href=\"\(address.path("settings"))\">Settings</a>." : "An instructor can open it."
+            ? "Open it in <a href=\"\(url: address.path("settings"))\">Settings</a>." : "An instructor can open it."
         return "<p class=\"closed\">Joining is closed. \(remedy)</p>"
     }
 }

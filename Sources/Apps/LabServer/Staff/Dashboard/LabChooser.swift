@@ -52,7 +52,7 @@ struct LabChooser {
             "<span class=\"dim\">\(counted($0.started, "learner"))\(if: $0.active > 0, ", \($0.active) active now")</span>"
         }
         return """
-            <li><a href="\(address.path { $0.lab = lab })"\(if: isShown, " aria-current=\"page\"")>\(title(of: lab))\(counts)</a></li>
+            <li><a href="\(url: address.path { $0.lab = lab })"\(if: isShown, " aria-current=\"page\"")>\(title(of: lab))\(counts)</a></li>
             """
     }
 
@@ -63,7 +63,7 @@ struct LabChooser {
         }
         return """
             <p class="notice elsewhere" id="elsewhere">\(counted(active, "learner is", plural: "learners are")) working on <a
-              href="\(address.path { $0.lab = busiest })">\(title(of: busiest))</a>.</p>
+              href="\(url: address.path { $0.lab = busiest })">\(title(of: busiest))</a>.</p>
             """
     }
 }

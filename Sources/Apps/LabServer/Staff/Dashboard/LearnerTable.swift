@@ -22,7 +22,7 @@ struct LearnerTable {
     func markup() -> Markup {
         let shown = board.rows.prefix(address.showsAllRows ? .max : Self.maxRows)
         let more: Markup = """
-            <p class="more"><a id="all-rows" href="\(address.path { $0.showsAllRows = true })">Show all
+            <p class="more"><a id="all-rows" href="\(url: address.path { $0.showsAllRows = true })">Show all
               \(board.rows.count) learners</a></p>
             """
         return """
@@ -68,7 +68,7 @@ struct LearnerTable {
     private func name(_ row: LearnerRow) -> Markup {
         guard let person = row.person, let work = row.work else { return "<bdi class=\"absent\">\(row.name)</bdi>" }
         let path = address.work(of: person, lab: board.lab.id, attempt: work.stored.attempt.id)
-        return "<a href=\"\(path)\"><bdi>\(row.name)</bdi></a>"
+        return "<a href=\"\(url: path)\"><bdi>\(row.name)</bdi></a>"
     }
 
     // MARK: Steps

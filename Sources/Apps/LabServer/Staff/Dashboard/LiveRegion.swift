@@ -16,7 +16,7 @@ struct LiveRegion {
 
     func markup(_ content: Markup) -> Markup {
         """
-        <div class="stack" id="live" data-source="\(source)" data-time="\(time)">
+        <div class="stack" id="live" data-source="\(url: source)" data-time="\(time)">
           <p class="notice bad" id="connection" role="alert" data-keep></p>
           \(content)
         </div>
@@ -27,7 +27,7 @@ struct LiveRegion {
     var controls: Markup {
         """
         <span id="updating" data-keep>
-          <a class="button" href="\(source)" title="Last updated at \(time)">Refresh</a>
+          <a class="button" href="\(url: source)" title="Last updated at \(time)">Refresh</a>
           <button type="button" class="quiet" hidden>Pause updates</button>
         </span>
         """

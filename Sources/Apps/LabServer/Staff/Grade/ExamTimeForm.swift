@@ -67,7 +67,7 @@ struct ExamTimeForm {
 
     private func form(_ content: Markup) -> Markup {
         """
-        <form class="field-row" method="post" action="\(target.path)">
+        <form class="field-row" method="post" action="\(url: target.path)">
           \(Decision.previewField)\(target.storedValues.markup())\(content)</form>
         """
     }

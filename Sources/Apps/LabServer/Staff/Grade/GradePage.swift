@@ -60,15 +60,15 @@ struct GradePage {
         let work: Markup? = target.grade?.work.map { work in
             switch work.source {
             case .attempt(let id):
-                "<a class=\"button\" href=\"\(address.work(of: person.id, lab: target.lab, attempt: id))\">Replay their work</a>"
-            case .upload(let id): "<a class=\"button\" href=\"\(address.upload(id))\">See the upload</a>"
+                "<a class=\"button\" href=\"\(url: address.work(of: person.id, lab: target.lab, attempt: id))\">Replay their work</a>"
+            case .upload(let id): "<a class=\"button\" href=\"\(url: address.upload(id))\">See the upload</a>"
             }
         }
         let extend: String = address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
-        let more: Markup = "<a class=\"button\" href=\"\(extend)\">Give an extension</a>"
+        let more: Markup = "<a class=\"button\" href=\"\(url: extend)\">Give an extension</a>"
         let answers = (target.grade?.work?.written ?? []).compactMap(\.answer).filter { $0.creditPercent > 0 }.map {
             answer -> Markup in
-            "<a class=\"button\" href=\"\(request.path(of: answer))\">Written answer \(answer.key.question.description)</a>"
+            "<a class=\"button\" href=\"\(url: request.path(of: answer))\">Written answer \(answer.key.question.description)</a>"
         }
         return "\(work)\(answers)\(if: canChange && target.assignment.due != nil, more)"
     }
@@ -83,7 +83,7 @@ struct GradePage {
                 target.work.attempts.first { $0.attempt.id == id }
                     .map { row($0, reason.text, reason == .modifiedCopy ? nil : .accept) }
             case .upload(let id):
-                "<li><a href=\"\(request.address.upload(id))\">An upload that needs your decision</a></li>"
+                "<li><a href=\"\(url: request.address.upload(id))\">An upload that needs your decision</a></li>"
             }
         }
         guard !accepted.isEmpty || !omitted.isEmpty else { return nil }
@@ -94,12 +94,12 @@ struct GradePage {
         let path: String = request.address.work(of: person.id, lab: target.lab, attempt: work.attempt.id)
         let form: Markup? = action.map {
             """
-            <form method="post" action="\(target.path)">\(Decision.previewField)\(Markup.hidden("attempt", String(work.attempt.id)))
+            <form method="post" action="\(url: target.path)">\(Decision.previewField)\(Markup.hidden("attempt", String(work.attempt.id)))
               \(Markup.submit($0, $0 == .accept ? "Accept" : "Stop accepting", style: "small"))</form>
             """
         }
         return """
-            <li><span><a href="\(path)">\(counted(work.status.points, "point")), started \(request.dates.text(work.attempt.began))</a> <span
+            <li><span><a href="\(url: path)">\(counted(work.status.points, "point")), started \(request.dates.text(work.attempt.began))</a> <span
               class="dim">\(note)</span></span>\(canChange ? form : nil)</li>
             """
     }
@@ -125,7 +125,7 @@ struct GradePage {
         let clear: Markup =
             "<button name=\"do\" value=\"\(Action.clear.rawValue)\" formnovalidate>Remove override</button>"
         return """
-            <form class="card box roomy" method="post" action="\(target.path)">
+            <form class="card box roomy" method="post" action="\(url: target.path)">
               <h2>Change grade</h2>\(target.storedValues.markup())
               <p class="dim">Later work does not change a grade that you set.</p>
               <label class="field"><span>Grade <span class="dim">of \(Points.text(target.maximum))</span></span>

@@ -10,7 +10,7 @@ struct ColumnForm {
     var markup: Markup {
         let targets = platform.plan.roster.targets
         return """
-            <form class="card listing" id="columns" method="post" action="\(address.path("grades"))">
+            <form class="card listing" id="columns" method="post" action="\(url: address.path("grades"))">
               <header><h2 id="columns-title">Columns</h2>\(Markup.hidden("do", "columns"))</header>
               <div class="sheet" tabindex="0" role="region" aria-labelledby="columns-title"><table>
                 <thead><tr><th scope="col">Lab</th><th scope="col">Goes to</th><th scope="col">Out of</th></tr></thead>

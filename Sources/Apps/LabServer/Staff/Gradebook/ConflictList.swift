@@ -24,7 +24,7 @@ struct ConflictList {
             """
         let open = conflicts.filter { $0.permission != nil }
         let all: Markup = """
-            <form class="buttons" method="post" action="\(address.path("grades"))">
+            <form class="buttons" method="post" action="\(url: address.path("grades"))">
               \(Markup.hidden("shown", Self.digest(of: conflicts)))
               \(if: open.contains { $0.grade.isOverwritten }, "<button class=\"small\" name=\"do\" value=\"keep\">Keep all</button>")
               \(if: open.contains { !$0.grade.isOverwritten }, "<button class=\"small\" name=\"do\" value=\"replace\">Replace all</button>")
@@ -57,7 +57,7 @@ struct ConflictList {
         let (action, label) =
             grade.isOverwritten ? ("keep", "Keep \(grade.old)") : ("replace", "Use \(grade.new ?? "")")
         let button: Markup = """
-            <form method="post" action="\(address.path("grades"))">
+            <form method="post" action="\(url: address.path("grades"))">
               \(Markup.hidden("grade", grade.id))\(Markup.hidden("shown", Self.digest(of: [conflict])))
               <button class="small" name="do" value="\(action)" aria-label="\(label) for \(name) in \(lab)">\(label)</button></form>
             """

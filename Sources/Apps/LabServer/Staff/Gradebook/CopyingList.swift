@@ -66,9 +66,10 @@ struct CopyingList {
         case .attempt(let stored, let name):
             let path = address.work(of: stored.person, lab: lab.lab, attempt: stored.attempt.id)
             return
-                "<a href=\"\(path + (place.input.map { "&input=\($0)" } ?? ""))\">\(names[stored.person] ?? name)</a>"
+                "<a href=\"\(url: path + (place.input.map { "&input=\($0)" } ?? ""))\">\(names[stored.person] ?? name)</a>"
         case .upload(let upload):
-            return "<a href=\"\(address.upload(upload.id))\">\(upload.person.flatMap { names[$0] } ?? "") (upload)</a>"
+            return
+                "<a href=\"\(url: address.upload(upload.id))\">\(upload.person.flatMap { names[$0] } ?? "") (upload)</a>"
         }
     }
 }

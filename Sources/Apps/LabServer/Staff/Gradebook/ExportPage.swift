@@ -51,7 +51,9 @@ struct ExportPage {
         ]
         let links: [Markup] = all.compactMap { form, title in
             let path: String = address.path("grades", GradeExport.query(form))
-            return title.map { "<a href=\"\(path)\"\(if: form == export.form, " aria-current=\"true\"")>\($0)</a>" }
+            return title.map {
+                "<a href=\"\(url: path)\"\(if: form == export.form, " aria-current=\"true\"")>\($0)</a>"
+            }
         }
         return "<nav class=\"tabs\" aria-label=\"Format\">\(links)</nav>"
     }
@@ -64,7 +66,7 @@ struct ExportPage {
                 """
         }
         let target = address.path("grades.csv", export.query + [("preview", digest ?? "")])
-        return "<a class=\"button main\" href=\"\(target)\">Download CSV</a>"
+        return "<a class=\"button main\" href=\"\(url: target)\">Download CSV</a>"
     }
 
     private func corrections(_ platform: ClassImport) -> Markup {
@@ -93,7 +95,7 @@ struct ExportPage {
     private var rosterCard: Markup {
         let limit = UploadLimit(bytes: Roster.maxBytes)
         return """
-            <form class="card box" method="post" action="\(address.path("grades/roster"))" enctype="multipart/form-data">
+            <form class="card box" method="post" action="\(url: address.path("grades/roster"))" enctype="multipart/form-data">
               \(rosterText)
               <label class="field"><span>\(export.roster == nil ? "Gradebook export" : "Newer export") (CSV, up to \(limit.description))</span>
                 <input type="file" name="roster" required\(limit.attributes)></label>

@@ -20,12 +20,12 @@ struct GradeCell {
     private var points: Markup {
         guard let grade, let points = grade.points else {
             return grade?.isExcused == true
-                ? "<a class=\"grade\" href=\"\(path)\">excused</a>"
-                : "<a class=\"grade\" href=\"\(path)\" aria-label=\"No grade\">–</a>"
+                ? "<a class=\"grade\" href=\"\(url: path)\">excused</a>"
+                : "<a class=\"grade\" href=\"\(url: path)\" aria-label=\"No grade\">–</a>"
         }
         let mark: Markup = "<b class=\"verified\" role=\"img\" aria-label=\"verified\">✓</b>"
         return """
-            <a class="grade \(points >= grade.maximum ? "good" : "on")" href="\(path)">\(Points.text(points))</a>\
+            <a class="grade \(points >= grade.maximum ? "good" : "on")" href="\(url: path)">\(Points.text(points))</a>\
             \(if: grade.work?.state == .verified && grade.override == nil, mark)
             """
     }
@@ -34,7 +34,7 @@ struct GradeCell {
         var notes: [Markup] = hasExtension ? ["<span>extension</span>"] : []
         guard let grade else { return notes }
         if case .differs = grade.work?.state {
-            notes.insert("<a class=\"error\" href=\"\(address.path("verify"))\">replay differs</a>", at: 0)
+            notes.insert("<a class=\"error\" href=\"\(url: address.path("verify"))\">replay differs</a>", at: 0)
         }
         if grade.override?.share != nil { notes.append("<span>override</span>") }
         if let work = grade.work, grade.latePoints > 0 {
@@ -55,9 +55,9 @@ struct GradeCell {
     private func link(to omission: LabGrade.Omission) -> Markup {
         switch omission {
         case .attempt(let id, .modifiedCopy):
-            "<a href=\"\(address.work(of: person, lab: lab.id, attempt: id))\">modified lab not counted</a>"
-        case .attempt: "<a href=\"\(path)#other-work\">other work not counted</a>"
-        case .upload(let id): "<a href=\"\(address.upload(id))\">upload not counted</a>"
+            "<a href=\"\(url: address.work(of: person, lab: lab.id, attempt: id))\">modified lab not counted</a>"
+        case .attempt: "<a href=\"\(url: path)#other-work\">other work not counted</a>"
+        case .upload(let id): "<a href=\"\(url: address.upload(id))\">upload not counted</a>"
         }
     }
 }

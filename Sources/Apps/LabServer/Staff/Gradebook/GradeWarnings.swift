@@ -22,10 +22,10 @@ struct GradeWarnings {
         let differing = counted(
             grades.differingAttempts, "attempt differs from its replay", plural: "attempts differ from their replays")
         let replays: Markup = """
-            <p class="notice bad">\(differing). <a href="\(address.path("verify"))">See why</a></p>
+            <p class="notice bad">\(differing). <a href="\(url: address.path("verify"))">See why</a></p>
             """
         let files: Markup = """
-            <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(address.path("uploads"))">Review uploads</a></p>
+            <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(url: address.path("uploads"))">Review uploads</a></p>
             """
         let accounts = SecondAccount.notice(among: grades.rows.map(\.member), at: address)
         return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(accounts)\(ungraded)"
@@ -37,7 +37,7 @@ struct GradeWarnings {
             guard count > 0 else { return nil }
             return """
                 <p class="notice">\(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a
-                  href="\(ClassAddress(labClass).questions(of: lab.id))">Grade answers</a></p>
+                  href="\(url: ClassAddress(labClass).questions(of: lab.id))">Grade answers</a></p>
                 """
         }
     }

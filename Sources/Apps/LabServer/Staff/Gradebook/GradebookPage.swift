@@ -15,7 +15,7 @@ struct GradebookPage {
     private var address: ClassAddress { ClassAddress(membership.labClass) }
 
     var html: String {
-        let download: Markup = "<a class=\"button main\" href=\"\(address.path("grades"))\">Download grades</a>"
+        let download: Markup = "<a class=\"button main\" href=\"\(url: address.path("grades"))\">Download grades</a>"
         return ClassFrame(membership: membership, tab: .gradebook).page(
             "Gradebook",
             """
@@ -24,8 +24,8 @@ struct GradebookPage {
               <p class="dim">\(summary)</p>
               <p class="buttons">
                 \(passback?.button)
-                <a class="button" href="\(address.path("uploads"))">Uploads</a>
-                <a class="button" href="\(address.path("verify"))">\(progress.isRunning ? "Verifying…" : "Verify")</a>
+                <a class="button" href="\(url: address.path("uploads"))">Uploads</a>
+                <a class="button" href="\(url: address.path("verify"))">\(progress.isRunning ? "Verifying…" : "Verify")</a>
                 \(if: membership.canGrade && grades.labs.contains(where: \.hasWork), download)
               </p>
             </div>
@@ -46,7 +46,7 @@ struct GradebookPage {
     private var empty: Markup {
         let text: Markup =
             grades.rows.isEmpty
-            ? "Nobody has joined yet. <a href=\"\(address.path("projector"))\">Show the join code</a>"
+            ? "Nobody has joined yet. <a href=\"\(url: address.path("projector"))\">Show the join code</a>"
             : "Nobody has started a lab yet. Points appear here as learners work, with nothing to submit."
         return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
     }
@@ -83,7 +83,8 @@ struct GradebookPage {
             ).markup
         }
         let name: Markup =
-            membership.canGrade ? "<a href=\"\(address.person(person.id))\">\(person.name)</a>" : .text(person.name)
+            membership.canGrade
+            ? "<a href=\"\(url: address.person(person.id))\">\(person.name)</a>" : .text(person.name)
         let possible: Double = grades.maxTotal(for: row)
         let own: Markup? = possible == grades.maxTotal ? nil : " <small>of \(Points.text(possible))</small>"
         return
@@ -103,6 +104,6 @@ extension ClassAddress {
 
     /// The link back from the pages below the gradebook.
     func backLink(to part: String = "gradebook", _ title: String = "Gradebook") -> Markup {
-        "<a class=\"up\" href=\"\(path(part))\"><span aria-hidden=\"true\">← </span>\(title)</a>"
+        "<a class=\"up\" href=\"\(url: path(part))\"><span aria-hidden=\"true\">← </span>\(title)</a>"
     }
 }

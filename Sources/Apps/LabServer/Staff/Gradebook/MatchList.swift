@@ -65,14 +65,14 @@ struct MatchList {
             "<button class=\"small\" name=\"entry\" value=\"\($0.key)\">Match to \($0.label)</button>"
         }
         let suggestions: Markup = """
-            <form class="inline" method="post" action="\(address.path("grades"))">
+            <form class="inline" method="post" action="\(url: address.path("grades"))">
               \(Markup.hidden("do", "match"))\(Markup.hidden("person", String(person.id)))\(buttons)</form>
             """
         let verb = match.entry == nil ? "Choose" : "Change"
         return """
             <tr><th scope="row">\(learner.label)</th>
               <td class="wrap">\(match.entry?.label ?? "") \(remark) \(if: !buttons.isEmpty, suggestions)</td>
-              <td class="number"><a href="\(address.path("grades/people/\(person.id)"))"
+              <td class="number"><a href="\(url: address.path("grades/people/\(person.id)"))"
                 aria-label="\(verb) the match of \(person.name)">\(verb)</a></td></tr>
             """
     }

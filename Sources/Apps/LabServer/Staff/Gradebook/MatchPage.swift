@@ -18,7 +18,7 @@ struct MatchPage {
         return ClassFrame(membership: membership, tab: .gradebook).page(
             title,
             """
-            <form class="confirmation card" method="post" action="\(address.path("grades"))">
+            <form class="confirmation card" method="post" action="\(url: address.path("grades"))">
               <h1 id="question">\(title)</h1>
               \(Markup.hidden("do", "match"))\(Markup.hidden("person", String(person.id)))
               <select name="entry" aria-labelledby="question" required>
@@ -28,7 +28,7 @@ struct MatchPage {
                 \(group("Already matched", roster.entries.filter { !free.contains($0) }))
               </select>
               <p class="buttons"><button class="main">Save</button>
-                <a class="button" href="\(address.path("grades"))#names">Cancel</a></p>
+                <a class="button" href="\(url: address.path("grades"))#names">Cancel</a></p>
             </form>
             """)
     }

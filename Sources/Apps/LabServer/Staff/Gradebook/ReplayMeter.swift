@@ -26,7 +26,7 @@ struct ReplayMeter {
         """
         <section class="card box">
           <h2 id="replaying">Replaying</h2>
-          <div id="replays" data-source="\(source)">\(meter)</div>
+          <div id="replays" data-source="\(url: source)">\(meter)</div>
           <p class="dim">You can leave this page. The replays continue on the server.</p>
           <noscript><meta http-equiv="refresh" content="3"></noscript>
         </section>

@@ -21,8 +21,8 @@ struct UploadPage {
     func html(notice: Notice?) -> String {
         let forms: Markup = "<div class=\"stack\">\(owner)\(upload.result?.attempts.first.map(decision))</div>"
         let buttons: Markup = """
-            <form class="buttons" method="post" action="\(address.upload(upload.id))">
-              <a class="button" href="\(address.upload(upload.id))/file">Download</a>
+            <form class="buttons" method="post" action="\(url: address.upload(upload.id))">
+              <a class="button" href="\(url: address.upload(upload.id))/file">Download</a>
               <button class="danger" name="do" value="delete">Delete</button></form>
             """
         return ClassFrame(membership: membership, tab: .gradebook).page(
@@ -77,14 +77,14 @@ struct UploadPage {
             "<option value=\"\($0.id)\"\(if: $0.id == upload.person, " selected")>\($0.name)</option>"
         }
         let choose: Markup = """
-            <form class="one-line" method="post" action="\(address.upload(upload.id))">
+            <form class="one-line" method="post" action="\(url: address.upload(upload.id))">
               \(hiddenFields)<select name="person" aria-labelledby="owner" required>
                 \(if: upload.person == nil, "<option value=\"\">Choose a learner</option>")\(options)</select>
               <button name="do" value="assign">Assign</button>
             </form>
             """
         let add: Markup = """
-            <form class="one-line" method="post" action="\(address.upload(upload.id))">
+            <form class="one-line" method="post" action="\(url: address.upload(upload.id))">
               \(hiddenFields)<label class="field"><span>\(learners.isEmpty ? "Add a learner" : "Or add a learner")</span>
                 <input name="name" value="\(upload.person == nil ? upload.result?.learner ?? "" : "")"
                   maxlength="\(LearnerName.maxLength)" autocomplete="off" required></label>
@@ -114,7 +114,7 @@ struct UploadPage {
             """
         }
         return """
-            <form class="card box" method="post" action="\(address.upload(upload.id))">
+            <form class="card box" method="post" action="\(url: address.upload(upload.id))">
               <h2 id="counts">Does it count?</h2>\(hiddenFields)
               <div class="radios" role="radiogroup" aria-labelledby="counts">\(inputs)</div>
               <button name="do" value="decide">Save</button>

@@ -36,7 +36,7 @@ struct UploadsPage {
     private var form: Markup {
         let limit = UploadLimit(bytes: UploadUnpacker.maxUploadBytes)
         return """
-            <form class="card box file-form" method="post" action="\(address.path("uploads"))" enctype="multipart/form-data">
+            <form class="card box file-form" method="post" action="\(url: address.path("uploads"))" enctype="multipart/form-data">
               <label class="field"><span>Submissions or archives</span>
                 <input type="file" name="files" multiple required aria-describedby="limits"\(limit.attributes)></label>
               <button class="main">Upload</button>
@@ -49,7 +49,7 @@ struct UploadsPage {
 
     private var absentForm: Markup {
         """
-        <form class="card box" method="post" action="\(address.path("uploads/learners"))">
+        <form class="card box" method="post" action="\(url: address.path("uploads/learners"))">
           <h2>On the roster, but not in the class</h2>
           <p class="dim">\(absent.map(\.label).joined(separator: ", "))</p>
           \(Decision.previewField)<button>Add \(counted(absent.count, "learner")) and assign their files</button>
@@ -61,13 +61,13 @@ struct UploadsPage {
         let rows = uploads.map { (state: UploadState($0, in: schedule), upload: $0) }
             .sorted { ($0.state, $1.upload.id) < ($1.state, $0.upload.id) }
         let clear: Markup = """
-            <form method="post" action="\(address.path("uploads/refused"))">
+            <form method="post" action="\(url: address.path("uploads/refused"))">
               <button class="small danger">Delete refused files</button></form>
             """
         let setting: Markup = """
             <p class="dim">Work from home was not started in this class, so learners could have known its values in
               advance. Count individual files here, or all of them in
-              <a href="\(address.path("settings"))">Settings</a>.</p>
+              <a href="\(url: address.path("settings"))">Settings</a>.</p>
             """
         let has = { (state: UploadState) in membership.canGrade && rows.contains { $0.state == state } }
         return """
@@ -92,7 +92,7 @@ struct UploadsPage {
         let note: String = result?.problem ?? (best?.isFromHome == true ? "from home" : "")
         return """
             <tr id="upload-\(upload.id)">
-              <th scope="row" class="file-name"><a href="\(address.upload(upload.id))">\(upload.shortName)</a></th>
+              <th scope="row" class="file-name"><a href="\(url: address.upload(upload.id))">\(upload.shortName)</a></th>
               <td>\(learner)</td><td>\(result?.lab.map(catalogue.title) ?? "")</td><td class="number">\(points)</td>
               <td class="wrap">\(state.tag) <span class="dim">\(note)</span></td>
               <td class="number">\(if: membership.canGrade, action(state, upload))</td>
@@ -102,10 +102,10 @@ struct UploadsPage {
 
     private func action(_ state: UploadState, _ upload: Upload) -> Markup {
         switch state {
-        case .unmatched: "<a class=\"button small\" href=\"\(address.upload(upload.id))\">Choose learner</a>"
+        case .unmatched: "<a class=\"button small\" href=\"\(url: address.upload(upload.id))\">Choose learner</a>"
         case .fromHome:
             """
-            <form method="post" action="\(address.upload(upload.id))">
+            <form method="post" action="\(url: address.upload(upload.id))">
               \(Decision.previewField)\(Markup.hidden("do", "decide"))
               <button class="small" name="counts" value="yes">Count it</button></form>
             """

@@ -49,7 +49,7 @@ struct VerifyPage {
         case .differs(let reason):
             differences.append(
                 """
-                <tr><th scope="row">\(name)</th><td><a href="\(link)">\(lab)</a></td>
+                <tr><th scope="row">\(name)</th><td><a href="\(url: link)">\(lab)</a></td>
                   <td class="number">\(points)</td><td class="wrap">\(reason)</td></tr>
                 """)
         }
@@ -60,7 +60,7 @@ struct VerifyPage {
         let dates = ClassDate(timeZone: membership.labClass.timeZone)
         let last: Markup? = progress.verified.map { "<p class=\"dim\">last started \(dates.text($0))</p>" }
         let start: Markup = """
-            <form class="buttons" method="post" action="\(address.path("verify"))">
+            <form class="buttons" method="post" action="\(url: address.path("verify"))">
               <button class="main">\(progress.verified == nil ? "Verify now" : "Verify again")</button>
             </form>
             """
@@ -80,7 +80,7 @@ struct VerifyPage {
         }
         let refused: Markup = """
             <p class="notice">\(counted(refusedUploads, "upload was", plural: "uploads were")) refused. <a
-              href="\(address.path("uploads"))">Review uploads</a></p>
+              href="\(url: address.path("uploads"))">Review uploads</a></p>
             """
         return """
             <ul class="tallies" role="list">

@@ -27,7 +27,7 @@ struct ClassListPage {
         let empty: Markup =
             isAdministrator
             ? "<p class=\"card empty\">There are no classes yet. Create the first one.</p>"
-            : "<p class=\"card empty\">You are not in a class. <a href=\"/join\">Enter a join code</a></p>"
+            : "<p class=\"card empty\">You are not in a class. <a href=\"\(url: "/join")\">Enter a join code</a></p>"
         let list: Markup = cards.isEmpty ? empty : "<ul class=\"class-cards\" role=\"list\">\(cards)</ul>"
         var body = list
         if isAdministrator {
@@ -39,7 +39,7 @@ struct ClassListPage {
                 """
         }
         let platforms: Markup = """
-            <p class="buttons"><a class="button" href="\(PlatformsPage.path)">Learning platforms</a></p>
+            <p class="buttons"><a class="button" href="\(url: PlatformsPage.path)">Learning platforms</a></p>
             """
         let head: Markup = "<div class=\"page-head\"><h1>Classes</h1>\(if: isAdministrator, platforms)</div>"
         return Self.frame("Classes", notice: notice, "\(head)\(body)")
@@ -49,7 +49,8 @@ struct ClassListPage {
     private func card(_ membership: Membership, size: ClassSize?) -> Markup {
         let (labClass, address) = (membership.labClass, ClassAddress(membership.labClass))
         guard let size else {
-            return "<li class=\"card box\"><h2><a href=\"/\">\(labClass.name)</a></h2><p class=\"dim\">Learner</p></li>"
+            return
+                "<li class=\"card box\"><h2><a href=\"\(url: "/")\">\(labClass.name)</a></h2><p class=\"dim\">Learner</p></li>"
         }
         let code: Markup = "Join code <b class=\"join-code\" translate=\"no\">\(labClass.code.description)</b>"
         let joining: Markup = labClass.admission == .closed ? "Joining is closed" : code
@@ -57,10 +58,10 @@ struct ClassListPage {
         let appoint = address.path("people", [("role", Role.instructor.rawValue)]) + "#add"
         return """
             <li class="card box">
-              <h2><a href="\(address.path())">\(labClass.name)</a></h2>
+              <h2><a href="\(url: address.path())">\(labClass.name)</a></h2>
               <p>\(counted(size.learners, "learner"))\(instructors)</p>
               <p class="dim foot"><span>\(joining)</span>
-                \(if: request.visitor.isAdministrator, "<a href=\"\(appoint)\">Appoint an instructor</a>")</p>
+                \(if: request.visitor.isAdministrator, "<a href=\"\(url: appoint)\">Appoint an instructor</a>")</p>
             </li>
             """
     }
@@ -69,7 +70,7 @@ struct ClassListPage {
         .box(
             "New class",
             """
-            <form method="post" action="\(ClassAddress.list)">
+            <form method="post" action="\(url: ClassAddress.list)">
               \(Markup.nameField(value: typedName(.create)))
               <input type="hidden" name="time-zone" data-browser-zone>
               \(Markup.submit(Action.create, "Create class", style: "main"))
@@ -88,7 +89,7 @@ struct ClassListPage {
             """
             <p class="dim">They create classes, appoint instructors and have access to every class.</p>
             <ul class="rows" role="list">\(rows)</ul>
-            <form class="field-row" method="post" action="\(ClassAddress.list)">
+            <form class="field-row" method="post" action="\(url: ClassAddress.list)">
               \(Markup.nameField("New administrator", value: typedName(.addAdministrator)))
               \(Markup.submit(Action.addAdministrator, "Add"))
             </form>
@@ -113,7 +114,7 @@ struct ClassListPage {
     private func row(_ person: Person, _ buttons: Markup) -> Markup {
         """
         <li><span>\(person.name)\(if: person.id == request.visitor.id, " <span class=\"dim\">(you)</span>")</span>
-          <form class="buttons" method="post" action="\(ClassAddress.list)">
+          <form class="buttons" method="post" action="\(url: ClassAddress.list)">
             \(Markup.hidden("person", String(person.id)))\(buttons)
           </form>
         </li>

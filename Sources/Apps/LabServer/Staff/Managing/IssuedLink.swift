@@ -25,7 +25,7 @@ struct IssuedLink {
           <p>Send it privately. Anyone who opens it is signed in as this person.</p>
           \(Markup.copyable(url, label: "Personal link"))
           <p class="dim">The link is only shown once. You can create another one at any time.</p>
-          <p class="buttons"><a class="button main" href="\(back)">Done</a></p>
+          <p class="buttons"><a class="button main" href="\(url: back)">Done</a></p>
         </section>
         """
     }

@@ -148,8 +148,8 @@ struct SettingsForm {
               <li>the roster, assignments, extensions, overrides, help requests and uploaded submissions</li>
             </ul>
             \(if: staying > 0, "<p>Attempts are kept for \(others) with access to another class.</p>")
-            <p>You may want to <a href="\(request.address.path("grades"))">download the grades</a> and <a
-              href="\(request.address.path("export"))">export the class</a> first.</p>
+            <p>You may want to <a href="\(url: request.address.path("grades"))">download the grades</a> and <a
+              href="\(url: request.address.path("export"))">export the class</a> first.</p>
             \(Markup.nameField("Type the name of the class to confirm", value: ""))
             """
         let question = confirmation("Delete \(labClass.name)?", details, "Delete class", .delete)

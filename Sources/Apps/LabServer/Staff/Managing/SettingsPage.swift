@@ -29,7 +29,7 @@ struct SettingsPage {
             choice($0, isChecked: $0.rawValue == admission)
         }
         return """
-            <form class="card box settings" method="post" action="\(path)">
+            <form class="card box settings" method="post" action="\(url: path)">
               <fieldset class="whole-form"\(request.disabledAfterEnd)>
               \(Decision.previewField)\(SettingsForm.storedValues(labClass).markup(refused: sent))
               \(Markup.nameField("Class name", value: sent?["name"] ?? labClass.name))
@@ -74,7 +74,7 @@ struct SettingsPage {
             """
             <p class="big-code" translate="no">\(labClass.code.description)</p>
             \(labClass.admission == .closed ? closed : link)
-            <form method="post" action="\(path)">\(Markup.submit(Action.newCode, "New code"))</form>
+            <form method="post" action="\(url: path)">\(Markup.submit(Action.newCode, "New code"))</form>
             """)
     }
 
@@ -83,8 +83,8 @@ struct SettingsPage {
             "Data",
             """
             <p class="dim">The export is a JSON file with the class's people, their work and their help requests.</p>
-            <form class="buttons" method="post" action="\(path)">
-              <a class="button" href="\(request.address.path("export"))">Export class</a>
+            <form class="buttons" method="post" action="\(url: path)">
+              <a class="button" href="\(url: request.address.path("export"))">Export class</a>
               \(Markup.submit(Action.delete, "Delete class", style: "danger"))
             </form>
             """)

@@ -23,7 +23,7 @@ enum TimeZoneChoice {
     static func offer(for labClass: LabClass, on tab: ClassFrame.Tab) -> Markup {
         guard labClass.ended == nil else { return "" }
         return """
-            <form class="notice zone-offer" method="post" action="\(ClassAddress(labClass).path("settings"))" hidden
+            <form class="notice zone-offer" method="post" action="\(url: ClassAddress(labClass).path("settings"))" hidden
               data-class-zone="\(labClass.timeZone)">
               <p>This class uses the time zone \(labClass.timeZone), but your browser uses <b></b>.</p>
               <input type="hidden" name="time-zone" data-browser-zone>\(Markup.hidden("tab", tab.rawValue))

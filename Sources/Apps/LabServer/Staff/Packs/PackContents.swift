@@ -33,7 +33,7 @@ struct PackContents {
         return """
             <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">\(schedule.hides(lab.id) ? "Hidden" : "Not assigned")</span>")
               <span class="dim">\(lab.minutes) min, \(counted(lab.points, "point"))\(origin)</span>
-              <a href="\(request.address.rules(of: lab.id))">Rules<span class="visually-hidden"> of \(title)</span></a>
+              <a href="\(url: request.address.rules(of: lab.id))">Rules<span class="visually-hidden"> of \(title)</span></a>
               \(link("Try", title, to: LabAddress(lab, in: nil).path()))</li>
             """
     }
@@ -47,7 +47,7 @@ struct PackContents {
 
     private func link(_ verb: String, _ title: String, to path: String) -> Markup {
         """
-        <a class="button small end" href="\(request.address.path(LearnerView.part, [(ReturnPath.field, path)]))">\(verb)<span
+        <a class="button small end" href="\(url: request.address.path(LearnerView.part, [(ReturnPath.field, path)]))">\(verb)<span
           class="visually-hidden"> \(title)</span> as a learner</a>
         """
     }

@@ -12,7 +12,7 @@ enum PackForm {
 
     static func upload(_ label: String, to address: ClassAddress, style: String = "", hint: Markup? = nil) -> Markup {
         """
-        <form class="file-form" method="post" action="\(address.path("packs"))" enctype="multipart/form-data">
+        <form class="file-form" method="post" action="\(url: address.path("packs"))" enctype="multipart/form-data">
           <label class="field"><span>\(label)</span><input type="file" name="pack" required\(limit.attributes)></label>
           <button\(class: style)>Upload</button>
           <label class="choice"><input type="checkbox" name="\(hideField)" checked>Hide new labs until I assign them</label>
@@ -25,7 +25,7 @@ enum PackForm {
         _ action: PackRoutes.Action, _ title: String, style: String = "", for pack: UploadedPack
     ) -> Markup {
         """
-        <form method="post" action="\(ClassAddress(id: pack.classID).pack(pack.id))">
+        <form method="post" action="\(url: ClassAddress(id: pack.classID).pack(pack.id))">
           \(Decision.previewField)\(Markup.submit(action, title, style: style))</form>
         """
     }

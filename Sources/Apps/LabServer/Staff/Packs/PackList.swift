@@ -30,7 +30,7 @@ struct PackList {
     private func row(_ pack: UploadedPack) -> Markup {
         let facts: String = pack.state == .current ? pack.contents : pack.fileName
         return """
-            <li><a href="\(request.address.pack(pack.id))">\(pack.name)</a>\(pack.tag)
+            <li><a href="\(url: request.address.pack(pack.id))">\(pack.name)</a>\(pack.tag)
               <span class="dim">\(facts)</span><span class="dim end">\(request.dates.text(pack.uploaded))</span></li>
             """
     }

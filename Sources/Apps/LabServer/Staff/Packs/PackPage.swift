@@ -33,7 +33,7 @@ struct PackPage {
         return request.frame(.labs).page(
             pack.name, script: pack.state == .pending ? ReplayMeter.script : nil, notice: notice,
             """
-            <div class="page-head"><a class="crumb" href="\(address.path("labs"))">Assignments</a>
+            <div class="page-head"><a class="crumb" href="\(url: address.path("labs"))">Assignments</a>
               <h1 class="pack-name">\(pack.name)</h1>\(pack.tag)</div>
             \(content)
             """)
@@ -45,7 +45,7 @@ struct PackPage {
         """
         <section class="card box">
           <h2 id="replaying">Checking \(pack.fileName)</h2>
-          <div id="replays" data-source="\(address.pack(pack.id, "progress"))">\(Self.meter(of: pack))</div>
+          <div id="replays" data-source="\(url: address.pack(pack.id, "progress"))">\(Self.meter(of: pack))</div>
           <div class="pack-foot"><p class="dim">You can leave this page. Nothing changes for the class until all labs
             have passed.</p>\(PackForm.button(.remove, "Cancel", for: pack))</div>
           <noscript><meta http-equiv="refresh" content="3"></noscript>
@@ -102,7 +102,7 @@ struct PackPage {
     private var summary: Markup {
         let isChosen: Bool = report.allLabs(in: request.catalogue).allSatisfy(schedule.contains)
         let deadlines: Markup =
-            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))\">Set due dates</a>"
+            "<a class=\"button\(if: isChosen, " main")\" href=\"\(url: address.path("labs"))\">Set due dates</a>"
         let choose = PackForm.button(.choose, "Assign all as Homework", style: "main", for: pack)
         let warnings: String = report.findings.isEmpty ? "" : ", with \(FindingList.summary(of: report.findings))"
         var facts: [String] = [
@@ -129,7 +129,7 @@ struct PackPage {
             "This version",
             """
             <p class="dim"><span class="pack-name">\(pack.fileName)</span><br>Uploaded \(request.dates.text(pack.uploaded))</p>
-            <div class="buttons"><a class="button" href="\(address.pack(pack.id, "file"))" download>Download</a>
+            <div class="buttons"><a class="button" href="\(url: address.pack(pack.id, "file"))" download>Download</a>
               \(PackForm.button(.remove, "Remove", style: "danger", for: pack))</div>
             <hr>\(PackForm.upload("Newer version", to: address))
             """)
@@ -139,7 +139,7 @@ struct PackPage {
         let rows: [Markup] = others.map { earlier in
             let date = request.dates.text(earlier.uploaded)
             return """
-                <li>\(date) <a href="\(address.pack(earlier.id, "file"))" download>Download<span
+                <li>\(date) <a href="\(url: address.pack(earlier.id, "file"))" download>Download<span
                   class="visually-hidden"> the version of \(date)</span></a></li>
                 """
         }

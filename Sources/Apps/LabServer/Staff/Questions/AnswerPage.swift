@@ -44,7 +44,7 @@ struct AnswerPage {
     private func link(_ title: String, _ relation: String, by offset: Int) -> Markup {
         guard queue.answers.indices.contains(queue.index + offset) else { return "<button disabled>\(title)</button>" }
         let path = request.path(of: queue.answers[queue.index + offset])
-        return "<a class=\"button\" rel=\"\(relation)\" href=\"\(path)\">\(title)</a>"
+        return "<a class=\"button\" rel=\"\(relation)\" href=\"\(url: path)\">\(title)</a>"
     }
 
     private func question() throws -> Markup {
@@ -61,7 +61,7 @@ struct AnswerPage {
         let points: String = refused?["points"] ?? answer.points.map { Points.text($0) } ?? ""
         let comment: String = refused?["comment"] ?? answer.grade?.comment ?? ""
         return """
-            <form id="grading" method="post" action="\(request.path(of: answer))">
+            <form id="grading" method="post" action="\(url: request.path(of: answer))">
               \(Markup.hidden("answer", request.alias(of: answer)))\(answer.storedValues.markup(refused: refused))
               <label class="field"><span>Points <span class="dim">of \(answer.maxPoints)</span></span>
                 <input type="number" name="points" value="\(points)" min="0" max="\(answer.maxPoints)" step="any"

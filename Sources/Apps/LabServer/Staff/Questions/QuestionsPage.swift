@@ -23,7 +23,7 @@ struct QuestionsPage {
         let ids = Set(
             lab.writtenQuestions.filter { $0.block.points > 0 }.map(\.id) + target.answers.map(\.key.question))
         let download: Markup =
-            "<a class=\"button\" href=\"\(address.path("answers/\(lab.id)"))\">Download written answers</a>"
+            "<a class=\"button\" href=\"\(url: address.path("answers/\(lab.id)"))\">Download written answers</a>"
         let empty: Markup = "<p class=\"card empty\">This lab has no multiple-choice questions or written answers.</p>"
         return target.request.frame(.gradebook).page(
             "Questions - \(title)", notice: notice,
@@ -44,7 +44,7 @@ struct QuestionsPage {
         let average = shares.isEmpty ? "" : ", average \(Self.percent(shares.reduce(0, +), of: shares.count))"
         let button: Markup = """
             <p class="buttons"><a class="button\(if: open > 0, " main")"
-              href="\(address.questions(of: lab.id))/\(id.description)">\(open > 0 ? "Grade \(counted(open, "answer"))" : "Review")</a></p>
+              href="\(url: address.questions(of: lab.id))/\(id.description)">\(open > 0 ? "Grade \(counted(open, "answer"))" : "Review")</a></p>
             """
         let none = target.schedule.isGraded(lab.id) ? "No answers yet" : "This assignment is not graded"
         return card(

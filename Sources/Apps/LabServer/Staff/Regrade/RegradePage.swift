@@ -84,7 +84,7 @@ struct RegradePage {
 
     private func bar(_ text: Markup, _ controls: Markup) -> Markup {
         """
-        <form class="card action-bar" method="post" action="\(request.address.regrade(of: lab))">
+        <form class="card action-bar" method="post" action="\(url: request.address.regrade(of: lab))">
           <p>\(text)</p>\(if: request.labClass.ended == nil, controls)</form>
         """
     }
@@ -94,7 +94,7 @@ struct RegradePage {
         let rows: [Markup] = stays.map { stay in
             let path: String = request.address.work(of: stay.work.person, lab: lab, attempt: stay.work.attempt.id)
             return """
-                <tr><th scope="row"><a href="\(path)"><bdi>\(names[stay.work.person] ?? "")</bdi></a></th>
+                <tr><th scope="row"><a href="\(url: path)"><bdi>\(names[stay.work.person] ?? "")</bdi></a></th>
                   <td class="wrap">\(stay.reason)</td></tr>
                 """
         }

@@ -21,7 +21,7 @@ struct InputList {
         let isFollowing = review.work.address.input == nil
         return """
             <nav id="inputs" class="card" aria-labelledby="inputs-head" data-position="\(position)"
-              data-count="\(inputs.count)"\(if: isFollowing, " data-source=\"\(path(nil))\"")>
+              data-count="\(inputs.count)"\(if: isFollowing, " data-source=\"\(url: path(nil))\"")>
               <header>
                 <h2 id="inputs-head">\(review.positionText)</h2>
                 \(if: isFollowing, "<span class=\"tag good\" title=\"New inputs appear here\">Latest</span>")
@@ -53,7 +53,7 @@ struct InputList {
     ) -> Markup {
         let keyName = ["ArrowLeft": "\u{2190}", "ArrowRight": "\u{2192}"][key] ?? key
         return """
-            <a id="\(name)-input" class="button small" href="\(path(input))" aria-label="\(label)"
+            <a id="\(name)-input" class="button small" href="\(url: path(input))" aria-label="\(label)"
               title="\(label) (\(keyName))" aria-keyshortcuts="\(key)"\(if: isAtEnd, " aria-disabled=\"true\"")>
               <svg viewBox="0 0 14 14" aria-hidden="true"><path d="\(icon)"/></svg>
             </a>
@@ -64,7 +64,7 @@ struct InputList {
         let first = max(position - 1, 0) / Self.blockSize * Self.blockSize
         let block = inputs.dropFirst(first).prefix(Self.blockSize)
         let dates = review.work.dates
-        var rows: [Markup] = first > 0 ? [note("<a href=\"\(path(first))\">Earlier inputs</a>")] : []
+        var rows: [Markup] = first > 0 ? [note("<a href=\"\(url: path(first))\">Earlier inputs</a>")] : []
         var previous: ReviewedInput?
         for input in block where !isContinued(input, in: block) {
             let day = Self.day(of: input, dates)
@@ -75,7 +75,7 @@ struct InputList {
             previous = input
         }
         if block.endIndex < inputs.count {
-            rows.append(note("<a href=\"\(path(block.endIndex + 1))\">Later inputs</a>"))
+            rows.append(note("<a href=\"\(url: path(block.endIndex + 1))\">Later inputs</a>"))
         } else if review.replay.unreplayedInputs > 0 {
             let count = counted(review.replay.unreplayedInputs, "further input")
             rows.append(note("\(count) cannot be replayed by this version."))
@@ -100,7 +100,7 @@ struct InputList {
         let mark: Markup = input.number == position ? " aria-current=\"true\"" : ""
         return """
             <li id="input-\(input.number)">
-              <a href="\(path(input.number))"\(mark)>
+              <a href="\(url: path(input.number))"\(mark)>
                 <span class="time">\(time)</span> <code
                   translate="no">\(HelpQuestion.excerpt(of: input.text))</code> \(input.outcome.map(Self.tag))
               </a>

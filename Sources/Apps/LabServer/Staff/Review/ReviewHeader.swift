@@ -20,11 +20,11 @@ struct ReviewHeader {
         <header id="bar">
           <p class="banner">
             <span><b>Read-only.</b> You are viewing the work of <b><bdi>\(work.name ?? "a learner")</bdi></b>.</span>
-            <a href="\(work.dashboardPath)">Back to the dashboard</a>
+            <a href="\(url: work.dashboardPath)">Back to the dashboard</a>
           </p>
           <div class="bar">
             \(Logo.markup(showsName: false))
-            <a class="crumb" href="\(work.dashboardPath)">\(work.membership.labClass.name)</a>
+            <a class="crumb" href="\(url: work.dashboardPath)">\(work.membership.labClass.name)</a>
             <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
             <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
             <p class="facts end">\(session.points) of \(counted(session.plan.points, "point"))</p>
@@ -61,7 +61,7 @@ struct ReviewHeader {
         let isShown = summary.attempt.id == work.attempt?.id
         return """
             <li>
-              <a href="\(address.path())"\(if: isShown, " aria-current=\"page\"")>\(Self.title(of: summary.attempt.header)) <span
+              <a href="\(url: address.path())"\(if: isShown, " aria-current=\"page\"")>\(Self.title(of: summary.attempt.header)) <span
                 class="dim">\(facts.joined(separator: " \u{B7} "))</span></a>
             </li>
             """

@@ -95,7 +95,7 @@ struct ReviewRoutes: Sendable {
             <section class="card empty">
               <h1>\(work.who) has not started this lab</h1>
               <p>Their work on \u{201C}\(title)\u{201D} will appear here. Demonstrations are not shown.</p>
-              <a class="button main" href="\(work.dashboardPath)">Back to the dashboard</a>
+              <a class="button main" href="\(url: work.dashboardPath)">Back to the dashboard</a>
             </section>
             """
         let content: Markup = work.helpPanel.map { "<div class=\"columns\">\(message)\($0)</div>" } ?? message

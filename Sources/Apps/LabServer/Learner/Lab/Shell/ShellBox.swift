@@ -58,7 +58,7 @@ struct ShellBox {
             <li>
               \(if: !reply.text.isEmpty, typed(reply.text))
               <pre class="\(style)" translate="no">\(text)</pre>
-              \(reply.output.link.map { "<p><a href=\"\(page.address.path($0.part))\">\($0.title)</a></p>" })
+              \(reply.output.link.map { "<p><a href=\"\(url: page.address.path($0.part))\">\($0.title)</a></p>" })
             </li>
             """
     }

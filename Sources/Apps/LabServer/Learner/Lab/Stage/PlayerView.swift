@@ -43,7 +43,7 @@ struct PlayerView {
         let runs = playable.runs.enumerated().map { number, other -> Markup in
             """
             <a class="tool\(if: number == run, " on")" data-run="\(number)"\(if: other.fork != nil, " data-fork")
-              href="\(link(frame: 0, run: number))" aria-label="Run \(number + 1)">\(number + 1)</a>
+              href="\(url: link(frame: 0, run: number))" aria-label="Run \(number + 1)">\(number + 1)</a>
             """
         }
         let session = page.live.shown.session
@@ -52,18 +52,18 @@ struct PlayerView {
         let isNew = playable.number == session.journal.lines.count && !page.isReadOnly
         let idle = playable.runs[run].fork == nil ? "Play the last wait." : "Play what happened on the copy."
         return """
-            <div id="player" data-input="\(key)" data-source="\(page.address.path("film"))"\(if: isNew, " data-new")>
+            <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")>
               <div class="transport" role="group" aria-label="Playback">
-                <a class="tool" id="previous-event" href="\(link(frame: previous))" aria-label="Previous event"
+                <a class="tool" id="previous-event" href="\(url: link(frame: previous))" aria-label="Previous event"
                   title="Previous event">\(Self.icon("M3 2v10M12 2.5v9L5.5 7z"))</a>
-                <a class="tool" id="play" href="\(link(frame: index + 1))">
+                <a class="tool" id="play" href="\(url: link(frame: index + 1))">
                   \(Self.icon("M3.5 2v10L12 7z"))
                   <span>\(still == nil ? "Play" : "Step")</span>
                 </a>
-                <a class="tool" id="next-event" href="\(link(frame: next))" aria-label="Next event"
+                <a class="tool" id="next-event" href="\(url: link(frame: next))" aria-label="Next event"
                   title="Next event">\(Self.icon("M11 2v10M2 2.5v9L8.5 7z"))</a>
                 <span class="runs"\(if: runs.count == 1, " hidden")>\(runs)</span>
-                <a class="tool" id="now" href="\(page.address.path())"\(if: still == nil, " hidden")>Now</a>
+                <a class="tool" id="now" href="\(url: page.address.path())"\(if: still == nil, " hidden")>Now</a>
               </div>
               <div id="timeline">\(still.map { slider($0, run: run) } ?? "<p class=\"idle\">\(idle)</p>")</div>
             </div>
@@ -80,7 +80,7 @@ struct PlayerView {
         }
         let chart = TimeChart(still.playback, goals: page.stage.goals)
         return """
-            <form method="get" action="\(page.address.path())">
+            <form method="get" action="\(url: page.address.path())">
               \(fields)
               \(chart.markup(at: still.frame.time))
               <button class="tool">Show</button>

@@ -53,7 +53,7 @@ struct StageView {
             var address = page.address
             address.scene = scene.kind
             let mark: Markup = scene.kind == current ? #" aria-current="true""# : ""
-            return "<li><a href=\"\(address.path())\"\(mark)>\(scene.title)</a></li>"
+            return "<li><a href=\"\(url: address.path())\"\(mark)>\(scene.title)</a></li>"
         }
         return """
             <details id="scene-chooser">
@@ -65,12 +65,12 @@ struct StageView {
 
     private var goalLink: Markup? {
         if page.goal != nil {
-            return "<a id=\"goal-link\" class=\"tool on\" href=\"\(page.address.path())\">Hide goal</a>"
+            return "<a id=\"goal-link\" class=\"tool on\" href=\"\(url: page.address.path())\">Hide goal</a>"
         }
         guard !page.address.isSandbox, session.offersSolvedState, page.limits.allowsHints, !page.isOnCopy else {
             return nil
         }
-        return "<a id=\"goal-link\" class=\"tool\" href=\"\(page.address.path("", [("show", "goal")]))\">Goal</a>"
+        return "<a id=\"goal-link\" class=\"tool\" href=\"\(url: page.address.path("", [("show", "goal")]))\">Goal</a>"
     }
 
     private var copyButton: Markup? {
@@ -104,7 +104,7 @@ struct StageView {
         let entries = part.commands.map { command -> Markup in
             let link = page.address.path("", [("line", command.code)])
             return
-                #"<li><a href="\#(link)#command">\#(command.title)<code translate="no">\#(command.code)</code></a></li>"#
+                #"<li><a href="\#(url: link)#command">\#(command.title)<code translate="no">\#(command.code)</code></a></li>"#
         }
         return """
             <div id="menu-\(part.id)" class="part-menu popup" role="group" aria-label="\(part.label)" tabindex="-1">

@@ -30,7 +30,7 @@ struct ExtensionTable {
             \(if: request.isInstructor, "<th scope=\"col\"><span class=\"visually-hidden\">Remove</span></th>")
             """
         return """
-            <form method="post" action="\(request.address.path("extensions"))">
+            <form method="post" action="\(url: request.address.path("extensions"))">
               \(ExtensionsForm.storedValues(schedule).markup())
               \(Decision.previewField)\(Markup.hidden("do", ExtensionsForm.Action.remove.rawValue))\(if: !showsNames, .hidden("back", "person"))
               \(Markup.sheet("Extensions", head: head, rows: rows))
@@ -39,7 +39,8 @@ struct ExtensionTable {
     }
 
     private func row(_ person: Person, lab: String, title: String, due: Int64, showsName: Bool) -> Markup {
-        let name: Markup = "<th scope=\"row\"><a href=\"\(request.address.person(person.id))\">\(person.name)</a></th>"
+        let name: Markup =
+            "<th scope=\"row\"><a href=\"\(url: request.address.person(person.id))\">\(person.name)</a></th>"
         let isVoid: Bool = schedule.deadlines[lab].map { $0 >= due } ?? true
         let remove: Markup = """
             <td class="number"><button class="small" name="extension" value="\(person.id) \(lab)"\(request.disabledAfterEnd)>Remove</button></td>

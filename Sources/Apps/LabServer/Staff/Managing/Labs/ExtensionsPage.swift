@@ -20,7 +20,7 @@ struct ExtensionsPage {
         let table = ExtensionTable(request, schedule: schedule).markup(of: learners, showsNames: true)
         let reason: Markup =
             if schedule.deadlines.isEmpty {
-                "No lab has a due date to extend. <a href=\"\(labs)\">Set due dates</a>"
+                "No lab has a due date to extend. <a href=\"\(url: labs)\">Set due dates</a>"
             } else if learners.isEmpty {
                 "Nobody has joined yet."
             } else {
@@ -33,7 +33,7 @@ struct ExtensionsPage {
         return request.frame(.labs).page(
             "Extensions", script: "managing.js", notice: notice,
             """
-            <div class="page-head"><a class="crumb" href="\(labs)">Assignments</a><h1>Extensions</h1></div>
+            <div class="page-head"><a class="crumb" href="\(url: labs)">Assignments</a><h1>Extensions</h1></div>
             \(body)
             """)
     }
@@ -48,7 +48,7 @@ struct ExtensionsPage {
         return .box(
             "Give an extension",
             """
-            <form method="post" action="\(request.address.path("extensions"))">
+            <form method="post" action="\(url: request.address.path("extensions"))">
               \(Decision.previewField)\(ExtensionsForm.storedValues(schedule).markup())
               <fieldset><legend>Learners</legend><div class="picker">\(people)</div></fieldset>
               <label class="field"><span>Lab</span>

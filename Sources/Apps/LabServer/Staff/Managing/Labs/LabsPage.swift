@@ -31,7 +31,7 @@ struct LabsPage {
             ? "All labs, including those added later"
             : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
         let form: Markup = """
-            <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
+            <form class="stack" id="labs" method="post" action="\(url: request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
               \(Decision.previewField)\(LabsForm.storedValues(schedule, request).markup(refused: sent))\(groups.map(table))
               <div class="save-bar card">
                 <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset. Use the link beside a lab to change its rules.</p>
@@ -43,7 +43,7 @@ struct LabsPage {
             "Assignments", script: "managing.js", notice: notice,
             """
             <div class="page-head"><h1>Assignments</h1><p class="dim">\(selection)</p>
-              <p class="buttons"><a class="button" href="\(request.address.path("extensions"))">
+              <p class="buttons"><a class="button" href="\(url: request.address.path("extensions"))">
                 Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
             </div>
             \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
@@ -94,7 +94,7 @@ struct LabsPage {
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
               \(tag)<span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
-              <a class="rules-link" href="\(request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
+              <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
             </li>
             """
     }

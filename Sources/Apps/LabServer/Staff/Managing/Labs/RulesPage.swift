@@ -30,10 +30,10 @@ struct RulesPage {
         return request.frame(.labs).page(
             title, notice: notice,
             """
-            <div class="page-head"><a class="crumb" href="\(request.address.path("labs"))">Assignments</a><h1>\(title)</h1>
+            <div class="page-head"><a class="crumb" href="\(url: request.address.path("labs"))">Assignments</a><h1>\(title)</h1>
               \(state.map { "<p class=\"tag warn\">\($0)</p>" })</div>
             <div class="columns even">
-              <form class="card box roomy" id="rules" method="post" action="\(form.path)">
+              <form class="card box roomy" id="rules" method="post" action="\(url: form.path)">
                 <fieldset class="whole-form"\(request.disabledAfterEnd)>
                 <button name="do" value="save" hidden></button>\(Decision.previewField)\(form.storedValues.markup())
                 <h2>Rules</h2>
@@ -44,7 +44,7 @@ struct RulesPage {
               </fieldset></form>
               <section class="card box roomy"><h2>What learners see</h2>
                 \(form.problems.isEmpty ? summary.markup(timeZone: request.labClass.timeZone) : "<p class=\"dim\">Correct the marked fields first.</p>")
-                <p class="dim">Have you corrected the lab? <a href="\(request.address.regrade(of: lab.id))">Regrade it</a>.</p>
+                <p class="dim">Have you corrected the lab? <a href="\(url: request.address.regrade(of: lab.id))">Regrade it</a>.</p>
               </section>
             </div>
             """)
@@ -75,7 +75,7 @@ struct RulesPage {
         let isBundled: Bool = request.labs.library.folder(ofLab: lab.id)?.isBundled == true
         return """
             <p class="notice">\(isBundled ? "This lab comes with ShardLab, so anybody can look up its solutions." : access) For an exam, <a
-              href="\(request.address.path("labs"))">upload a lab of your own</a>.</p>
+              href="\(url: request.address.path("labs"))">upload a lab of your own</a>.</p>
             """
     }
 

@@ -16,7 +16,7 @@ struct PeopleBoxes {
         .box(
             "Add a person", id: "add",
             """
-            <form method="post" action="\(path)">
+            <form method="post" action="\(url: path)">
               \(Markup.nameField(value: request.fields["name"] ?? ""))
               <div class="field-row">\(roleField)\(Markup.submit(Action.add, "Add", style: "main"))</div>
             </form>
@@ -40,7 +40,7 @@ struct PeopleBoxes {
         if staff.isEmpty && others.isEmpty { return nil }
         return """
             <details><summary>Someone who is already on this server</summary>
-              <form method="post" action="\(path)">
+              <form method="post" action="\(url: path)">
                 <label class="field"><span>Person</span>
                   <select name="person">
                     \(if: !staff.isEmpty, "<optgroup label=\"Staff of other classes\">\(Markup.options(staff))</optgroup>")
@@ -71,7 +71,7 @@ struct PeopleBoxes {
             """
             <p><b>\(stored.file.name)</b><br>
               <span class="dim">\(contents)<br>Uploaded \(request.dates.text(stored.file.uploaded))</span></p>
-            <form method="post" action="\(path)">\(Markup.submit(Action.removeRoster, "Remove roster", style: "danger"))</form>
+            <form method="post" action="\(url: path)">\(Markup.submit(Action.removeRoster, "Remove roster", style: "danger"))</form>
             <details><summary>Replace it with a newer export</summary>\(upload(button: "Replace"))</details>
             """)
     }
@@ -79,7 +79,7 @@ struct PeopleBoxes {
     private func upload(button: String) -> Markup {
         let limit = UploadLimit(bytes: Roster.maxBytes)
         return """
-            <form method="post" action="\(request.address.path("roster"))" enctype="multipart/form-data">
+            <form method="post" action="\(url: request.address.path("roster"))" enctype="multipart/form-data">
               <label class="field"><span>CSV file <span class="dim">up to \(limit.description)</span></span>
                 <input type="file" name="roster" accept=".csv,.tsv,.txt" required\(limit.attributes)>
               </label>

@@ -67,7 +67,7 @@ struct PeoplePage {
         return """
             <div class="toolbar">
               \(views)
-              <form class="buttons" action="\(path)" role="search">
+              <form class="buttons" action="\(url: path)" role="search">
                 \(if: view != .all, .hidden("show", view.rawValue))
                 <input type="search" name="q" value="\(search)" placeholder="Name" aria-label="Search by name">
                 <button>Search</button>
@@ -78,7 +78,7 @@ struct PeoplePage {
 
     private func link(_ target: View, _ title: String, _ count: Int) -> Markup {
         let address = request.address.path("people", target == .all ? [] : [("show", target.rawValue)])
-        return "<a href=\"\(address)\"\(if: target == view, " aria-current=\"true\"")>\(title) <b>\(count)</b></a>"
+        return "<a href=\"\(url: address)\"\(if: target == view, " aria-current=\"true\"")>\(title) <b>\(count)</b></a>"
     }
 
     private func isFound(_ texts: String?...) -> Bool {
@@ -88,7 +88,7 @@ struct PeoplePage {
 
     private func empty(_ text: Markup) -> Markup {
         let all = request.address.path("people", [("show", view.rawValue)])
-        let noResult: Markup = "Nobody matches “\(search)”. <a href=\"\(all)\">Clear the search</a>"
+        let noResult: Markup = "Nobody matches “\(search)”. <a href=\"\(url: all)\">Clear the search</a>"
         return "<p class=\"card empty\">\(search.isEmpty ? text : noResult)</p>"
     }
 
@@ -122,7 +122,7 @@ struct PeoplePage {
             activity[person.id].map { Elapsed.ago($0, now: request.now) }
             ?? (member.role == .learner ? "not started" : "")
         return """
-            <tr><th scope="row"><a href="\(request.address.person(person.id))">\(person.name)</a>\(member.identifierNote)</th>
+            <tr><th scope="row"><a href="\(url: request.address.person(person.id))">\(person.name)</a>\(member.identifierNote)</th>
               <td>\(member.shownRole.markup)</td>\(cell)
               <td class="dim time">\(last)</td></tr>
             """
@@ -132,7 +132,7 @@ struct PeoplePage {
         let rows: [Markup] = (roster?.absent ?? []).filter { isFound($0.label) }.map { entry in
             """
             <tr><th scope="row">\(entry.displayName)</th><td class="dim">\(entry.identifiers.joined(separator: ", "))</td>
-              <td class="number"><form method="post" action="\(path)">\(Markup.hidden("entry", entry.key))
+              <td class="number"><form method="post" action="\(url: path)">\(Markup.hidden("entry", entry.key))
                 \(Markup.submit(PeopleForm.Action.addEntry, "Add with a link", style: "small"))</form></td></tr>
             """
         }

@@ -26,7 +26,7 @@ struct PersonBoxes {
 
     func markup() throws -> Markup {
         guard request.grantableRoles.contains(member.shownRole) else {
-            let own: Markup = "Change your name and links on the <a href=\"/account\">Account</a> page."
+            let own: Markup = "Change your name and links on the <a href=\"\(url: "/account")\">Account</a> page."
             let other: Markup = "Only an administrator can change an \(member.shownRole.rawValue)."
             return .box("Details", "<p class=\"dim\">\(isVisitor ? own : other)</p>")
         }
@@ -35,7 +35,7 @@ struct PersonBoxes {
     }
 
     private func form(_ field: Markup, _ action: Action, _ button: String) -> Markup {
-        "<form class=\"field-row\" method=\"post\" action=\"\(path)\">\(field)\(Markup.submit(action, button))</form>"
+        "<form class=\"field-row\" method=\"post\" action=\"\(url: path)\">\(field)\(Markup.submit(action, button))</form>"
     }
 
     private func select(_ label: String, name: String, _ options: [Markup], isRequired: Bool = false) -> Markup {
@@ -97,7 +97,7 @@ struct PersonBoxes {
             "Sign-in",
             """
             <p class="dim">\(counted(links, "personal link")), \(counted(sessions, "session"))</p>
-            <form class="buttons" method="post" action="\(path)">
+            <form class="buttons" method="post" action="\(url: path)">
               \(Markup.submit(Action.link, "New link"))
               \(if: canRevoke, .submit(Action.revoke, "Revoke all", style: "danger"))
             </form>
@@ -115,8 +115,8 @@ struct PersonBoxes {
             "Data",
             """
             \(if: mayManage && !peers.isEmpty, merge)
-            <form class="buttons" method="post" action="\(path)">
-              <a class="button" href="\(path)/export">Export</a>
+            <form class="buttons" method="post" action="\(url: path)">
+              <a class="button" href="\(url: path)/export">Export</a>
               \(Markup.submit(Action.remove, "Remove from class", style: "danger"))
               \(if: isOnlyHere, .submit(Action.delete, "Delete person and work", style: "danger"))
             </form>

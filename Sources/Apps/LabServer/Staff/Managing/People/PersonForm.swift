@@ -146,7 +146,7 @@ struct PersonForm {
             let hasRoster = try classes.roster(of: classID) != nil
             let details: Markup = """
                 <p>This permanently deletes their name, attempts, grades, help requests, uploaded submissions and links.
-                  You may want to <a href="\(path)/export">export their data</a> first.</p>
+                  You may want to <a href="\(url: path)/export">export their data</a> first.</p>
                 \(if: hasRoster, "<p>The roster file is not changed. Replace it if they are listed there.</p>")
                 """
             return ask("Delete \(person.name)?", details, button: "Delete", .delete)

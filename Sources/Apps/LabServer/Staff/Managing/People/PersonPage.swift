@@ -34,7 +34,7 @@ struct PersonPage {
             person.name, notice: notice,
             """
             <div class="page-head">
-              <a class="crumb" href="\(request.address.path("people"))">People</a>
+              <a class="crumb" href="\(url: request.address.path("people"))">People</a>
               <h1>\(person.name)</h1>
               <p class="dim">\(member.shownRole.title)\(member.identifier.map { " \($0)" } ?? ""), joined \(dates.text(member.joined))</p>
             </div>
@@ -73,11 +73,11 @@ struct PersonPage {
             givenUpSteps: status.givenUpSteps)
         let points: Markup = "\(status.points)<span class=\"dim\">\(maximum)</span>"
         let grade: Markup = """
-            <a href="\(request.address.grade(of: person.id, lab: header.lab))" title="See the grade">\(points)</a>
+            <a href="\(url: request.address.grade(of: person.id, lab: header.lab))" title="See the grade">\(points)</a>
             """
         let address = request.address.work(of: person.id, lab: header.lab, attempt: summary.attempt.id)
         return """
-            <tr><th scope="row"><a class="attempt" href="\(address)">\(request.catalogue.title(ofLab: header.lab))</a> <span
+            <tr><th scope="row"><a class="attempt" href="\(url: address)">\(request.catalogue.title(ofLab: header.lab))</a> <span
               class="dim">\(notes.compactMap(\.self).joined(separator: ", "))</span></th>
               <td>\(progress)</td><td class="number time">\(header.isGraded && schedule.isGraded(header.lab) ? grade : points)</td>
               <td class="dim">\(help)</td>
@@ -99,7 +99,7 @@ struct PersonPage {
             """
             <p class="dim">It also applies to assignments that you add or move later. In an exam, the extra minutes also move
             this learner's closing time.</p>
-            <form class="field-row" method="post" action="\(request.address.person(person.id))">
+            <form class="field-row" method="post" action="\(url: request.address.person(person.id))">
               \(Decision.previewField)\(PersonForm.storedValues(stored).markup())
               \(field("extra-days", "Days after each due date", stored.extraDays, Allowance.daysRange))
               \(field("extra-percent", "Percent added to time limits", stored.extraPercent, Allowance.percentRange))
@@ -112,7 +112,7 @@ struct PersonPage {
         guard member.shownRole == .learner, !schedule.deadlines.isEmpty else { return nil }
         let table = ExtensionTable(request, schedule: schedule).markup(of: [person], showsNames: false)
         let address = request.address.path("extensions", [("person", String(person.id))])
-        let give: Markup = "<p class=\"buttons\"><a class=\"button\" href=\"\(address)\">Give an extension</a></p>"
+        let give: Markup = "<p class=\"buttons\"><a class=\"button\" href=\"\(url: address)\">Give an extension</a></p>"
         let none: Markup = "<p class=\"dim\">The due dates of the class apply.</p>"
         return .box("Extensions", "\(table ?? none)\(if: request.isInstructor && request.labClass.ended == nil, give)")
     }

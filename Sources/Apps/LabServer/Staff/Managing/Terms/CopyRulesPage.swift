@@ -62,7 +62,7 @@ struct CopyRulesPage {
                 isSelected: request.fields["source"] == String($0.id))
         }
         let fields: Markup = """
-            <form method="post" action="\(form.path)">\(Decision.previewField)
+            <form method="post" action="\(url: form.path)">\(Decision.previewField)
               <label class="field"><span>Earlier class</span><select name="source">\(options)</select></label>
               \(MovedDays.field(sent: request.fields))
               \(Markup.submit(Action.copy, "Preview", style: "main"))
@@ -81,8 +81,8 @@ struct CopyRulesPage {
             "Start without earlier rules",
             """
             <p class="dim">Linked labs become Homework, and show their solutions unless they have a due date. You can <a
-              href="\(request.address.path("labs"))">set other rules</a> first.</p>
-            <form method="post" action="\(form.path)">\(Markup.submit(Action.open, "Open without copying"))</form>
+              href="\(url: request.address.path("labs"))">set other rules</a> first.</p>
+            <form method="post" action="\(url: form.path)">\(Markup.submit(Action.open, "Open without copying"))</form>
             """)
     }
 }

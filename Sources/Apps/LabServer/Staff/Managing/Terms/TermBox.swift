@@ -18,7 +18,7 @@ struct TermBox {
             ?? ("An ended class is read-only, and its grades are final.", .submit(Action.end, "End class"))
         return .box(
             "Term", id: "term",
-            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(Decision.previewField)\(button)</form>\(copy)\(try copyRulesLink())"
+            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(url: path)\">\(Decision.previewField)\(button)</form>\(copy)\(try copyRulesLink())"
         )
     }
 
@@ -27,13 +27,14 @@ struct TermBox {
         guard request.labClass.ended == nil, try request.classes.platform(of: request.labClass.id) != nil else {
             return nil
         }
-        return "<p class=\"dim\"><a href=\"\(request.address.path(CopyRulesForm.part))\">\(CopyRulesPage.title)</a></p>"
+        return
+            "<p class=\"dim\"><a href=\"\(url: request.address.path(CopyRulesForm.part))\">\(CopyRulesPage.title)</a></p>"
     }
 
     private var copy: Markup {
         let sent: FormFields? = request.fields["do"] == Action.copy.rawValue ? request.fields : nil
         let form: Markup = """
-            <form method="post" action="\(path)">
+            <form method="post" action="\(url: path)">
               <p class="dim">The copy gets the settings, instructors, packs and assignments, but no learners.</p>
               \(Markup.nameField("Name of the copy", value: sent?["name"] ?? ""))
               \(MovedDays.field(sent: sent))
