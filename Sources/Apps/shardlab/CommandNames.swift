@@ -1,6 +1,6 @@
 import ArgumentParser
-import ShellSyntax
 import SystemIO
+import Wording
 
 /// Reports unknown commands, which the argument parser would call unexpected arguments.
 enum CommandNames {

@@ -2,8 +2,8 @@ package import BSON
 import CloudPlatform
 package import QueryLanguage
 import ShardCluster
-import ShellSyntax
 package import SimKernel
+import Wording
 
 /// The initial state of a sandbox, from the front matter's `sandbox:`.
 package struct SandboxConfiguration: Sendable, Hashable {

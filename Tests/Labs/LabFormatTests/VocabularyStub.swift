@@ -1,4 +1,5 @@
 import ShellSyntax
+import Signatures
 
 extension Vocabulary {
     /// As much of the shell as the examples of the specification use.

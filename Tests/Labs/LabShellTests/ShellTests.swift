@@ -2,6 +2,7 @@ import BSON
 import CloudPlatform
 import LabSandbox
 import ShellSyntax
+import Signatures
 import Testing
 
 @testable import LabShell

@@ -1,5 +1,6 @@
 import ShellSyntax
 import Testing
+import Wording
 
 @Suite struct VocabularyTests {
     static let vocabulary = Vocabulary(

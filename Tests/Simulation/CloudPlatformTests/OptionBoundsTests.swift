@@ -1,6 +1,6 @@
 import BSON
 import ShardCluster
-import ShellSyntax
+import Signatures
 import SimKernel
 import Testing
 

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Authoring
-import ShellSyntax
 import SystemIO
 import Wording
 

@@ -1,5 +1,4 @@
 import LabFormat
-import ShellSyntax
 import Wording
 
 /// The meaning of a line that a learner typed or a script contains.

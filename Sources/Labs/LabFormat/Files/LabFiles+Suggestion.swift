@@ -1,5 +1,5 @@
 import Foundation
-import ShellSyntax
+import Wording
 
 extension LabFiles {
     /// The file that a missing path probably means: one that differs in case, separators, folder or extension, or by a

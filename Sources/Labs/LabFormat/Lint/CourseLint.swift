@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 extension Linter {
     /// All diagnostics of a course, from parsing it and from checking its labs' names and order.

@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// An info string, validated for its kind of block.

@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Finds blocks that Markdown reads as foreign code or as text because of a typing mistake.

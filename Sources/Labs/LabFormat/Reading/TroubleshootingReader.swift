@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 /// Reads an entry of `### Troubleshooting`: lines that begin with `symptom:`, `cause:` and `remedy:`.
 enum TroubleshootingReader {

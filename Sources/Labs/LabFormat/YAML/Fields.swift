@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Reads the values of a YAML mapping as its keys are declared, and reports what does not fit.

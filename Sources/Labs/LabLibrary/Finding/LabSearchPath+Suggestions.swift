@@ -1,5 +1,4 @@
 import LabFormat
-import ShellSyntax
 package import SystemIO
 import Wording
 
@@ -18,9 +17,9 @@ extension LabSearchPath {
     private static func meant(by name: String, _ ids: [String]) -> [String] {
         let same = ids.filter { $0.hasSuffix("/\(name)") }
         if !same.isEmpty { return same }
-        if let near = ShellSyntax.nearest(name, in: ids) { return [near] }
+        if let near = Wording.nearest(name, in: ids) { return [near] }
         let names = ids.map { String($0.drop { $0 != "/" }.dropFirst()) }
-        if !name.contains("/"), let near = ShellSyntax.nearest(name, in: names) {
+        if !name.contains("/"), let near = Wording.nearest(name, in: names) {
             return ids.filter { $0.hasSuffix("/\(near)") }
         }
         return ids.filter { $0.hasPrefix("\(name)/") }

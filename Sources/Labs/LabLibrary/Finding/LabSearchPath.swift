@@ -1,8 +1,8 @@
 package import Foundation
 import LabEngine
 package import LabFormat
-import ShellSyntax
 package import SystemIO
+import Wording
 
 /// Where labs, courses and enhancements are looked up: own labs, then installed packs, then the bundled labs.
 ///
@@ -113,7 +113,7 @@ package struct LabSearchPath: Sendable {
             let isIntroductory: Bool = name == LabsFolder.introductoryCourse
             return isIntroductory && lab.map { course.contains(lab: LabPath.id(of: $0)) } == false ? nil : course
         }
-        if let near = ShellSyntax.nearest(name, in: courseNames()), near != LabsFolder.introductoryCourse {
+        if let near = Wording.nearest(name, in: courseNames()), near != LabsFolder.introductoryCourse {
             throw PlainError("There is no course \"\(name)\". Did you mean \(near)?")
         }
         return nil

@@ -1,6 +1,6 @@
 import Foundation
-import ShellSyntax
 package import SystemIO
+import Wording
 
 extension InstalledPacks {
     /// Adds a pack, or replaces the one with its name. Other processes see either all of the old one or all of the new.

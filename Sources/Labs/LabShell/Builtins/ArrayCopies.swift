@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// Array methods that return a modified copy, plus the rarely used `copyWithin` and `values`.
 let arrayCopies: [Method] = [

@@ -1,5 +1,6 @@
 import QueryLanguage
 import ShellSyntax
+import Signatures
 import SimKernel
 
 extension Machine {

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// The elements of the array that a method was called on.

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 import SimKernel
 
 private func kind(

@@ -1,5 +1,5 @@
 import QueryLanguage
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// Sets calendar fields of the date from position `first` on; returns its milliseconds since 1970.

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Signatures
 
 let mapNamespace = MemberTable(
     "Map", "Maps with keys of any type",

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 private func digits(_ machine: inout Machine, _ call: Call, _ range: ClosedRange<Double>) throws(Interruption) -> Int {
     let places = call[0].isNullish ? 0 : try machine.number(of: call[0])

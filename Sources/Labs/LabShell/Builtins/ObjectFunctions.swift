@@ -1,4 +1,5 @@
 import ShellSyntax
+import Signatures
 
 let objectTable = MemberTable(
     "object", "Documents and other objects",

@@ -1,5 +1,5 @@
 import Foundation
-import ShellSyntax
+import Signatures
 
 /// Legacy, Unicode and locale methods of strings, and aliases.
 let stringForms: [Method] = [

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShellSyntax
+import Signatures
 
 extension Machine {
     func regularExpression(_ value: Value) -> BSONRegex? {

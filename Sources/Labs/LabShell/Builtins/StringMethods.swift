@@ -1,6 +1,6 @@
 import BSON
 import QueryLanguage
-import ShellSyntax
+import Signatures
 
 extension Machine {
     func receiverText(_ call: Call) -> String { if case .string(let text) = call.receiver { text } else { "" } }

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// The shell's help, generated from the method tables.
 package enum HelpText {

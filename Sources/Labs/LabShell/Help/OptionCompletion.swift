@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 extension Shell {
     /// The options that may come next in the document at the line's end: `replicas` in `databases.create({ re`; nil if

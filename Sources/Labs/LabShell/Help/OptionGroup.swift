@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// Options that several methods of a table share, so that the reference lists them once.
 struct OptionGroup {

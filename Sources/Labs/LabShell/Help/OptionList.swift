@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 extension [MethodOption] {
     /// All options including nested ones, each named by its path: `behavior.scaleUp.policies[].type`.

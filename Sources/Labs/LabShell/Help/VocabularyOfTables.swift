@@ -1,4 +1,5 @@
 package import ShellSyntax
+import Signatures
 
 extension Shell {
     /// The examples of all methods and functions.

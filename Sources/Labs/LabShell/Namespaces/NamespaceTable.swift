@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// Builds a namespace's table and adds a `help()` method to it.
 func namespace(_ name: String, _ summary: String, _ methods: [Method], additions: [Method] = []) -> MemberTable {

@@ -1,4 +1,6 @@
 import ShellSyntax
+import Signatures
+import Wording
 
 extension Method {
     /// Wraps the method to warn about undeclared options, because a misspelled option would silently have no effect.

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// Documents with the same fields, as rows.
 package struct ListTable: Sendable, Hashable {

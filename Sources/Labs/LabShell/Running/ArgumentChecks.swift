@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 import Wording
 
 extension Machine {

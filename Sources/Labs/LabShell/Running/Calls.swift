@@ -1,4 +1,6 @@
 import ShellSyntax
+import Signatures
+import Wording
 
 extension Machine {
     /// Evaluates a member, index or call; nil if a `?.` in it found null or undefined.

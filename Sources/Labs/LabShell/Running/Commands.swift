@@ -3,6 +3,8 @@ import LabSandbox
 import QueryLanguage
 import ShardCluster
 import ShellSyntax
+import Signatures
+import Wording
 
 extension Machine {
     /// Sends a database command. An error reply is thrown as mongosh's MongoServerError.

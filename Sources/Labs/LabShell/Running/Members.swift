@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 
 extension Machine {
     /// Converts all fields of a lazy document; documents inside it stay lazy.

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 extension Machine {
     var functionScope: Reference {

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Signatures
 
 /// A method, function or property of the shell. Dispatch, completion, help, linting and the reference all use this
 /// declaration.

@@ -1,5 +1,5 @@
 import CloudPlatform
-import ShellSyntax
+import Signatures
 
 /// Everything that the shell knows by name.
 enum Tables {

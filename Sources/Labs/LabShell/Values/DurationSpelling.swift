@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// Rewrites durations as people write them, such as "1 h 15 min", to the form that the sandbox reads: "1h15m".
 ///

@@ -1,3 +1,6 @@
+import Signatures
+import Wording
+
 extension VocabularyReader {
     /// Reports options that a method does not take, in the documents that are written out in a call.
     mutating func checkOptions(in arguments: [Expression.Element], for method: Vocabulary.Member) {

@@ -1,3 +1,5 @@
+package import Signatures
+
 /// The names that a program may use: namespaces with their methods, and globals. `LabShell` builds it from its tables,
 /// and the linter of labs needs no shell to check against it.
 package struct Vocabulary: Sendable {

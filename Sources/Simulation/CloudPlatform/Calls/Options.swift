@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// Reads a document of options against their declarations, with errors that name the option.

@@ -1,7 +1,7 @@
 package import BSON
 import QueryLanguage
 import ShardCluster
-package import ShellSyntax
+package import Signatures
 
 /// A method of a namespace that the platform answers, such as `databases.create`.
 ///

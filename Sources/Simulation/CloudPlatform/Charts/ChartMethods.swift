@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 extension Platform {
     mutating func points(of chart: Chart, cluster: inout Cluster) throws(CommandError) -> [BSONDocument] {

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// A metric, or one of its series, over a window of time.

@@ -1,7 +1,7 @@
 package import BSON
 package import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 package import SimKernel
 
 /// A span of virtual time: `{last: "5m"}`, `{since: Date, for: "5m"}`, `{until: Date, for: "5m"}`, or

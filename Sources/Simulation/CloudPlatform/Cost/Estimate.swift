@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// `cost.estimate`: the price of resources that are not running.
 extension Platform {

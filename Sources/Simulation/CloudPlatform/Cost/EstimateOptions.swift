@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// The options of `cost.estimate`: one set for each of the five kinds of estimate.
 extension Platform {

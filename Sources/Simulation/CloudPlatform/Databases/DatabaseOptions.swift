@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 import SimKernel
 
 extension DatabaseSettings {

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 private let name = Parameter.string("name")
 private let instance = Parameter.string("instance")

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 package import ShardCluster
-import ShellSyntax
+import Signatures
 package import SimKernel
 
 /// An application's workload: a closed loop of batches.

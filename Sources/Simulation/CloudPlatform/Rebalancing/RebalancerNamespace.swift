@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 extension Platform {
     package static let rebalancerNamespace = PlatformNamespace(

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// An instance's requests and limits, as in a Kubernetes container's `resources`. Nil means unspecified.
 struct ContainerResources: Sendable, Hashable {

@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-package import ShellSyntax
+package import Signatures
 import SimKernel
 
 private let test = Parameter.string("test").optional

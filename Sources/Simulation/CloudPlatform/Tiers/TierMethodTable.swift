@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 extension Platform {
     /// Vertical scaling. The shell itself implements the other methods of `cluster`.

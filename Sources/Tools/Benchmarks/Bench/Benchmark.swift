@@ -1,6 +1,6 @@
 package import LabLibrary
-import ShellSyntax
 import SystemIO
+import Wording
 
 /// A named measurement.
 package struct Benchmark: Sendable {

@@ -1,5 +1,6 @@
 import LabShell
 import ShellSyntax
+import Signatures
 import SimKernel
 
 /// Random commands: every method that the shell knows, with values that fit its parameters or don't.

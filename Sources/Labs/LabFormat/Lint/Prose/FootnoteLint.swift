@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 /// Checks that every footnote of a file is defined once and referenced.
 struct FootnoteLint {

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 /// Checks that a link has a target that learners can open.
 struct LinkLint {

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Recognises commands of the operating system in a `shell` block, and prompts that were copied with a command.
 struct ForeignCommands {

@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Checks that the steps' minutes add up to the lab's.

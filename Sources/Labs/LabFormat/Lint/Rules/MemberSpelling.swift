@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Finds misspelt members of values whose type is not known, such as `.lenght` of what a call returns.
 struct MemberSpelling: Sendable {

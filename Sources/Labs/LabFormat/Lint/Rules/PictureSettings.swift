@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 /// A metric that a `chart` or `table` block can show.
 package struct KnownMetric: Sendable, Hashable {

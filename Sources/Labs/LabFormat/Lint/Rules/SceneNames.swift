@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Checks that `scene` names a known scene.

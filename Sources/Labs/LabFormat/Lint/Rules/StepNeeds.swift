@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Checks that `needs` names earlier steps.

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Wording
 
 /// Visits every text of a lab in which variables are replaced.
 struct VariableUses {

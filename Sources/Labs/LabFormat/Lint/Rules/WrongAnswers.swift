@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Checks that each wrong answer names the checks that it fails, and that each `check keep` has a wrong answer that

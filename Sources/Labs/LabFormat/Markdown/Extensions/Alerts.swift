@@ -1,4 +1,3 @@
-import ShellSyntax
 import Wording
 
 /// Note boxes: a block quote whose first line is `[!NOTE]`.

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 import SimKernel
 
 private func function(_ name: String, _ summary: String, _ body: @escaping @Sendable (Double) -> Double) -> Method {

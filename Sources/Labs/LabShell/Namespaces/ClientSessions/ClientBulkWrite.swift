@@ -1,5 +1,6 @@
 import BSON
-import ShellSyntax
+import Signatures
+import Wording
 
 /// The writes of `Mongo.bulkWrite`, with the fields that each requires.
 private let clientWrites: [(name: String, fields: [String])] = [

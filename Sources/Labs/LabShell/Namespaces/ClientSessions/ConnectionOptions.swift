@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Wording
 
 /// Options of a connection string that change what is sent: `mongodb://host/?w=1&retryReads=false`.
 struct ConnectionOptions: Sendable, Hashable {

@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 
 extension Machine {
     /// The options of the running method's connection.

@@ -1,6 +1,6 @@
 import BSON
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// The methods shared by connections from `db.getMongo()` and `Mongo(...)`.
 private let connectionMethods: [Method] =

@@ -1,7 +1,7 @@
 import BSON
 import LabSandbox
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// The orchestrator: runs the steps in order, and their compensations in reverse order when one fails.
 extension Machine {

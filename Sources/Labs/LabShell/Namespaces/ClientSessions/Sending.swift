@@ -1,7 +1,7 @@
 import BSON
 import CloudPlatform
 import ShardCluster
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// Sends commands as a driver does: with a session, and with one retry where that is safe.

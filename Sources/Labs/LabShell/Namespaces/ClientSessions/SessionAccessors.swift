@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 private func getter(
     _ name: String, _ summary: String, isProperty: Bool = false,

@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import ShellSyntax
+import Signatures
 
 extension Machine {
     func receiverSession(_ call: Call) throws(Interruption) -> Int {

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// withTransaction by the drivers' rules: retries the whole transaction after a transient error, and only the commit

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// What `initializeOrderedBulkOp` and `initializeUnorderedBulkOp` return: it collects the operations of a `bulkWrite`.
 struct BulkBuilder: Sendable {

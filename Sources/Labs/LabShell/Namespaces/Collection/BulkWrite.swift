@@ -1,5 +1,6 @@
 import BSON
-import ShellSyntax
+import Signatures
+import Wording
 
 /// An operation of `bulkWrite`: its required fields, and its options.
 private struct BulkOperation {

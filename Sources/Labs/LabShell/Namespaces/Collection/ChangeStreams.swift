@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// Opens a change stream on a collection, or with 1 as the target on a database or the cluster.

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// The default name of an index, such as `a_1_b_-1`.

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// A method of a collection that sends one command with the collection's name and its arguments.
 private func collectionCommand(

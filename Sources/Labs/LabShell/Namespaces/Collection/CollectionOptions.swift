@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// The options of a collection's methods.
 enum CollectionOptions {

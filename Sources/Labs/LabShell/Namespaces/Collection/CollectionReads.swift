@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// Builds the `find` command from filter, projection and options.

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 private func statistic(_ field: String, _ summary: String) -> Method {
     Method(field, [], .reads, summary, example: "db.orders.\(field)()") { (machine, call) throws(Interruption) in

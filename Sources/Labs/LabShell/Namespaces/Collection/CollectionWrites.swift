@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 
 extension Machine {
     /// Whether a write is unacknowledged (`w: 0`). Writes in a transaction never are.

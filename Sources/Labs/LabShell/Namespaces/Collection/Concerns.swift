@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 extension Machine {
     /// The command fields for a read's `readConcern` and `readPreference` options.

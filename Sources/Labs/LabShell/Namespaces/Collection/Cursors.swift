@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 
 extension Machine {
     fileprivate func cursor(_ reference: Reference) -> CursorState? {

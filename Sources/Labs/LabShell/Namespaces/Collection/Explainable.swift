@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 extension Machine {
     private static let verbosities = ["queryPlanner", "executionStats", "allPlansExecution"]

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 private enum Change {
     case update

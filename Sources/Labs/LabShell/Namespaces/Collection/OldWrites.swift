@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Signatures
 
 /// The write methods of older shells. Most work, as they do in mongosh, and name the methods to use instead.
 let oldWrites: [Method] = [

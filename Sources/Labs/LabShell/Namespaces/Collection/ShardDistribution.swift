@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// Formats byte counts as mongosh does, rounded down.
 enum DataFormat {

@@ -2,6 +2,7 @@ import BSON
 import CloudPlatform
 import ShardCluster
 import ShellSyntax
+import Signatures
 
 private func command(
     _ name: String, _ summary: String, database: String? = nil, _ body: [(String, BSONValue)],

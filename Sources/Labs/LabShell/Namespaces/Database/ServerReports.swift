@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 let serverReports: [Method] = [
     Method("serverBits", [], .reads, "The server's word size.", example: "db.serverBits()") {

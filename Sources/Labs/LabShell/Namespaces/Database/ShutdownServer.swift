@@ -1,6 +1,6 @@
 import BSON
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 let shutdownServer = Method(
     "shutdownServer", [.document("options").optional], .writes,

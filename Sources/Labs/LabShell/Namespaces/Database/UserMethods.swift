@@ -1,6 +1,6 @@
 import BSON
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// The last argument of methods that change users and roles.
 private let writeConcern = Parameter.document("writeConcern").optional

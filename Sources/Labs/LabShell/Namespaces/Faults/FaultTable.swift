@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 private func fault(
     _ name: String, _ parameters: [Parameter], _ summary: String, example: String, effect: Method.Effect = .writes

@@ -1,7 +1,7 @@
 import CloudPlatform
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 private let on = Method(
     "on", [.string("event"), .function("listener")], .writes,

@@ -1,5 +1,5 @@
 import CloudPlatform
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// The timeout for a test and its last requests. A load lasts at most a day.

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 private func server(
     _ name: String, _ parameters: [Parameter], _ effect: Method.Effect, _ summary: String, example: String

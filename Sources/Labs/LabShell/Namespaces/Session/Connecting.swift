@@ -2,6 +2,8 @@ import BSON
 import CloudPlatform
 import ShardCluster
 import ShellSyntax
+import Signatures
+import Wording
 
 extension Machine {
     /// Handles `db = connect(...)`. Returns false if the value is not a database.

@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
-import ShellSyntax
+import Signatures
+import Wording
 
 extension Machine {
     /// A value as `print` shows it: strings without quotes.

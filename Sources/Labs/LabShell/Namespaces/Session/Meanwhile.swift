@@ -1,6 +1,7 @@
 import BSON
 import LabSandbox
 import ShellSyntax
+import Signatures
 import SimKernel
 
 /// The function that `meanwhile` calls periodically while a command runs, as a second shell would.

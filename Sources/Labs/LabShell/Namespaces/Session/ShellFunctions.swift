@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShellSyntax
+import Signatures
 import SimKernel
 
 private func leaving(_ name: String) -> Method {

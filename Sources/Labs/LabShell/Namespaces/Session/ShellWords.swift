@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import ShellSyntax
+import Wording
 
 extension Machine {
     /// `use NAME` and `show WHAT`.

@@ -4,6 +4,7 @@ import LabSandbox
 import QueryLanguage
 import ShardCluster
 import ShellSyntax
+import Signatures
 import SimKernel
 
 extension Machine {

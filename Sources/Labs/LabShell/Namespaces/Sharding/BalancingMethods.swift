@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// A method that writes `noBalance` of a collection, as mongosh does.
 private func balancing(_ name: String, _ enabled: Bool, _ summary: String) -> Method {

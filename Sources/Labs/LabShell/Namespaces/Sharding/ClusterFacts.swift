@@ -3,6 +3,7 @@ import CloudPlatform
 import QueryLanguage
 import ShardCluster
 import ShellSyntax
+import Signatures
 import SimKernel
 
 extension Machine {

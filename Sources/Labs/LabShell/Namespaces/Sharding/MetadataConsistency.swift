@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// checkMetadataConsistency of the cluster, a database or a collection, as a cursor.
 private func checking(

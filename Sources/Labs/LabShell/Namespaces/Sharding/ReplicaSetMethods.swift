@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
-import ShellSyntax
+import Signatures
+import Wording
 
 private func asking(_ name: String, _ command: String, _ summary: String, database: String = "admin") -> Method {
     Method(name, [], .reads, summary, example: "rs.\(name)()") { (machine, call) throws(Interruption) in

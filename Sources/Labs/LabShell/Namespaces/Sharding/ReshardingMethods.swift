@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 private let reshardCollectionMethod = Method(
     "reshardCollection",

@@ -1,5 +1,5 @@
 import BSON
-import ShellSyntax
+import Signatures
 
 /// A method of `sh` that sends one admin command made of its string arguments.
 func sending(

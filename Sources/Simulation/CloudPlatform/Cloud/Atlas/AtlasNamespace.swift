@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 private let projectName = Parameter.string("project")
 private let name = Parameter.string("name")

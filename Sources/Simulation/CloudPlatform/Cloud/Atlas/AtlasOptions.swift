@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 private let project = MethodOption("project", .text, "The project's name.")
 

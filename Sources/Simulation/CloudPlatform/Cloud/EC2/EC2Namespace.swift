@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 private let group = Parameter.string("group")
 private let instance = Parameter.string("idOrName")

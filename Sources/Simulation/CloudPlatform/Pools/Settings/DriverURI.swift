@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 /// Parses `mongodb://user@host,host/database?name=value&...` into hosts and options with canonical names.
 struct DriverURI: Sendable, Hashable {

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 import SimKernel
 
 /// A scaler's options. Which of them apply depends on its policy.

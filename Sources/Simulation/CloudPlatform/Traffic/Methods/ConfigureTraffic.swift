@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 extension Platform {
     mutating func configureTraffic(_ arguments: Arguments) throws(CommandError) -> BSONValue {

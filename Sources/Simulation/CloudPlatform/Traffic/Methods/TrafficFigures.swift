@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
-import ShellSyntax
+import Signatures
 
 private let clients = Parameter.string("clients")
 private let service = Parameter.string("service")

@@ -1,4 +1,4 @@
-import ShellSyntax
+import Signatures
 
 /// What `traffic.configure` can change, in the order in which it looks up a name.
 enum TrafficPart: String, CaseIterable {
