@@ -136,7 +136,7 @@ let package = Package(
         labs.module("DataFiles", ["BSON", "Hashing", "Wording"]),
         labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
-        labs.module("LabLibrary", ["Storage", "SystemIO", "CEmbeddedLabs"]),
+        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
         labs.module("Authoring", ["LabLibrary", "LabScenes"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
@@ -156,7 +156,7 @@ let package = Package(
 
         classes.module("SQLDatabase", ["CPostgres"]),
         classes.module("Storage", ["LabEngine", "SQLDatabase", "SystemIO", "CSQLite", grdb, sqlite]),
-        classes.module("Classroom", ["LabLibrary", "LTI"]),
+        classes.module("Classroom", ["Storage", "LabLibrary", "LTI"]),
         classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"]),
         classes.module("Grading", ["Classroom", "LabViews"]),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),

@@ -1,3 +1,4 @@
+import Classroom
 import Grading
 import LabEngine
 import LabFormat

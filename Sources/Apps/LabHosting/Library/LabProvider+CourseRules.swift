@@ -1,5 +1,6 @@
+package import Classroom
 package import LabFormat
-package import LabLibrary
+import LabLibrary
 package import Storage
 import SystemIO
 

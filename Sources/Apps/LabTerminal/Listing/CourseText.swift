@@ -1,3 +1,4 @@
+package import Classroom
 package import LabFormat
 package import LabLibrary
 package import LabViews

@@ -1,5 +1,6 @@
+package import Classroom
 import LabFormat
-package import LabLibrary
+import LabLibrary
 package import LabViews
 import Wording
 

@@ -1,8 +1,8 @@
 import Classroom
 import LabEngine
 package import LabFormat
-package import LabLibrary
-import Storage
+import LabLibrary
+package import Storage
 import SystemIO
 import Wording
 

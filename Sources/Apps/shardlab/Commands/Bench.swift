@@ -3,6 +3,7 @@ import Benchmarks
 import Foundation
 import LabLibrary
 import LabTerminal
+import Storage
 import SystemIO
 
 struct Bench: ParsableCommand {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import LabLibrary
 import LabTerminal
+import Storage
 
 /// Lists the labs of the search path, course by course.
 struct List: ParsableCommand {

@@ -4,6 +4,7 @@ import Grading
 import LabLibrary
 import LabTerminal
 import StaticPages
+import Storage
 import SystemIO
 
 /// Writes an evidence page of a learner's work, with the measured series beside it.

@@ -4,6 +4,7 @@ import LabFormat
 import LabLibrary
 import LabTerminal
 import LabViews
+import Storage
 import SystemIO
 
 /// Describes a lab or a course without starting it.

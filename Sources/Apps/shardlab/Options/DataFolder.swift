@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabLibrary
+import Storage
 import SystemIO
 
 /// The options `--data-dir` and `--store` of all commands that use stored progress.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabLibrary
+import Storage
 import SystemIO
 
 /// The option `--labs`, which overrides the nearest `labs` folder.

@@ -1,7 +1,7 @@
 package import Classroom
 import LabEngine
 package import LabFormat
-package import LabLibrary
+import LabLibrary
 package import Storage
 
 /// Computes the grades of a class from stored facts. Nothing is replayed.

@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 package import LabFormat
 package import LabLibrary

@@ -73,7 +73,7 @@ package struct LabsFolder: Sendable {
 
     package var isBundled: Bool { origin == .bundled }
     /// Whether this is an uploaded pack, which is read from a store.
-    var isUpload: Bool { diskPath == nil && origin.pack != nil }
+    package var isUpload: Bool { diskPath == nil && origin.pack != nil }
 
     /// The folder on disk; nil for files in memory.
     package var diskPath: String? { if case .disk(let root) = place { root.relativePath } else { nil } }

@@ -1,6 +1,5 @@
 package import LabEngine
 import LabFormat
-import Storage
 package import SystemIO
 
 /// Parses a lab that is to be played; an error in it ends the command.

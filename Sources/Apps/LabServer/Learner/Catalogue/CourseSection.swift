@@ -1,3 +1,4 @@
+import Classroom
 import LabFormat
 import LabHosting
 import LabLibrary

@@ -1,3 +1,4 @@
+import Classroom
 import LabLibrary
 import LabMarkup
 import LabViews

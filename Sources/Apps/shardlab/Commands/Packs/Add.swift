@@ -2,6 +2,7 @@ import ArgumentParser
 import Authoring
 import LabLibrary
 import LabTerminal
+import Storage
 import SystemIO
 import Wording
 

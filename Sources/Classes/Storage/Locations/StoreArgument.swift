@@ -1,6 +1,5 @@
 import Foundation
 package import SQLDatabase
-package import Storage
 import Synchronization
 package import SystemIO
 

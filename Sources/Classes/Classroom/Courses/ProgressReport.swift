@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+package import LabLibrary
 package import Storage
 
 /// The attempts in a data folder, and each learner's progress in the courses that they count for.

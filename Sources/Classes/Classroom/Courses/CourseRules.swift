@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabFormat
+package import LabLibrary
 import LabShell
 package import Storage
 import Synchronization
@@ -129,10 +130,4 @@ package final class CourseRules: Sendable {
         if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }
         return matches
     }
-}
-
-extension Course {
-    package func contains(lab: String) -> Bool { labs.contains { $0.lab.name == lab } }
-
-    package func allowsMode(of header: JournalHeader) -> Bool { modes.contains { $0.rawValue == header.mode } }
 }

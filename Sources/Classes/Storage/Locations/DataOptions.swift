@@ -1,5 +1,4 @@
 package import Foundation
-package import Storage
 import SystemIO
 
 /// The values of `--data-dir` and `--store`, which select the store and the installed packs.
@@ -73,26 +72,5 @@ extension DataOptions {
         var store = store
         if store.folder == nil { store.historyFolder = url }
         return store
-    }
-}
-
-extension InstalledPacks {
-    /// The packs of `--data-dir`, and then the user's, so that a folder for each class needs no packs of its own.
-    package static func searched(dataPath: String?) -> [InstalledPacks] {
-        let user = InstalledPacks(dataFolder: .userDataFolder)
-        let named = dataPath.map { InstalledPacks(dataFolder: URL(filePath: $0, directoryHint: .isDirectory)) } ?? user
-        return named.path == user.path ? [user] : [named, user]
-    }
-}
-
-extension URL {
-    /// `shardlab` in the user's XDG data home.
-    fileprivate static var userDataFolder: URL {
-        func folder(_ path: String?) -> URL? {
-            path.flatMap { $0.hasPrefix("/") ? URL(filePath: $0, directoryHint: .isDirectory) : nil }
-        }
-        if let dataHome = folder(EnvironmentVariable.dataHome.value) { return dataHome.appending(path: "shardlab") }
-        let home = folder(EnvironmentVariable.value(named: "HOME")) ?? FileManager.default.homeDirectoryForCurrentUser
-        return home.appending(path: ".local/share/shardlab")
     }
 }

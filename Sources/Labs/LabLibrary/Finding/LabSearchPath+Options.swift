@@ -20,3 +20,12 @@ extension LabSearchPath {
         }
     }
 }
+
+extension InstalledPacks {
+    /// The packs of `--data-dir`, and then the user's, so that a folder for each class needs no packs of its own.
+    package static func searched(dataPath: String?) -> [InstalledPacks] {
+        let user = InstalledPacks(dataFolder: .userDataFolder)
+        let named = dataPath.map { InstalledPacks(dataFolder: URL(filePath: $0, directoryHint: .isDirectory)) } ?? user
+        return named.path == user.path ? [user] : [named, user]
+    }
+}

@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabFormat
+package import LabLibrary
 package import Storage
 import SystemIO
 import Wording

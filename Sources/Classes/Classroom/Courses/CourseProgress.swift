@@ -1,5 +1,6 @@
 import LabEngine
 package import LabFormat
+package import LabLibrary
 package import Storage
 
 /// A learner's progress in a course: for each of its labs, the best attempt that counts.
