@@ -137,14 +137,12 @@ let package = Package(
         labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
         labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
-        labs.module("Authoring", ["LabLibrary", "LabScenes"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
         labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
         labs.tests("LabEngineTests", ["LabEngine"]),
         labs.tests("LabLibraryTests", ["LabLibrary"]),
-        labs.tests("AuthoringTests", ["Authoring"]),
 
         pictures.module("LabViews", ["LabSandbox"]),
         pictures.module("Scenes", ["LabViews"]),
@@ -191,8 +189,10 @@ let package = Package(
             ["LabServer", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
+        tools.module("Authoring", ["LabLibrary", "LabScenes"]),
         tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
         tools.module("Swarms", ["CloudPlatform"]),
+        tools.tests("AuthoringTests", ["Authoring"]),
         tools.tests("SwarmsTests", ["Swarms"]),
         tools.tests("ArchitectureTests"),
 
