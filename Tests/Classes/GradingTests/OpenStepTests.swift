@@ -2,6 +2,7 @@ import Classroom
 import Grading
 import LabEngine
 import LabLibrary
+import LabTerminal
 import LabViews
 import Storage
 import Testing

@@ -4,6 +4,7 @@ import LabSandbox
 import LabViews
 import SimKernel
 import Testing
+import Wording
 
 @testable import Scenes
 

@@ -1,6 +1,7 @@
 import LabEngine
 import LabViews
 import SimKernel
+import Wording
 
 /// The prompt, which shows the step, the virtual time and the database.
 enum Prompt {

@@ -1,5 +1,6 @@
 import LabViews
 import SimKernel
+import Wording
 
 /// Compares the metrics before and after a shard joined; if none did, in the first and the last minutes.
 struct Comparison {

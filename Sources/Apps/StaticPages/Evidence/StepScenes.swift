@@ -4,6 +4,7 @@ import LabScenes
 import LabViews
 import Scenes
 import SimKernel
+import Wording
 
 /// Takes a snapshot of each step's scene during a replay: at the step's last check, or else on entry.
 struct StepScenes {

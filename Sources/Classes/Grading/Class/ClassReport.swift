@@ -1,28 +1,28 @@
-import LabEngine
+package import LabEngine
 import Storage
 
 /// A summary of a class's results in its labs, computed from its submissions.
 package struct ClassReport: Encodable {
-    struct Lab: Encodable {
-        let lab: String
-        let learners: Int
+    package struct Lab: Encodable {
+        package let lab: String
+        package let learners: Int
         /// Learners who passed all steps.
-        let done: Int
+        package let done: Int
         /// The median over all learners, as is `workedSeconds`.
-        let points: Int
-        let of: Int
-        let workedSeconds: Int64
+        package let points: Int
+        package let of: Int
+        package let workedSeconds: Int64
         /// Learners who took hints, revealed blanks or solutions in any attempt.
-        let tookHelp: Int
+        package let tookHelp: Int
     }
 
-    struct Check: Encodable {
-        let lab: String
-        let step: Int
-        let check: String
+    package struct Check: Encodable {
+        package let lab: String
+        package let step: Int
+        package let check: String
         /// The learners for whom the check failed at least once, and those for whom it still fails.
-        var learners = 0
-        var unsolved = 0
+        package var learners = 0
+        package var unsolved = 0
         /// Failures of all learners together.
         var times = 0
     }
@@ -33,19 +33,19 @@ package struct ClassReport: Encodable {
         package let lab: String
         package let points: Int
         package let of: Int
-        let passed: Int
+        package let passed: Int
         package let steps: Int
-        let workedSeconds: Int64
+        package let workedSeconds: Int64
         package let hints: Int
         package let revealedBlanks: Int
-        let solutions: Int
-        let givenUpSteps: Int?
+        package let solutions: Int
+        package let givenUpSteps: Int?
         /// Help taken in other attempts and modes.
-        let otherHelp: [HelpTaken]
+        package let otherHelp: [HelpTaken]
         /// What failed at the last check of the step that the learner has not passed.
         let stuck: [Stuck]
         /// Where the learner's latest attempt ends; nil once any attempt is finished.
-        let openStep: OpenStep?
+        package let openStep: OpenStep?
     }
 
     struct Stuck: Encodable {
@@ -54,14 +54,14 @@ package struct ClassReport: Encodable {
         let times: Int
     }
 
-    let learners: Int
-    let refused: Int
-    let labs: [Lab]
+    package let learners: Int
+    package let refused: Int
+    package let labs: [Lab]
     /// Sorted by the number of learners affected, highest first.
-    let checks: [Check]
+    package let checks: [Check]
     /// The best attempt of each learner in each lab.
     package let work: [Work]
-    let equalInputs: [DuplicateWork]
+    package let equalInputs: [DuplicateWork]
     /// The learners without work; nil if there is no roster or data folder that lists the class.
     package var notStarted: [String]?
     /// Nil unless the work is that of a class.

@@ -1,4 +1,3 @@
-import LabViews
 import Wording
 
 /// A reason to look at some learners' work on a lab. It never changes a grade.

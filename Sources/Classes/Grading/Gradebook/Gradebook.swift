@@ -1,6 +1,5 @@
 import Classroom
 import DataFiles
-import LabViews
 
 /// The points of learners, wherever they come from: a row for each learner, and a column for each lab.
 package struct Gradebook: Sendable {

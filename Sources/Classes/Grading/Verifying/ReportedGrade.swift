@@ -2,8 +2,8 @@ import Classroom
 
 /// The grade that counts in a class, as `verify` and `class` report it.
 package struct ReportedGrade: Codable, Sendable, Hashable {
-    let learner: String
-    let lab: String
+    package let learner: String
+    package let lab: String
     /// Nil if the learner is excused.
     let points: Double?
     let of: Double
@@ -17,7 +17,7 @@ package struct ReportedGrade: Codable, Sendable, Hashable {
         (excused, overridden) = (grade.isExcused, grade.override != nil)
     }
 
-    var text: String { points.map { "\(Points.text($0)) of \(Points.text(of))" } ?? "excused" }
+    package var text: String { points.map { "\(Points.text($0)) of \(Points.text(of))" } ?? "excused" }
 
     package var line: String { "Grade of \(learner) in \(lab): \(text)\(overridden ? ", set by an instructor" : "")." }
 }

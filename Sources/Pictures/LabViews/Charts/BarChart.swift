@@ -1,3 +1,5 @@
+import Wording
+
 /// One horizontal bar per point, followed by its value.
 struct BarChart {
     let data: ChartData

@@ -1,3 +1,5 @@
+import Wording
+
 extension ChartData {
     /// The maximum number of series in a picture or a table. Exported data has all of them.
     static let maxSeries = 20

@@ -1,3 +1,5 @@
+import Wording
+
 /// A chart's data, independent of how it is drawn.
 package struct ChartData: Sendable, Hashable {
     package enum Form: String, Sendable, Hashable, CaseIterable {

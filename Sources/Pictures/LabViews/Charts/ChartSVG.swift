@@ -1,3 +1,5 @@
+import Wording
+
 /// A chart as SVG: lines, areas or bars over axes that end on round numbers.
 package enum ChartSVG {
     package static func document(_ data: ChartData, width: Double = 960) -> String {

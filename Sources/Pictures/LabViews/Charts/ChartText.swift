@@ -1,3 +1,5 @@
+import Wording
+
 /// A chart as text, in a form that suits the surface.
 package enum ChartText {
     /// The drawing, or on a plain surface sentences and a table.

@@ -1,3 +1,5 @@
+import Wording
+
 /// Series as lines over a common x, with axes that end on round numbers.
 struct LineChart {
     let data: ChartData

@@ -1,3 +1,5 @@
+import Wording
+
 /// Builds an SVG picture: shapes and texts, one element per line, in drawing order.
 ///
 /// Lengths are in pixels from the upper left corner. Meaning never depends on colour alone: shape, pattern and

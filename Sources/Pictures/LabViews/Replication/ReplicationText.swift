@@ -1,3 +1,5 @@
+import Wording
+
 /// Replica sets as text: one table of members each.
 package enum ReplicationText {
     static let nothing = "There is no replica set yet."

@@ -1,5 +1,6 @@
 package import BSON
 import SimKernel
+import Wording
 
 /// Formats a value of a reply for a table or a sentence.
 package enum ValueText {

@@ -1,5 +1,6 @@
 package import ShardCluster
 import SimKernel
+import Wording
 
 extension TimelinePicture {
     /// A cluster's history, optionally only its last `last` seconds and only one collection's migrations.

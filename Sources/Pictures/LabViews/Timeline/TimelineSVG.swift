@@ -1,3 +1,5 @@
+import Wording
+
 /// A timeline as SVG.
 package enum TimelineSVG {
     package static func document(_ picture: TimelinePicture, title: String = "Timeline", width: Double = 960) -> String

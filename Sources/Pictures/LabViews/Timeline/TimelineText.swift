@@ -1,3 +1,5 @@
+import Wording
+
 /// A timeline as text: one row per lane on a common time axis, then the latest events as sentences.
 package enum TimelineText {
     static let nothing = "No elections, faults or migrations yet."

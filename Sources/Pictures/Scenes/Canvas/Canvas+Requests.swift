@@ -1,4 +1,5 @@
 import LabViews
+import Wording
 
 /// A request that waits or is being served.
 struct RequestDot: Equatable {

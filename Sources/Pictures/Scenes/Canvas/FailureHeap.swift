@@ -1,4 +1,5 @@
 import LabViews
+import Wording
 
 /// Failed requests as a heap of red dots, with the reasons beside it.
 struct FailureHeap: Equatable {

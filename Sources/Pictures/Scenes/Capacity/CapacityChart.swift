@@ -1,5 +1,6 @@
 import CloudPlatform
 import LabViews
+import Wording
 
 /// Plots each measurement as a point, with cost on the x axis and throughput on the y axis.
 struct CapacityChart {

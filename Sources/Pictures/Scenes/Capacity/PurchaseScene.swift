@@ -1,6 +1,7 @@
 import CloudPlatform
 package import LabSandbox
 import LabViews
+import Wording
 
 /// The monthly cost of a bought and a rented server, by hours of use per day.
 package struct PurchaseScene: Scene {

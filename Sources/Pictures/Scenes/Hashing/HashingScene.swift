@@ -1,6 +1,7 @@
 import CloudPlatform
 package import LabSandbox
 import LabViews
+import Wording
 
 /// The results of `rebalancer.compare`: for each hash function, how evenly it spreads keys and how many it moves.
 package struct HashingScene: Scene {

@@ -1,4 +1,5 @@
 package import LabViews
+import Wording
 
 /// A large figure beside the drawing: "212" over "requests failed".
 package struct Headline: Sendable, Hashable {

@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
 import LabViews
+import Wording
 
 /// The commands that the parts of the pools scene offer.
 enum PoolMenus {

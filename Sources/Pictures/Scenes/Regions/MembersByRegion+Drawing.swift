@@ -1,5 +1,6 @@
 import CloudPlatform
 import LabViews
+import Wording
 
 extension MembersByRegion {
     private static let maxMembersPerRegion = 3

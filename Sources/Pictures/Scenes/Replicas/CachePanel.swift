@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import Wording
 
 /// For each member, how much of the data fits in its cache.
 struct CachePanel {

@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import Wording
 
 /// Each member's log as a row of cells in the colours of their terms.
 struct LogPanel {

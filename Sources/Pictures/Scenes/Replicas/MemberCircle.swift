@@ -1,5 +1,6 @@
 import LabViews
 import ShardCluster
+import Wording
 
 /// The members in a circle, with their links.
 ///

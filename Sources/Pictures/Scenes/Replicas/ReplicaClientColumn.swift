@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import Wording
 
 /// The clients on the left, or at the top of a narrow scene, each with a lane to the members that get its requests.
 struct ReplicaClientColumn {

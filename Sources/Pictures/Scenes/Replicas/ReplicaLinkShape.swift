@@ -1,5 +1,6 @@
 import LabViews
 import ShardCluster
+import Wording
 
 /// The link between two members.
 struct ReplicaLinkShape {

@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import Wording
 
 /// The part of a snapshot that is worth showing, and the facts that several parts of the scene need.
 struct ReplicaView: Equatable {

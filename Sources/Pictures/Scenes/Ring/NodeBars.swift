@@ -1,5 +1,6 @@
 import CloudPlatform
 import LabViews
+import Wording
 
 /// A bar for each node, with its size in percent of the average. In the narrow layout its texts are above it.
 struct NodeBars {

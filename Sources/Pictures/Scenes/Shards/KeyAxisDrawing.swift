@@ -1,6 +1,7 @@
 import BSON
 import LabViews
 import ShardCluster
+import Wording
 
 /// All keys from MinKey to MaxKey. A chunk is as wide as its share of the documents, and new documents fall onto it.
 struct KeyAxisDrawing {

@@ -1,4 +1,5 @@
 package import LabViews
+import Wording
 
 /// Formats results as a table, with each result's peers below it.
 package enum BenchTable {

@@ -3,6 +3,7 @@ import LabSandbox
 import LabViews
 import SimKernel
 import SystemIO
+import Wording
 
 extension Benchmark {
     static let proof07 = Benchmark(name: "proof07") { try proof("proof07", rounds: 10, batches: 100, wanted: 0.1) }

@@ -1,6 +1,5 @@
 import Classroom
 import DataFiles
-import LabViews
 
 /// A grade in the roster that an import would change, or cannot copy.
 package struct GradeConflict: Sendable, Hashable {

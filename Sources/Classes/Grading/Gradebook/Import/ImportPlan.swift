@@ -1,6 +1,5 @@
 package import Classroom
 import DataFiles
-import LabViews
 import Storage
 package import SystemIO
 

@@ -2,7 +2,6 @@ package import Classroom
 import DataFiles
 import Foundation
 import LabShell
-import LabViews
 package import SystemIO
 
 extension Roster {

@@ -2,6 +2,7 @@ import LabScenes
 import LabShell
 import LabViews
 import Scenes
+import Wording
 
 /// The time chart and all frames of a playback, for the page's script.
 struct PlaybackDocument {

@@ -7,6 +7,7 @@ import LabViews
 import Scenes
 import SimKernel
 import Storage
+import Wording
 
 /// The scene with its caption, menus and controls.
 struct StageView {

@@ -1,5 +1,6 @@
 import LabViews
 import Scenes
+import Wording
 
 /// The scene's level during a playback, with its failures and events. It is also the playback's slider.
 struct TimeChart {

@@ -1,4 +1,5 @@
 import LabViews
+import Wording
 
 /// Charts that the learner made, and metrics of the sandbox.
 enum ChartSection {

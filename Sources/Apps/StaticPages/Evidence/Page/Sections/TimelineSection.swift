@@ -1,4 +1,5 @@
 import LabViews
+import Wording
 
 /// Elections, faults, migrations and other events on one time axis.
 enum TimelineSection {

@@ -1,3 +1,4 @@
+package import Grading
 import LabFormat
 package import LabViews
 import Wording
