@@ -190,7 +190,7 @@ let package = Package(
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
         tools.module("Authoring", ["LabLibrary", "LabScenes"]),
-        tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
+        tools.module("Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
         tools.module("Swarms", ["CloudPlatform"]),
         tools.tests("AuthoringTests", ["Authoring"]),
         tools.tests("SwarmsTests", ["Swarms"]),

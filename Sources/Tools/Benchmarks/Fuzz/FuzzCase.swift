@@ -4,7 +4,6 @@ import LabFormat
 import LabLibrary
 import LabSandbox
 import LabShell
-import LabTerminal
 import SimKernel
 import Storage
 

@@ -4,7 +4,6 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import LabMarkup
-import LabTerminal
 import LabViews
 import Storage
 import Wording

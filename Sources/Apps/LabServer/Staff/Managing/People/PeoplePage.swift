@@ -1,7 +1,6 @@
 import Classroom
 import Foundation
 import Grading
-import LabTerminal
 import LabViews
 import Storage
 import Wording

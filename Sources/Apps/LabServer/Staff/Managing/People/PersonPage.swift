@@ -3,7 +3,6 @@ import Grading
 import LabEngine
 import LabFormat
 import LabHosting
-import LabTerminal
 import LabViews
 import Storage
 import Wording
