@@ -14,8 +14,8 @@ import Testing
 
     /// Every half hour of a year, and the second before it.
     private func times(in year: Int) -> [Int64] {
-        let start = WallClock.seconds(year: year, month: 1, day: 1)
-        return stride(from: start, to: start + 366 * WallClock.day, by: 1_800).flatMap { [$0 - 1, $0] }
+        let start = LocalTime.seconds(year: year, month: 1, day: 1)
+        return stride(from: start, to: start + 366 * LocalTime.day, by: 1_800).flatMap { [$0 - 1, $0] }
     }
 
     private func expectSameOffsets(in zone: String, at times: [Int64], as offset: (Int64) -> Int64) throws {

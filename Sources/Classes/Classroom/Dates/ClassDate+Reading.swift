@@ -13,10 +13,10 @@ extension ClassDate {
     package func seconds(fieldValue text: String) throws -> Int64 {
         guard let match = text.wholeMatch(of: #/([0-9]{4})-([0-9]{2})-([0-9]{2})[T ]([0-9]{2}):([0-9]{2})(?::00)?/#),
             let year = Int(match.1), Self.years.contains(year),
-            let midnight = WallClock.midnight(year: year, month: Int(match.2), day: Int(match.3)),
+            let midnight = LocalTime.midnight(year: year, month: Int(match.2), day: Int(match.3)),
             let hour = Int64(match.4), hour < 24, let minute = Int64(match.5), minute < 60
         else { throw Problem.invalid }
-        guard let seconds = zone.instants(atWallClock: midnight + hour * 3_600 + minute * 60).last else {
+        guard let seconds = zone.instants(atLocalTime: midnight + hour * 3_600 + minute * 60).last else {
             throw Problem.skipped
         }
         return seconds
@@ -24,7 +24,7 @@ extension ClassDate {
 
     /// The same time of day, `days` later. If a clock change skips that time, it moves forward by the size of the gap.
     package func adding(days: Int, to seconds: Int64) -> Int64 {
-        let wall = seconds + zone.offset(at: seconds) + Int64(days) * WallClock.day
-        return zone.instants(atWallClock: wall).last ?? wall - zone.offset(at: wall - WallClock.day)
+        let wall = seconds + zone.offset(at: seconds) + Int64(days) * LocalTime.day
+        return zone.instants(atLocalTime: wall).last ?? wall - zone.offset(at: wall - LocalTime.day)
     }
 }

@@ -31,7 +31,7 @@ package struct ClassDate {
     }
 
     private func components(_ seconds: Int64) -> DateComponents {
-        WallClock.components(seconds, offset: zone.offset(at: seconds))
+        LocalTime.components(seconds, offset: zone.offset(at: seconds))
     }
 
     private static func padded(_ number: Int?) -> String { (number ?? 0 < 10 ? "0" : "") + String(number ?? 0) }

@@ -17,18 +17,18 @@ struct DaylightSavingRule: Sendable {
         }
 
         func wallClock(in year: Int) -> Int64 {
-            let start: (_ month: Int) -> Int64 = { WallClock.seconds(year: year, month: $0, day: 1) }
+            let start: (_ month: Int) -> Int64 = { LocalTime.seconds(year: year, month: $0, day: 1) }
             guard notation == "M" else {
                 let (month, day): (Int, Int) =
                     notation != "J" ? (1, numbers[0]) : numbers[0] < 60 ? (1, numbers[0] - 1) : (3, numbers[0] - 60)
-                return start(month) + Int64(day) * WallClock.day + timeOfDay
+                return start(month) + Int64(day) * LocalTime.day + timeOfDay
             }
             let first: Int64 = start(numbers[0])
-            let weekday: Int = (WallClock.components(first).weekday ?? 1) - 1
+            let weekday: Int = (LocalTime.components(first).weekday ?? 1) - 1
             let days: Int = (numbers[2] + 7 - weekday) % 7 + 7 * (numbers[1] - 1)
-            let date: Int64 = first + Int64(days) * WallClock.day
+            let date: Int64 = first + Int64(days) * LocalTime.day
             // The fifth week stands for the last one.
-            return (date < start(numbers[0] + 1) ? date : date - 7 * WallClock.day) + timeOfDay
+            return (date < start(numbers[0] + 1) ? date : date - 7 * LocalTime.day) + timeOfDay
         }
     }
 
@@ -60,7 +60,7 @@ struct DaylightSavingRule: Sendable {
 
     /// In seconds east of UTC.
     func offset(at time: Int64) -> Int64 {
-        let year: Int = WallClock.components(time, offset: standardOffset).year ?? 0
+        let year: Int = LocalTime.components(time, offset: standardOffset).year ?? 0
         let from: Int64 = start.wallClock(in: year) - standardOffset
         let until: Int64 = end.wallClock(in: year) - daylightOffset
         let isDaylight: Bool = from < until ? (from..<until).contains(time) : !(until..<from).contains(time)

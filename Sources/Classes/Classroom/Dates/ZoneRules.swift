@@ -59,8 +59,8 @@ package struct ZoneRules: Sendable {
     }
 
     /// The instants at which clocks show this time, sorted: none if it is skipped, two if it is repeated.
-    package func instants(atWallClock wall: Int64) -> [Int64] {
-        let offsets: Set<Int64> = [offset(at: wall - WallClock.day), offset(at: wall + WallClock.day)]
+    package func instants(atLocalTime wall: Int64) -> [Int64] {
+        let offsets: Set<Int64> = [offset(at: wall - LocalTime.day), offset(at: wall + LocalTime.day)]
         return offsets.filter { offset(at: wall - $0) == $0 }.map { wall - $0 }.sorted()
     }
 }

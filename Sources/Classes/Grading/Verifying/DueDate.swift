@@ -31,16 +31,16 @@ package struct DueDate: Sendable {
                 zoneName.first?.isNumber == true || zoneName.first?.isPunctuation == true && zoneName.first != "-"
             throw invalid(isTime ? "has an invalid time" : "has an unknown time zone")
         }
-        guard let midnight = WallClock.midnight(year: Int(date.1), month: Int(date.2), day: Int(date.3)) else {
+        guard let midnight = LocalTime.midnight(year: Int(date.1), month: Int(date.2), day: Int(date.3)) else {
             throw invalid("is not a valid date")
         }
         let wall: Int64 = midnight + Int64(time.hour * 3_600 + time.minute * 60 + time.second)
         // Some zones skip or repeat the hour before or after midnight.
-        let next: Int64 = midnight + WallClock.day
+        let next: Int64 = midnight + LocalTime.day
         let dayEnd: Int64? =
-            zone.instants(atWallClock: next - 1).last.map { $0 + 1 } ?? zone.instants(atWallClock: next).first
+            zone.instants(atLocalTime: next - 1).last.map { $0 + 1 } ?? zone.instants(atLocalTime: next).first
         let nearDayEnd: Int64? = dayEnd.map { $0 + wall - next }
-        guard let instant = wall >= next - 1 ? nearDayEnd : zone.instants(atWallClock: wall).first else {
+        guard let instant = wall >= next - 1 ? nearDayEnd : zone.instants(atLocalTime: wall).first else {
             throw invalid("does not exist in \(zone.name), where the clocks go forward then")
         }
         seconds = instant

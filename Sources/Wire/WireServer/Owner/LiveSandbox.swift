@@ -8,7 +8,7 @@ import SimKernel
 /// A sandbox with a clock that follows the wall clock.
 struct ClockedSandbox {
     var sandbox: Sandbox
-    var clock: WallClock
+    var clock: PacingClock
 
     /// Runs the simulation's events up to the current time; false if there were none.
     @discardableResult
@@ -38,7 +38,7 @@ struct LiveSandbox {
     var hasRewound = false
 
     init(_ sandbox: Sandbox, hasFixedDate: Bool, help: @escaping (String) -> String?) {
-        current = ClockedSandbox(sandbox: sandbox, clock: WallClock(at: sandbox.now))
+        current = ClockedSandbox(sandbox: sandbox, clock: PacingClock(at: sandbox.now))
         self.hasFixedDate = hasFixedDate
         self.help = help
     }
@@ -76,7 +76,7 @@ struct LiveSandbox {
 
     mutating func restore(_ name: String) throws(CommandError) {
         var restored: ClockedSandbox = try snapshot(name)
-        if hasFixedDate { restored.clock = WallClock(at: restored.sandbox.now) } else { restored.catchUp() }
+        if hasFixedDate { restored.clock = PacingClock(at: restored.sandbox.now) } else { restored.catchUp() }
         snapshots[name] = restored
         let replaced: Sandbox = current.sandbox
         answers += restored.sandbox.adoptConnections(of: replaced)

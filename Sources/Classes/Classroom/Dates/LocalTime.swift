@@ -1,8 +1,7 @@
 import Foundation
 
-/// Converts between dates and wall clock times. A wall clock time is a local time in seconds since 1970, counted as if
-/// it were UTC.
-package enum WallClock {
+/// Converts between dates and local times. A local time is in seconds since 1970, counted as if it were UTC.
+package enum LocalTime {
     package static let day: Int64 = 24 * 60 * 60
 
     private static let calendar: Calendar = {

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The virtual time that corresponds to the current wall-clock time.
-struct WallClock {
+struct PacingClock {
     private var base: Micros
     private var baseInstant: ContinuousClock.Instant = .now
 
