@@ -42,7 +42,7 @@ import Testing
     @Test func simulationUsesNothingOfTheSystem() throws {
         let simulation = try Manifest.loaded.get().importable(by: "LabSandbox")
         #expect(simulation.contains("SimKernel"))
-        for module in simulation.union(["LabSandbox", "Swarms"]) {
+        for module in simulation.union(["LabSandbox", "ShellSyntax", "Swarms"]) {
             #expect(try imports(of: module).filter { Self.system.contains($0.module) } == [])
         }
     }

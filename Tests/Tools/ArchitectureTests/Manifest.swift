@@ -9,6 +9,8 @@ struct Manifest: Decodable {
         let path: String
         fileprivate let dependencies: [[String: [Name?]]]
 
+        var group: String { path.components(separatedBy: "/")[1] }
+
         var dependencyNames: [String] { dependencies.compactMap { $0.values.first?.first??.text } }
     }
 
