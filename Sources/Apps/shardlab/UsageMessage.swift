@@ -5,6 +5,10 @@ enum UsageMessage {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: true).map(String.init)
         var what = lines.first ?? "Invalid arguments"
         if what.hasPrefix("Error: ") { what.removeFirst("Error: ".count) }
+        // The parser lists a long set of valid values on separate lines.
+        let bullet = "  - "
+        let values = lines.filter { $0.hasPrefix(bullet) }.map { String($0.dropFirst(bullet.count)) }
+        if what.hasSuffix(":"), !values.isEmpty { what += " " + values.joined(separator: ", ") }
         if let last = what.last, !".?!".contains(last) { what += "." }
         let usage = lines.first { $0.hasPrefix("Usage: ") }.map { String($0.dropFirst("Usage: ".count)) }
         return what + " See: " + (helpCall(usage ?? "shardlab"))
