@@ -67,33 +67,24 @@ package struct FuzzRun {
     }
 
     private static func batch(from first: UInt64, count: UInt64) -> (output: String, signal: Int32?) {
-        let process = Process()
-        process.executableURL = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-        process.arguments = ["bench", "fuzz", "--from", "\(first)", "--seeds", "\(count)", "--in-process"]
-        let output = Pipe()
-        // The backtrace of a crash would take seconds.
-        process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
         do {
-            try process.run()
+            let arguments = ["bench", "fuzz", "--from", "\(first)", "--seeds", "\(count)", "--in-process"]
+            let (output, ending) = try ChildProcess.run(arguments)
+            switch ending {
+            case .exited: return (output, nil)
+            case .crashed(let signal): return (output, signal)
+            case .outOfTime: return (output, SIGXCPU)
+            case .killed, .outOfMemory: return (output, SIGKILL)
+            }
         } catch {
             return ("\(first): the program cannot be started: \(error)", nil)
         }
-        let data = (try? output.fileHandleForReading.readToEnd()) ?? Data()
-        process.waitUntilExit()
-        let isSignal = process.terminationReason == .uncaughtSignal
-        return (String(decoding: data, as: UTF8.self), isSignal ? process.terminationStatus : nil)
     }
 
     /// Runs the seeds in this process. Prints each seed before it starts, and then any problem that it finds.
     package func runInProcess() throws {
         var limit = rlimit(rlim_cur: Self.addressBytes, rlim_max: Self.addressBytes)
         setrlimit(__rlimit_resource_t(RLIMIT_AS.rawValue), &limit)
-        // The thread that started this process may have blocked all signals, and a process inherits that.
-        var none = sigset_t()
-        sigemptyset(&none)
-        pthread_sigmask(SIG_SETMASK, &none, nil)
         let labs = try Self.labs(in: library)
         for seed in first..<first + count {
             try Console.print("\(seed)")

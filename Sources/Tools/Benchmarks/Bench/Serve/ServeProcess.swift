@@ -48,13 +48,10 @@ final class ServeProcess {
     }
 
     private static func version(of program: URL) throws -> String {
-        let (process, output) = (Process(), Pipe())
-        process.executableURL = program
-        process.arguments = ["--version"]
-        process.standardOutput = output
-        guard (try? process.run()) != nil else { throw PlainError("Cannot run \(program.path).") }
-        defer { process.waitUntilExit() }
-        return String(decoding: output.fileHandleForReading.readDataToEndOfFile().dropLast(), as: UTF8.self)
+        guard let result = try? ChildProcess.run(["--version"], executable: program.path) else {
+            throw PlainError("Cannot run \(program.path).")
+        }
+        return String(result.output.dropLast())
     }
 
     func stop() { cleanup.run() }
