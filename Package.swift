@@ -15,14 +15,27 @@ let settings: [SwiftSetting] = [
 /// Optimising the tests would take longer than running them. A separate emit-module job would expand all macros twice.
 let testSettings = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
 
+/// Release builds use `-O`, except for modules in which the program spends little time.
+enum Optimisation: String {
+    /// Compiles in a third of the time.
+    case off = "-Onone"
+    /// Compiles a sixth faster.
+    case size = "-Osize"
+
+    var flags: [SwiftSetting] { [.unsafeFlags([rawValue], .when(configuration: .release))] }
+}
+
 /// A folder of `Sources` and of `Tests`. Docs/internals/Architecture.md describes the groups in the same order.
 struct Group {
     let name: String
 
     /// A module may import the targets that it lists, and their transitive imports in this package. Third-party
     /// libraries must be listed by each module that imports them.
-    func module(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target {
-        .target(name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)", swiftSettings: settings)
+    func module(_ module: String, _ dependencies: [Target.Dependency] = [], optimisation: Optimisation? = nil) -> Target
+    {
+        .target(
+            name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)",
+            swiftSettings: settings + (optimisation?.flags ?? []))
     }
 
     func cModule(_ module: String, exclude: [String] = [], settings: [CSetting] = []) -> Target {
@@ -136,7 +149,7 @@ let package = Package(
         labs.module("DataFiles", ["BSON", "Hashing", "Wording"]),
         labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
-        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
+        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"], optimisation: .size),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
@@ -154,8 +167,8 @@ let package = Package(
 
         classes.module("SQLDatabase", ["CPostgres"]),
         classes.module("Storage", ["LabEngine", "SQLDatabase", "SystemIO", "CSQLite", grdb, sqlite]),
-        classes.module("Classroom", ["Storage", "LabLibrary", "LTI"]),
-        classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"]),
+        classes.module("Classroom", ["Storage", "LabLibrary", "LTI"], optimisation: .size),
+        classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"], optimisation: .off),
         classes.module("Grading", ["Classroom"]),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),
         classes.tests("StorageTests", ["Storage", "StoreTestSupport", grdb]),
@@ -166,7 +179,7 @@ let package = Package(
         wire.module("MongoWire", ["BSON", "CZlib"]),
         wire.module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
         wire.module("LabDrivers", ["LabEngine", "WireServer"]),
-        wire.module("RemoteCluster", ["LabShell", "CMongoC"]),
+        wire.module("RemoteCluster", ["LabShell", "CMongoC"], optimisation: .size),
         wire.tests("MongoWireTests", ["MongoWire", "SimKernel"]),
 
         .executableTarget(
@@ -174,11 +187,12 @@ let package = Package(
             dependencies: [
                 "LabServer", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
             ] + indirect,
-            path: "Sources/Apps/shardlab", swiftSettings: settings, linkerSettings: [staticSwiftLibraries]),
-        apps.module("LabTerminal", ["Grading", "LabScenes", "LabDrivers", "CEditLine"]),
+            path: "Sources/Apps/shardlab", swiftSettings: settings + Optimisation.off.flags,
+            linkerSettings: [staticSwiftLibraries]),
+        apps.module("LabTerminal", ["Grading", "LabScenes", "LabDrivers", "CEditLine"], optimisation: .off),
         apps.module("LabHosting", ["Classroom", "LabScenes"]),
         apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
-        apps.module("StaticPages", ["Grading", "LabMarkup"]),
+        apps.module("StaticPages", ["Grading", "LabMarkup"], optimisation: .off),
         apps.tests(
             "CommandLineTests", ["StaticPages", "StoreTestSupport", grdb],
             fixtures: ["Transcripts", "WrongAnswers", "Labs", "Packs"]),
@@ -189,7 +203,7 @@ let package = Package(
             ["LabServer", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
-        tools.module("Authoring", ["LabLibrary", "LabScenes"]),
+        tools.module("Authoring", ["LabLibrary", "LabScenes"], optimisation: .off),
         tools.module("Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
         tools.module("Swarms", ["CloudPlatform"]),
         tools.tests("AuthoringTests", ["Authoring"]),
