@@ -4,7 +4,7 @@ package import BSON
 ///
 /// Documents are values, so sharing changes nothing that a command can observe.
 package struct DocumentSharing: Sendable {
-    /// Returns an equal document, if possible one that is already in memory. `insert` stores the result.
+    /// Returns an equal document, if possible one that is already in memory. An insert or update stores the result.
     let intern: @Sendable (BSONDocument) -> BSONDocument
 
     /// A struct, because Swift 6.3 miscompiles a task-local closure in release builds.

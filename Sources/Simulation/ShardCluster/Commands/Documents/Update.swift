@@ -70,11 +70,13 @@ extension Cluster {
             let query = try FindQuery(firstOf: statement.matcher, sort: statement.sort, hint: statement.hint)
             found = try findForSingleWrite(name, query, isUpsert: statement.isUpsert, request, &batch)
         }
+        let sharing = DocumentSharing.current
         for document in found {
             do throws(CommandError) {
                 let changed = try statement.changed(document.document)
                 if try store(
-                    changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti,
+                    sharing?.intern(changed) ?? changed, for: document, by: statement.style, in: name,
+                    isMulti: statement.isMulti,
                     isForced: statement.update.alwaysWrites(document.document), request, &batch)
                 {
                     batch.modified += 1
