@@ -63,11 +63,12 @@ package struct Playable: Sendable {
     package func playback(of run: Run, on stage: Stage) -> Playback {
         let goals = goals(of: run, on: stage)
         var decidingTimes: [Int: Double] = [:]
-        let recorder = PlaybackRecorder(type(of: stage.scene), focus: stage.focus, span: run.seconds) { sandbox in
+        let recorder = PlaybackRecorder(type(of: stage.scene), focus: stage.focus, span: run.seconds) {
+            sandbox, isSteady in
             for quiz in settled where decidingTimes[quiz] == nil && before.isDecided(quiz: quiz, in: sandbox) {
                 decidingTimes[quiz] = sandbox.now.inSeconds
             }
-            return goals(sandbox)
+            return goals(sandbox, isSteady)
         }
         var forksEnded = 0
         var result: Playback?
@@ -96,21 +97,18 @@ package struct Playable: Sendable {
         return playback
     }
 
-    private func goals(of run: Run, on stage: Stage) -> (Sandbox) -> [SceneGoal] {
+    private func goals(of run: Run, on stage: Stage) -> PlaybackRecorder.Goals {
         var budget = GoalBudget()
         var firstTime: Double?
-        var latest: [SceneGoal] = []
-        return { [before] sandbox in
+        return { [before] sandbox, isSteady in
             let elapsed: Double = sandbox.now.inSeconds - (firstTime ?? sandbox.now.inSeconds)
             firstTime = firstTime ?? sandbox.now.inSeconds
             let progress: Double = elapsed < run.seconds ? elapsed / run.seconds : 1
             guard !stage.goals.isEmpty else { return [] }
-            budget.measure(at: progress) {
+            return budget.goals(at: progress, isSteady: isSteady) {
                 // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
-                latest = before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(
-                    SceneGoal.init)
+                before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
             }
-            return latest
         }
     }
 }

@@ -9,9 +9,9 @@ struct ElementIDs {
 
     mutating func make(_ key: String) -> String {
         let id = scopes[scopes.count - 1] + "-" + Self.sanitised(key)
-        let earlier = uses[id, default: 0]
+        guard let earlier = uses.updateValue(1, forKey: id) else { return id }
         uses[id] = earlier + 1
-        return earlier == 0 ? id : "\(id)_\(earlier)"
+        return "\(id)_\(earlier)"
     }
 
     mutating func push(_ key: String) -> String {

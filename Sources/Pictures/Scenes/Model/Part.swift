@@ -33,13 +33,19 @@ package struct ShellCode: ExpressibleByStringInterpolation {
     package struct StringInterpolation: StringInterpolationProtocol {
         fileprivate var text = ""
 
-        package init(literalCapacity: Int, interpolationCount: Int) {}
+        package init(literalCapacity: Int, interpolationCount: Int) {
+            text.reserveCapacity(literalCapacity + 16 * interpolationCount)
+        }
 
         package mutating func appendLiteral(_ literal: String) { text += literal }
         package mutating func appendInterpolation(_ number: some BinaryInteger) { text += String(number) }
         package mutating func appendInterpolation(_ code: ShellCode) { text += code.text }
 
         package mutating func appendInterpolation(_ name: String) {
+            if name.utf8.allSatisfy({ (0x23..<0x7F).contains($0) && $0 != 0x5C }) {
+                text += "\"\(name)\""
+                return
+            }
             text += "\""
             for scalar in name.unicodeScalars {
                 switch scalar.value {

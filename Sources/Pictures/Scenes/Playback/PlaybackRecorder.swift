@@ -3,6 +3,9 @@ import SimKernel
 
 /// Takes snapshots while time passes. It keeps a frame at regular intervals, and one for each event.
 package final class PlaybackRecorder {
+    /// `isSteady` is true if the frame has no event, and the scene's figures are those of the previous frame.
+    package typealias Goals = (Sandbox, _ isSteady: Bool) -> [SceneGoal]
+
     package static let maxFrames = regularFrames + maxEvents + 2
 
     private static let maxSamples = 1_200.0
@@ -11,7 +14,7 @@ package final class PlaybackRecorder {
 
     private let kind: any Scene.Type
     private let focus: Focus
-    private let goals: (Sandbox) -> [SceneGoal]
+    private let goals: Goals
     private let sampleInterval: Double
     private let frameInterval: Double
 
@@ -22,7 +25,7 @@ package final class PlaybackRecorder {
     private var nextFrame = 0.0
 
     /// - Parameter span: How many virtual seconds will pass.
-    package init(_ kind: any Scene.Type, focus: Focus, span: Double, goals: @escaping (Sandbox) -> [SceneGoal]) {
+    package init(_ kind: any Scene.Type, focus: Focus, span: Double, goals: @escaping Goals) {
         self.kind = kind
         self.focus = focus
         self.goals = goals
@@ -53,8 +56,10 @@ package final class PlaybackRecorder {
         let isDue = time >= nextFrame || isLast
         guard isDue || event != nil else { return }
         if isDue { nextFrame = time + frameInterval }
+        let shown = frames.last?.scene
+        let isSteady = event == nil && scene.level == shown?.level && scene.headlines == shown?.headlines
         // Evaluating goals runs the step's checks, so a flood of events reuses the last result.
-        let current = isDue || frames.count < Self.maxFrames ? goals(sandbox) : frames[frames.count - 1].goals
+        let current = isDue || frames.count < Self.maxFrames ? goals(sandbox, isSteady) : frames[frames.count - 1].goals
         if isLast, frames.count > 1, event == nil, let last = frames.last, last.time == time, last.event == nil {
             frames.removeLast()
         }

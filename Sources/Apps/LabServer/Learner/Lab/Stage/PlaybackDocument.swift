@@ -16,7 +16,7 @@ struct PlaybackDocument {
     private static let maxBytesOfLargeFrames = 1_200_000
 
     func source() -> String {
-        let frames = playback.frames.map(markup)
+        let frames = zip(playback.frames, drawings()).map(markup)
         let largest = frames.map(\.utf8.count).max() ?? 1
         let count = (largest > Self.largeFrameBytes ? Self.maxBytesOfLargeFrames : Self.maxBytes) / largest
         let chart = TimeChart(playback, goals: stage.goals).markup(at: playback.start)
@@ -34,8 +34,21 @@ struct PlaybackDocument {
         return Set(deciding + events + all.evenSample(count - events.count)).sorted()
     }
 
-    private func markup(_ frame: Playback.Frame) -> Markup {
-        _ = StopRequest.current.poll()
+    /// A frame in which nothing has changed reuses the previous drawing.
+    private func drawings() -> [Markup] {
+        var last: (frame: Playback.Frame, drawing: Markup)?
+        return playback.frames.map { frame in
+            if let last, last.frame.goals == frame.goals, last.frame.scene.isEqual(to: frame.scene) {
+                return last.drawing
+            }
+            _ = StopRequest.current.poll()
+            let drawing = stage.rendered(frame, options).markup
+            last = (frame, drawing)
+            return drawing
+        }
+    }
+
+    private func markup(_ frame: Playback.Frame, drawing: Markup) -> Markup {
         let event = frame.event.map { #" data-event="\#($0.isFailure ? "failure" : "normal")""# as Markup }
         let decided: [String] = playback.decidingTimes.filter { $0.value <= frame.time }.keys.sorted().map { "\($0)" }
         let quantities = frame.goals.map { goal -> Markup in
@@ -48,7 +61,7 @@ struct PlaybackDocument {
             <div class="frame" data-time="\(Figure.decimal(frame.time))"
               data-clock="\(Figure.clock(seconds: Int64(frame.time)))"
               data-caption="\(frame.event?.sentence ?? frame.scene.caption)" data-decided="\(decided.joined(separator: " "))"\(event)>
-              \(stage.rendered(frame, options).markup)\(quantities)
+              \(drawing)\(quantities)
             </div>
             """
     }
