@@ -31,7 +31,7 @@ package struct SiteWorker: Sendable {
     /// The process ends with the server. An input that is running then has not been acknowledged.
     package func run() -> Never {
         let server = FrameChannel(socket: STDIN_FILENO) { frame, channel in
-            Task {
+            Task.immediate {
                 let payload = await answer(frame.payload, from: channel)
                 Frame(number: frame.number, payload: payload).write(to: channel)
             }

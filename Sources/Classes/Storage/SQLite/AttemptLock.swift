@@ -44,7 +44,7 @@ package final class AttemptLock: StoreLock {
     }
 
     private static func path(_ attempt: SavedAttempt, in folder: URL) -> String {
-        folder.appendingPathComponent("attempt-\(attempt.id).lock").path
+        "\(folder.path)/attempt-\(attempt.id).lock"
     }
 
     /// The process that has the attempt locked; nil if none has.

@@ -95,7 +95,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         let changes: Int = db.totalChangesCount
         let result: T = try body(SQLDatabase.Database(SQLiteConnection(db)))
         if isExclusive, db.totalChangesCount != changes { try FileRevision.change(db) }
-        try db.commit()
+        try db.cachedStatement(sql: "COMMIT").execute()
         return result
     }
 

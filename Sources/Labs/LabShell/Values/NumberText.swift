@@ -50,7 +50,9 @@ enum NumberText {
     /// `toFixed`: rounds the number's exact value, ties away from zero.
     static func fixed(_ number: Double, _ places: Int) -> String {
         guard number.magnitude < 1e21 else { return text(number) }
-        let exact = String(format: "%.1080f", number.magnitude)
+        // A fraction with n binary digits has exactly n decimal ones.
+        let exactPlaces = number == 0 ? 0 : number.significandWidth - number.exponent
+        let exact = String(format: "%.\(max(exactPlaces, places + 1))f", number.magnitude)
         let parts = exact.split(separator: ".", omittingEmptySubsequences: false)
         var digits = Array((parts[0] + parts[1].prefix(places)).utf8)
         if let next = parts[1].utf8.dropFirst(places).first, next >= 0x35 { carry(&digits) }

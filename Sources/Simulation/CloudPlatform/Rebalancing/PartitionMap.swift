@@ -58,8 +58,9 @@ package struct PartitionMap: Sendable {
     package func totals(of node: Int) -> Totals { totals.indices.contains(node) ? totals[node] : Totals() }
 
     private mutating func sum() {
-        totals = [Totals](repeating: Totals(), count: (owners.max() ?? -1) + 1)
-        for (index, owner) in owners.enumerated() { totals[owner].add(partitions[index]) }
+        var sums = [Totals](repeating: Totals(), count: owners.reduce(-1, max) + 1)
+        for (owner, partition) in zip(owners, partitions) { sums[owner].add(partition) }
+        totals = sums
     }
 
     /// Reassigns all partitions at once. Use it only while no keys are stored.

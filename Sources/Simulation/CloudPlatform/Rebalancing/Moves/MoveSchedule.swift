@@ -5,7 +5,8 @@ import SimKernel
 struct MoveSchedule: Sendable {
     /// The plan indices of the moves that have not started, in order.
     private(set) var waiting: [Int]
-    private var busy: Set<Int> = []
+    /// Indexed by node id. `next` looks at every waiting move, which would be slow with a set.
+    private var busy: [Bool] = []
 
     init(count: Int) { waiting = Array(0..<count) }
 
@@ -13,20 +14,26 @@ struct MoveSchedule: Sendable {
     mutating func next(of moves: [RebalancePlan.Move], unless barred: (Int) -> Bool = { _ in false }) -> Int? {
         for (place, index) in waiting.enumerated() {
             let move = moves[index]
-            guard !busy.contains(move.from), !busy.contains(move.to), !barred(move.from), !barred(move.to) else {
+            guard !isBusy(move.from), !isBusy(move.to), !barred(move.from), !barred(move.to) else {
                 continue
             }
             waiting.remove(at: place)
-            busy.insert(move.from)
-            busy.insert(move.to)
+            setBusy(true, for: move)
             return index
         }
         return nil
     }
 
     mutating func finish(_ move: RebalancePlan.Move) {
-        busy.remove(move.from)
-        busy.remove(move.to)
+        setBusy(false, for: move)
+    }
+
+    private func isBusy(_ node: Int) -> Bool { node < busy.count && busy[node] }
+
+    private mutating func setBusy(_ isBusy: Bool, for move: RebalancePlan.Move) {
+        while busy.count <= max(move.from, move.to) { busy.append(false) }
+        busy[move.from] = isBusy
+        busy[move.to] = isBusy
     }
 
     /// How long all moves take if nothing delays them.

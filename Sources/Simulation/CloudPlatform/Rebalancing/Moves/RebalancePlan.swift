@@ -77,10 +77,10 @@ extension Platform {
     /// How unevenly the partitions are distributed over `members`.
     func spread(_ owners: [Int], over members: [Int], _ measure: RebalancerSettings.Measure) -> Spread {
         var sizes = [Double](repeating: 0, count: members.count)
-        var places = [Int](repeating: -1, count: (owners.max() ?? -1) + 1)
+        var places = [Int](repeating: -1, count: owners.reduce(-1, max) + 1)
         for (place, member) in members.enumerated() where member < places.count { places[member] = place }
-        for (partition, owner) in owners.enumerated() where places[owner] >= 0 {
-            sizes[places[owner]] += measure.weight(data.partitions[partition])
+        for (owner, partition) in zip(owners, data.partitions) where places[owner] >= 0 {
+            sizes[places[owner]] += measure.weight(partition)
         }
         return Spread(sizes)
     }
