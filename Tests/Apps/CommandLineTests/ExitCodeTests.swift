@@ -50,7 +50,7 @@ extension CommandLineTests {
                     "shardlab: There is no learner \"eve\". Run shardlab learners list to see all learners.\n"
                 ),
             ])
-        func wrongCalls(arguments: [String], message: String) throws {
+        func usageErrors(arguments: [String], message: String) throws {
             let shardlab = try Shardlab()
             let result = try shardlab(arguments)
             #expect(result.status == 2)

@@ -7,7 +7,7 @@ extension CommandLineTests {
     @Suite("progress shows where learners are")
     struct ProgressCommandTests {
         @Test("The current step, its open task, the last input, and who has not started")
-        func whereLearnersAre() throws {
+        func learnerProgress() throws {
             let shardlab = try Shardlab()
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--script", "-", "--data-dir", "room", input: "1\n")

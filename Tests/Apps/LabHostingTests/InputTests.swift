@@ -139,7 +139,7 @@ struct InputTests {
     }
 
     @Test("A page of an earlier attempt is stale, whatever its version number")
-    func begunAgain() async throws {
+    func restarted() async throws {
         let shop = try Shop()
         let attempt = shop.host().attempt(Shop.key())
         let page = try await attempt.view().live.pageVersion

@@ -54,7 +54,7 @@ struct ImageServingTests {
         for description in ["Gone", "Data", "Outside"] { #expect(page.contains("Image:</span> \(description)</span>")) }
     }
 
-    @Test func servesOnlyWhatATextNamesNow() async throws {
+    @Test func servesOnlyCurrentlyReferencedImages() async throws {
         let site = try Site(text: Self.text, files: Self.files)
         let first = try await Self.address(of: "A &quot;wide", in: site.get(Self.lab).body)
         let headers = try await site.get(first).headers

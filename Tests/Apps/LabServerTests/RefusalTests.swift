@@ -90,7 +90,7 @@ struct RefusalTests {
     @Test(
         "Rejects bodies that are not forms, and unknown buttons",
         arguments: ["", "&&=&", "%zz=%", "do=%FF", "\0", "do=launch"])
-    func nonsense(body: String) async throws {
+    func invalidInput(body: String) async throws {
         let site = try Site()
         let answer = try await site.send(
             .post, Self.shop, ["X-Fetched": "1"], RequestBody(buffer: ByteBuffer(string: body)))

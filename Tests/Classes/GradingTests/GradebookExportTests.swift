@@ -35,7 +35,7 @@ struct GradebookExportTests {
     }
 
     @Test("Other namesakes are pointed out, and can be told apart by their files")
-    func doubtful() throws {
+    func ambiguousNamesakes() throws {
         try handIn("Wei Wang", as: "a.submission")
         try handIn("Wei Wang", as: "b.submission", hints: 1)
         let (first, second) = (room.path("in/a.submission"), room.path("in/b.submission"))

@@ -72,7 +72,7 @@ struct PresentationTestTests {
         #expect(try findings(.leak, blocks).count == (isLeak ? 1 : 0))
     }
 
-    @Test func aMatchForOneLearnerIsNoLeak() throws {
+    @Test func aMatchForOneLearnerIsNotALeak() throws {
         let found = try findings(.leak, check(advice: "Found ${count}.") + quiz("answer: ${count}"))
         let first = try #require(found.first?.firstMatch(of: /\d+/)?.output)
         #expect(

@@ -59,7 +59,7 @@ struct AssertionLintTests {
             "1:48: \(condition)"
         ),
     ])
-    func whatCannotFailIsReported(_ assertions: String, _ message: String) {
+    func reportsAssertionsThatCannotFail(_ assertions: String, _ message: String) {
         #expect(Self.lint(assertions) == [message])
     }
 
@@ -69,7 +69,7 @@ struct AssertionLintTests {
         "const seen = {}\ncluster.shards().every(s => !seen[s.id] && (seen[s.id] = true))",
         "load.running ? load.failed == 0 : true", "[1, 2].includes(load.failed)",
     ])
-    func whatCanFailIsLeftAlone(_ assertions: String) {
+    func acceptsAssertionsThatCanFail(_ assertions: String) {
         #expect(Self.lint(assertions) == [])
     }
 }

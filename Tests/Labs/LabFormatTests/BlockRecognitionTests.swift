@@ -50,7 +50,7 @@ struct BlockRecognitionTests {
     @Test(arguments: [
         "check\u{A0}points=2\u{A0}\"It runs\"", "check\"It runs\" points=2", "check\tpoints=2\t\"It runs\"",
     ])
-    func wordsArePartedByAnyWhiteSpaceOrATitle(_ info: String) throws {
+    func wordsAreSeparatedByWhitespaceOrATitle(_ info: String) throws {
         #expect(try Self.read("```\(info)\nload.running\n```") == ["It runs, 2: load.running\n", "2"])
     }
 
@@ -93,7 +93,7 @@ struct BlockRecognitionTests {
         ("- ```check points=2 \"x\"", "A `check` block is not allowed in a list or block quote"),
         ("> ```check points=2 \"x\"", "A `check` block is not allowed in a list or block quote"),
     ])
-    func whatIsNoBlockAndWasMeantAsOneIsReported(_ opening: String, _ message: String) {
+    func reportsMalformedBlocks(_ opening: String, _ message: String) {
         let found = Self.lint(opening + "\nload.running\n```")
         #expect(found.contains { $0.contains(message) }, "\(found)")
     }
@@ -104,7 +104,7 @@ struct BlockRecognitionTests {
         "``check this`` first.", "~~check this", "    # A lab\n    ```check \"x\"", "    ~/bin/load",
         "```text\n``` is a fence.\n~~~ check\n```",
     ])
-    func whatIsTextOrForeignCodeStaysSo(_ text: String) {
+    func ignoresTextAndCodeInOtherLanguages(_ text: String) {
         #expect(Self.lint(text + "\n\n```\(Self.check)```") == [])
     }
 }

@@ -31,7 +31,7 @@ struct FileReadingTests {
         Linter().lab(bytes: bytes, path: "a/b.md").map(\.rendered)
     }
 
-    @Test func byteOrderMarkAndLineEndsMoveNoPlace() {
+    @Test func byteOrderMarkAndLineEndingsDoNotShiftPositions() {
         let bytes = Array(Self.lab.utf8)
         #expect(rendered(bytes) == [Self.undeclared])
         #expect(rendered([0xEF, 0xBB, 0xBF] + bytes) == [Self.undeclared])
@@ -54,7 +54,7 @@ struct FileReadingTests {
         #expect(unix == windows)
     }
 
-    @Test func nulAndForeignBytesAreRefusedWhereTheyStand() {
+    @Test func reportsNULAndInvalidBytesAtTheirPosition() {
         let bytes = Array(Self.lab.utf8)
         let letter = bytes.firstIndex(of: 0xC3) ?? 0
         var nul = bytes
@@ -69,7 +69,7 @@ struct FileReadingTests {
     }
 
     /// Some Windows programs save text as UTF-16, with or without a byte order mark.
-    @Test(arguments: [true, false], [true, false]) func utf16IsNamed(littleEndian: Bool, hasMark: Bool) {
+    @Test(arguments: [true, false], [true, false]) func reportsUTF16(littleEndian: Bool, hasMark: Bool) {
         let units = (hasMark ? [0xFEFF] : []) + Array(Self.lab.utf16)
         let bytes = units.flatMap { unit in
             let pair = [UInt8(unit & 0xFF), UInt8(unit >> 8)]
@@ -78,7 +78,7 @@ struct FileReadingTests {
         #expect(rendered(bytes) == ["a/b.md:1:1: The file is encoded as UTF-16. Save it as UTF-8. [file-encoding]"])
     }
 
-    @Test func theLastLineNeedsNoEnd() {
+    @Test func theFinalNewlineIsOptional() {
         #expect(rendered(Array(Self.lab.utf8.dropLast())) == [Self.undeclared])
     }
 
@@ -93,7 +93,7 @@ struct FileReadingTests {
         #expect(!rendered(Array(repeating: 0x0A, count: limit)).contains { $0.contains("file-size") })
     }
 
-    @Test func controlCharactersAreRefusedWhereTheyStand() {
+    @Test func reportsControlCharactersAtTheirPosition() {
         func found(_ character: String) -> String? {
             rendered(Array(Self.lab.replacing("${x}", with: "é\(character)").utf8)).first
         }

@@ -35,13 +35,13 @@ struct FragmentTests {
         #expect(blanks.map(\.answer) == ["{ a: { b: 1 } }", "${x}"])
     }
 
-    @Test func notesAreTakenOutAndKept() {
+    @Test func extractsNotes() {
         let (fragment, notes) = fragment(Self.text)
         #expect(notes == [MutantNote(reason: "any number", line: 1)])
         #expect(!fragment.filled.contains("mutant"))
     }
 
-    @Test func everyByteKnowsWhereItStands() {
+    @Test func everyByteMapsToItsSourcePosition() {
         let mapped = MappedText(fragment(Self.text).fragment)
         let bytes = Array(Self.text.utf8)
         for (index, byte) in mapped.bytes.enumerated() {

@@ -60,7 +60,7 @@ struct HostileTextTests {
         "## x\n", "```check \"é\"\nx\n```\n", " fails=\"é\"", "`", "\\", "((((", "// mutant ok: x\n",
         "a|b\n-|-\n\n", "|", "[^a] ", "&#27;",
     ])
-    func aFileFullOfIsRead(_ part: String) {
+    func parsesAFileOfOneRepeatedPattern(_ part: String) {
         let head = SampleLab.frontMatter
         let places = [
             "", "---\n", "---\nsandbox:\n  ", head, head + "## a\n\n```shell\n", head + "## a\n\n```shell wrong \"a\"",

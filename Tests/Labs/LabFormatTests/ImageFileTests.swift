@@ -39,7 +39,7 @@ struct ImageFileTests {
         for (bytes, expected) in cases { #expect(Self.outcome(bytes) == expected) }
     }
 
-    @Test func namesWhatIsWrong() {
+    @Test func reportsTheProblem() {
         let nested = String(repeating: "<g>", count: 100) + String(repeating: "</g>", count: 100)
         let attributes = (0...200).map { "a\($0)=''" }.joined(separator: " ")
         let cases: [([UInt8], String)] = [
@@ -91,7 +91,7 @@ struct ImageFileTests {
         #"<foreignObject><div xmlns="http://www.w3.org/1999/xhtml">a &#60; b<br></br></div></foreignObject>"#,
         #"<animate attributeName="opacity" values="0;1"></animate>"#,
     ])
-    func keepsWhatDraws(_ content: String) throws {
+    func keepsDrawingElements(_ content: String) throws {
         #expect(try Self.cleaned(content) == (content, []))
     }
 

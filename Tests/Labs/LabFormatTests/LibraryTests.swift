@@ -65,11 +65,11 @@ struct LibraryTests {
             ])
     }
 
-    @Test func aFileOnItsOwnIsNotAskedForOthers() {
+    @Test func aSingleFileSkipsCrossFileChecks() {
         #expect(Library([.init(path: "x.md", bytes: Self.lab("t.one", "t/a"))]).lint() == [])
     }
 
-    @Test func keysOfTheSandboxAreThoseThatItTakes() {
+    @Test func acceptsOnlyKnownSandboxKeys() {
         let library = Library([.init(path: "x.md", bytes: Self.lab("t.one", "t/a"))])
         #expect(library.lint(sandboxKeys: ["shards", "tier"]) == [])
         #expect(
@@ -78,7 +78,7 @@ struct LibraryTests {
             ])
     }
 
-    @Test func aFolderThatIsNotThereIsAnError() {
+    @Test func aMissingFolderIsAnError() {
         #expect(throws: (any Error).self) { try Library.load(root: "/nonexistent/labs") }
         guard case .failure(let diagnostic) = Library.file("/nonexistent/a.md") else {
             Issue.record("read a file that does not exist")

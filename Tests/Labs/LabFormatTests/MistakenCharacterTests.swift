@@ -65,7 +65,7 @@ struct MistakenCharacterTests {
         ),
         ("Base", "Ba\u{200B}se", "2:10: A zero-width space is not allowed here. Remove it."),
         ("Base", "Base\u{200F}", "2:12: A text direction mark is not allowed here. Remove it."),
-    ]) func invisibleCharactersAreNamed(_ text: String, _ other: String, _ finding: String) {
+    ]) func reportsInvisibleCharacters(_ text: String, _ other: String, _ finding: String) {
         #expect(Self.lint(text, by: other) == [finding])
     }
 
@@ -77,7 +77,7 @@ struct MistakenCharacterTests {
         ("check \"It runs\"", "check “It runs”", "22:10"), ("check \"It runs\"", "check „It’s on“", "22:10"),
         ("title: Base", "title: “Why: a question”", "2:8"), ("title: Base", "title: ‘Why: a question’", "2:8"),
         ("[lab]", "[lab]\nconcepts: [{ term: a, means: “one, two: b” }]", "6:30"),
-    ]) func typographicQuotationMarksAreNamed(_ text: String, _ other: String, _ place: String) {
+    ]) func reportsTypographicQuotationMarks(_ text: String, _ other: String, _ place: String) {
         let found = Self.lint(text, by: other)
         #expect(found.count == 1)
         #expect(
@@ -98,7 +98,7 @@ struct MistakenCharacterTests {
             ])
     }
 
-    @Test func whatABrokenLineDeclaresIsNotMissedElsewhere() {
+    @Test func aBrokenDeclarationCausesNoFollowUpErrors() {
         let variables = "variables: { home: { pick: [de, fr] } }"
         #expect(Self.lint("title: Base", by: "title: Why: a ${home}\n\(variables)").count == 1)
         #expect(Self.lint("title: Base", by: "title: A ${home}\nvariables: { home: { pick: de } }").count == 1)
@@ -113,7 +113,7 @@ struct MistakenCharacterTests {
         ("shop [direct: mongos] test> load.start({})", "19:1: This command starts with a prompt."),
         ("$ load.start({})", "19:1: This command starts with a prompt."),
         ("conts x = 5", "19:7: x is not allowed here."),
-    ]) func whatIsNoCommandOfTheDatabaseShellIsNamed(_ command: String, _ message: String) {
+    ]) func reportsCommandsForOtherShells(_ command: String, _ message: String) {
         let found = Self.lint("load.start({})", by: command)
         #expect(found.count == 1 && found[0].hasPrefix(message), "\(found)")
     }

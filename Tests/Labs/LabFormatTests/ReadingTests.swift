@@ -92,7 +92,7 @@ struct ReadingTests {
         #expect(lab.steps[0].shells.map(\.output?.text) == ["1\n...\n"])
     }
 
-    @Test func partsWithoutPointsShareTheRestTheFirstOnesMore() throws {
+    @Test func partsWithoutPointsShareTheRemainder() throws {
         let lab = try lab(
             """
             ## A
@@ -124,7 +124,7 @@ struct ReadingTests {
         #expect(lab.steps[0].points == 12)
     }
 
-    @Test func aTextInYAMLKeepsItsPlace() throws {
+    @Test func aYAMLStringKeepsItsSourcePosition() throws {
         let lab = try lab(
             """
             ## A

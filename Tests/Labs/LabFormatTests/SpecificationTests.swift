@@ -24,7 +24,7 @@ struct SpecificationTests {
         #expect(example.diagnostics() == example.expected)
     }
 
-    @Test func tableOfRulesIsTheRules() {
+    @Test func theRuleTableMatchesTheLintRules() {
         #expect(Self.pages.first { $0.page == Specification.rulesPage }?.ruleRows == Specification.wantedRuleRows)
         #expect(Set(Rule.all.map(\.name)).count == Rule.all.count)
     }
@@ -40,7 +40,7 @@ struct SpecificationTests {
         #expect(missing == [])
     }
 
-    @Test func theWholeLabIsReadAsItStands() throws {
+    @Test func parsesTheCompleteExampleLab() throws {
         let example = try #require(Self.examples.first)
         let lab = try #require(parseLab(text: example.text, path: "labs/sharding/joins.md").lab)
         #expect(lab.id == "sharding/joins")

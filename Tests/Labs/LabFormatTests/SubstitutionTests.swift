@@ -13,7 +13,7 @@ struct SubstitutionTests {
         #expect(values.text("no variable") == "no variable")
     }
 
-    @Test func templateLiteralsAreJavaScripts() {
+    @Test func templateLiteralsFollowJavaScript() {
         #expect(values.shell("f(\"${x}\", '${x}', `${x}`, ${n})") == "f(\"north\", 'north', `${x}`, 16)")
         #expect(values.shell("`a ${ f(\"${x}\") } ${x}` + \"${x}\"") == "`a ${ f(\"north\") } ${x}` + \"north\"")
         #expect(values.shell("`a ${ {b: `${x}`} } ${x}` + ${n}") == "`a ${ {b: `${x}`} } ${x}` + 16")

@@ -22,7 +22,7 @@ import Testing
 
     private func manifest(_ text: String) -> Entry { Entry("shardlab-pack.json", text) }
 
-    @Test func aPackReadsBackAndHasNoTimes() throws {
+    @Test func aPackRoundTripsWithoutTimestamps() throws {
         let files: [String: [UInt8]] = ["t/a.md": [1], "t/bilder/größe 1.png": [2], "t/empty.csv": []]
         let bytes = try Pack(name: "ops", files: files, requires: ["basics"]).archive()
         let pack = try Pack(bytes: bytes, fileName: "renamed (1).labs")

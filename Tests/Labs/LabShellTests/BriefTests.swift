@@ -14,7 +14,7 @@ import Testing
         return text
     }
 
-    @Test func theTimeOfTheClusterIsLeftOutOfReplies() {
+    @Test func omitsTheClusterTimeFromReplies() {
         let result = result("sh.enableSharding('x')")
         #expect(result.brief == [.text("{ ok: 1 }", hasCut: false)])
         #expect(result.text.contains("$clusterTime") && result.text.contains("operationTime"))
@@ -35,7 +35,7 @@ import Testing
         )
     }
 
-    @Test func whatIsPrintedIsWhole() {
+    @Test func printedValuesAreNotTruncated() {
         #expect(result("print(sh.enableSharding('x'), Array(200).fill({ a: 1 }))").brief.isEmpty)
     }
 

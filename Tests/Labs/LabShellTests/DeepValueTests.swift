@@ -56,7 +56,7 @@ import Testing
         #expect(text.hasPrefix(expected), "\(text.prefix(200))")
     }
 
-    @Test func whatJavaScriptStillWritesIsWritten() {
+    @Test func serializesValuesThatJavaScriptAccepts() {
         var bench = Bench()
         _ = bench.run("let a = []; for (let i = 0; i < 2000; i++) a = [a]")
         #expect(bench.run("JSON.stringify(a).length") == "4002")
@@ -80,7 +80,7 @@ import Testing
     }
 
     /// Each level refers to the next one a hundred times.
-    @Test func aSharedPartIsNotPrintedWithoutEnd() {
+    @Test func printingSharedValuesIsBounded() {
         var bench = Bench()
         _ = bench.run(
             "let a = []; for (let i = 0; i < 6; i++) { const b = a; a = Array.from({ length: 100 }, () => b) }")

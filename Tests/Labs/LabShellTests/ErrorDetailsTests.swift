@@ -10,7 +10,7 @@ import Testing
         return bench.run("try { \(input) } catch (e) { print(\(shown)) }")
     }
 
-    @Test func aBulkWriteTellsWhatItHasDone() {
+    @Test func aBulkWriteErrorReportsPartialResults() {
         let insert = "db.t.insertMany([{ _id: 1 }, { _id: 9 }], { ordered: false })"
         #expect(
             caught(insert, "e.result.insertedCount, e.result.insertedIds, e.writeErrors.length") == "1 { '1': 9 } 1")
@@ -39,7 +39,7 @@ import Testing
     @Test(arguments: [
         "db.t.insertMany([{ _id: 1 }, { _id: 1 }])",
         "try { db.t.insertMany([{ _id: 1 }, { _id: 1 }]) } catch (e) { throw e }",
-    ]) func theDetailsStandBelowTheMessage(_ source: String) {
+    ]) func detailsFollowTheMessage(_ source: String) {
         var sandbox = Bench.untouched
         var shell = Shell(database: "test")
         let text = shell.run(source, on: &sandbox).error?.rendered(source: source) ?? ""

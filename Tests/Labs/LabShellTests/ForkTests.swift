@@ -4,13 +4,13 @@ import Testing
 
 /// `fork` and `start` run on a copy of the cluster. Shell state from the copy must not be applied to the original.
 @Suite struct ForkTests {
-    @Test func theFirstWriteMayStandInAFork() {
+    @Test func theFirstWriteCanBeInAFork() {
         var bench = Bench()
         #expect(bench.run("fork(() => db.t.insertOne({ _id: 1 }).acknowledged)") == "true")
         #expect(bench.run("db.t.insertOne({ _id: 1 }).insertedId") == "1")
     }
 
-    @Test func theFirstWriteMayStandInStart() {
+    @Test func theFirstWriteCanBeInStart() {
         var bench = Bench()
         let start = bench.sandbox
         let first = bench.shell.run("start(() => { db.t.insertOne({}) })", on: &bench.sandbox, start: start)
@@ -18,7 +18,7 @@ import Testing
         #expect(bench.run("db.t.insertOne({ _id: 1 }).insertedId") == "1")
     }
 
-    @Test func anIDOfAForkIsNotDrawnAgain() {
+    @Test func anIDGeneratedInAForkIsNotReused() {
         var bench = Bench()
         _ = bench.run("const id = fork(() => new ObjectId()); db.t.insertOne({ _id: id })")
         #expect(bench.run("db.t.insertOne({}).acknowledged") == "true")
@@ -33,7 +33,7 @@ import Testing
         ("db.t.find()", "fork(() => print(db.u.find()))", "it.toArray().length", "10"),
         ("const seen = []", "fork(() => events.on('*', e => seen.push(e)))", "nodes.add('n'); seen.length", "0"),
         ("events.on('NODE_ADDED', e => print(e.node))", "fork(() => events.off(1))", "nodes.add('n'); 1", "n\n1"),
-    ]) func whatAForkChangesIsPutBack(_ before: String, _ fork: String, _ after: String, _ expected: String) {
+    ]) func changesInAForkAreReverted(_ before: String, _ fork: String, _ after: String, _ expected: String) {
         var bench = Bench()
         _ = bench.run("db.t.insertMany(Array.from({ length: 30 }, (_, i) => ({ _id: i })))")
         _ = bench.run(before)

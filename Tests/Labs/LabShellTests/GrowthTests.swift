@@ -71,7 +71,7 @@ import Testing
         #expect(elements.all.count == model.count)
     }
 
-    @Test func fieldsStandInJavaScriptsOrder() {
+    @Test func fieldOrderMatchesJavaScript() {
         var bench = Bench()
         #expect(
             bench.run("const o = { b: 1, 7: 2, a: 3, 0: 4 }; delete o.b; o.b = 5; Object.keys(o).join()") == "0,7,a,b")

@@ -104,7 +104,7 @@ import Testing
         )
     }
 
-    @Test func aMembersRepliesAreItsOwn() {
+    @Test func helpersWorkOnADirectConnection() {
         var bench = Bench()
         _ = bench.run("db.a.insertOne({ _id: 1 }); wait('1m'); db.a.insertOne({ _id: 2 })")
         #expect(bench.run("connect('shard-01-a/test').a.getIndexes().length") == "1")

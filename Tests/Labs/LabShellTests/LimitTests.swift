@@ -43,7 +43,7 @@ import Testing
         "{ $unionWith: { coll: 't', pipeline: [\(wide)] } }, { $count: 'n' }",
         "{ $lookup: { from: 't', pipeline: [\(wide)], as: 'm' } }, { $count: 'n' }",
         "{ $limit: 1 }, { $set: { s } }, ...list(100).map((_, i) => ({ $set: { i } })), { $count: 'n' }",
-    ]) func whatAStageCollectsCountsAsMemory(_ stages: String) {
+    ]) func stageBuffersCountAsMemory(_ stages: String) {
         #expect(error(of: "db.t.aggregate([\(stages)])").contains("exceeded the sandbox's memory limit"))
     }
 
@@ -102,7 +102,7 @@ import Testing
         "JSON.parse(JSON.stringify(list(300)), (k, v) => k ? s + k : v).length",
         "JSON.stringify({ ...list(300) }, (k, v) => k ? s + k : v)", "db.u.insertMany(Array(300).fill({ s }))",
         "let a = []; for (let i = 0; i < 300; i++) a = [s, a]; String(a)",
-    ]) func whatABuiltInCollectsCountsAsMemory(_ source: String) {
+    ]) func builtInBuffersCountAsMemory(_ source: String) {
         #expect(error(of: source, steps: 5_000_000).hasPrefix("The shell's values take"))
     }
 
@@ -111,7 +111,7 @@ import Testing
         "list(300).filter((_, i) => s + i).length", "for (let i = 0; s + i && i < 300; i++) s + i; 1",
         "list(300).reduce((_, __, i) => s + i).length", "for (let i = 0; i < 300; i++) same({ s }, { s })",
         "let t = s; while (t.length < 1020000) t += 'x'; 1",
-    ]) func whatIsSharedOrDiscardedDoesNotCount(_ source: String) {
+    ]) func sharedAndDiscardedValuesDoNotCount(_ source: String) {
         #expect(error(of: source, steps: 2_000_000) == "no error")
     }
 
@@ -124,7 +124,7 @@ import Testing
         ("Array(1e5).fill({ [s]: 1 })", "This prints more"),
         ("[].concat(...Array(100).fill(list(1e5)))", "An array can have at most"),
         ("const a = list(1e5); a.flatMap(() => a)", "An array can have at most"),
-    ]) func aSharedValueIsNotExpandedWithoutEnd(_ source: String, _ message: String) {
+    ]) func expandingSharedValuesIsBounded(_ source: String, _ message: String) {
         #expect(error(of: source).hasPrefix(message))
     }
 

@@ -9,7 +9,7 @@ import Testing
         return bench
     }
 
-    @Test func aListenerHearsWhatHappensWhileTimePasses() {
+    @Test func aListenerReceivesEventsDuringAWait() {
         var bench = bench()
         #expect(bench.run("events.on('NODE_STATUS_CHANGED', e => print(e.node, e.to))") == "1")
         #expect(bench.run("nodes.pause('n2', '45s').process") == "PAUSED")
@@ -17,7 +17,7 @@ import Testing
     }
 
     /// The listener is called in the second of the event, and its changes apply from then on.
-    @Test func aListenerActsWhileTimePasses() {
+    @Test func aListenerRunsCommandsDuringAWait() {
         var bench = bench()
         _ = bench.run("rebalancer.insert({ keys: 1000 })")
         _ = bench.run(
@@ -31,7 +31,7 @@ import Testing
     }
 
     /// Events that a listener causes are delivered in order after it returns.
-    @Test func eventsOfAListenerComeAfterIt() {
+    @Test func eventsCausedByAListenerAreDeliveredAfterItReturns() {
         var bench = bench()
         _ = bench.run(
             """
@@ -41,7 +41,7 @@ import Testing
         #expect(bench.run("seen") == "[ 'n4', 'n5' ]")
     }
 
-    @Test func offEndsIt() {
+    @Test func offRemovesTheListener() {
         var bench = bench()
         _ = bench.run("events.on('*', e => seen.push(e.event)); events.off(1); nodes.add('n4')")
         #expect(bench.run("seen") == "[]")
@@ -54,7 +54,7 @@ import Testing
     }
 
     /// A fork is discarded, so its events reach no listener.
-    @Test func aForkTellsNobody() {
+    @Test func aForkDoesNotNotifyListeners() {
         var bench = bench()
         _ = bench.run("events.on('*', e => seen.push(e.event)); fork(() => { nodes.add('x'); wait('1m') })")
         #expect(bench.run("seen") == "[]")
@@ -62,7 +62,7 @@ import Testing
         #expect(bench.run("seen[0]") == "NODE_ADDED")
     }
 
-    @Test func aCopyOfShellAndSandboxHearsOnItsOwn() {
+    @Test func aCopyHasIndependentListeners() {
         var bench = bench()
         _ = bench.run("events.on('NODE_ADDED', e => seen.push(e.node))")
         var copy = bench
@@ -72,7 +72,7 @@ import Testing
         #expect(copy.run("seen") == "[ 'b' ]")
     }
 
-    @Test func aListenerWithoutEndMeetsTheLimit() {
+    @Test func anEndlessListenerHitsTheLimit() {
         var bench = bench()
         _ = bench.run("events.on('REBALANCER_CONFIGURED', e => rebalancer.configure({ threshold: 0.3 }))")
         #expect(bench.run("rebalancer.configure({ threshold: 0.3 })").contains("more than 1000 events"))

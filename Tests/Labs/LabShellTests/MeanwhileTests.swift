@@ -18,7 +18,7 @@ import Testing
         #expect(text == "true\n1", "\(text)")
     }
 
-    @Test func lookingChangesNothing() {
+    @Test func monitoringHasNoSideEffects() {
         var bench = Bench()
         let text = bench.run(
             "meanwhile(() => wait('3m'), () => { db.seen.insertOne({}); return db.seen.countDocuments() }); db.seen.countDocuments()"
@@ -26,7 +26,7 @@ import Testing
         #expect(text == "1\n0", "\(text)")
     }
 
-    @Test func anErrorWhileLookingIsToldAtTheEnd() {
+    @Test func aMonitorErrorIsReportedAtTheEnd() {
         var bench = Bench()
         #expect(
             bench.run("meanwhile(() => { wait('2m'); db.a.insertOne({}) }, () => nobody)").contains(

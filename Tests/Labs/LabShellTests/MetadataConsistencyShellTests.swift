@@ -2,7 +2,7 @@ import Testing
 
 /// checkMetadataConsistency and `$shardedDataDistribution`, as a learner calls them.
 @Suite struct MetadataConsistencyShellTests {
-    @Test func cursorsOfNothing() {
+    @Test func aConsistentClusterReturnsEmptyCursors() {
         var bench = Bench()
         _ = bench.run("sh.shardCollection('test.c', { key: 1 }); db.c.insertOne({ key: 1 })")
         for call in [

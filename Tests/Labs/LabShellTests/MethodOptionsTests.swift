@@ -86,7 +86,7 @@ import Testing
         ("db.t.drop({ writeConcern: { w: 1 } })", "true"),
         ("db.dropDatabase({ w: 'majority' }).ok", "1"),
         ("db.createUser({ user: 'a', pwd: 'b', roles: [] }, { w: 'majority' }).ok", "1"),
-    ]) func furtherArgumentsAreTaken(_ input: String, _ text: String) {
+    ]) func acceptsAdditionalArguments(_ input: String, _ text: String) {
         var bench = Bench()
         _ = bench.run("db.t.insertOne({ _id: 1 })")
         #expect(bench.run(input) == text, "\(input)")

@@ -30,7 +30,7 @@ import Testing
         #expect(bench.run("db.a.remove({}).deletedCount").hasSuffix("\n2"))
     }
 
-    @Test func aWarningStandsOnceInAnInput() {
+    @Test func warnsOncePerInput() {
         var bench = Bench()
         let text = bench.run("for (let i = 0; i < 3; i++) db.a.insert({ _id: i }); db.a.countDocuments()")
         #expect(text.split(separator: "\n").count == 2 && text.hasSuffix("\n3"), "\(text)")
@@ -47,7 +47,7 @@ import Testing
         #expect(bench.run("db.a.countDocuments()") == "0")
     }
 
-    @Test func whatIsGoneNamesItsSuccessor() {
+    @Test func removedMethodsNameTheirReplacement() {
         var bench = Bench()
         #expect(
             bench.run("db.a.save({ a: 1 })")

@@ -41,7 +41,7 @@ import Testing
         #expect(outcomes[0].1 == outcomes[1].1)
     }
 
-    @Test func aWaitEndsWithItsWork() {
+    @Test func aWaitStopsAtTheWorkLimit() {
         var bench = Bench()
         _ = bench.run(
             "traffic.service('web', { servers: 4, time: '5ms' }); traffic.balancer('lb', { to: 'web' }); traffic.start('all', { to: 'lb', rate: 100 })"
@@ -81,7 +81,7 @@ import Testing
         #expect(result.error?.text.hasSuffix("The input was undone. Keep fewer or smaller values.") == true)
     }
 
-    @Test func whatIsNoLongerHeldDoesNotCount() {
+    @Test func releasedValuesDoNotCount() {
         var bench = small()
         #expect(bench.run("for (let i = 0; i < 99; i++) { const s = 'x'.repeat(1e6) + i }") == "")
         #expect(bench.run("let s = ''; for (let i = 0; i < 2e5; i++) s += 'xy'; s.length") == "400000")

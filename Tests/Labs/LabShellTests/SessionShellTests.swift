@@ -154,7 +154,7 @@ import Testing
     }
 
     /// The transaction is committed, but without the requested write concern.
-    @Test func aCommitTellsThatItsWriteConcernCannotBeMet() {
+    @Test func aCommitReportsAnUnsatisfiableWriteConcern() {
         var bench = bench()
         for (key, changes) in [
             (5, "t.a.insertOne({ _id: 5 })"), (6, "t.a.insertOne({ _id: 6 }); t.a.insertOne({ _id: 106 })"),
@@ -167,7 +167,7 @@ import Testing
         }
     }
 
-    @Test func aSnapshotSessionReadsOnePast() {
+    @Test func aSnapshotSessionReadsAtOnePointInTime() {
         var bench = bench()
         _ = bench.run("const n = db.getMongo().startSession({ snapshot: true }), old = n.getDatabase('bank').a")
         #expect(bench.run("old.findOne({ _id: 1 }).v") == "100")

@@ -25,7 +25,7 @@ import Testing
         #expect(bench.run("1 + 1") == "2")
     }
 
-    @Test func constantsAreThere() {
+    @Test func constantsAreDefined() {
         var shell = Shell(database: "x", constants: [("newShard", "shard-c")])
         var sandbox = Bench.untouched
         #expect(shell.run("`join ${newShard}`", on: &sandbox).text == "join shard-c")
@@ -56,7 +56,7 @@ import Testing
         #expect(bench.run("db.c.find({}, { _id: 0, n: 1 }).map(d => d.n).toArray()") == "[ 1 ]")
     }
 
-    @Test func findShowsTwentyAndItTheRest() {
+    @Test func findPrintsBatchesOfTwenty() {
         var bench = Bench()
         _ = bench.run("db.c.insertMany(Array.from({ length: 25 }, (_, i) => ({ _id: i })))")
         let first = bench.run("db.c.find().sort({ _id: 1 })")
@@ -94,7 +94,7 @@ import Testing
             "wait: \"soon\" is not a valid duration. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
         ),
         ("1 +", 3, "Unexpected end of input. Complete the expression."),
-    ]) func errorsPointAndAdvise(_ source: String, _ offset: Int, _ text: String) {
+    ]) func errorsHaveAPositionAndARemedy(_ source: String, _ offset: Int, _ text: String) {
         var bench = Bench()
         let error = bench.shell.run(source, on: &bench.sandbox).error
         #expect(error?.text == text)
@@ -140,7 +140,7 @@ import Testing
         #expect(result.text == "[ 3, 2 ]")
     }
 
-    @Test func waitingTellsFailedMovesFromOthers() {
+    @Test func waitReportsFailedMovesSeparately() {
         var bench = Bench()
         _ = bench.run("sh.shardCollection('test.c', { c: 1 })")
         _ = bench.run("db.getSiblingDB('config').settings.insertOne({ _id: 'chunksize', value: 1 })")
@@ -174,7 +174,7 @@ import Testing
         #expect(bench.run("typeof load.running") == "boolean")
     }
 
-    @Test func waitingTellsOfElectionsAndFaults() {
+    @Test func waitReportsElectionsAndFaults() {
         var bench = Bench()
         _ = bench.run("faults.kill('shard-01-a'); faults.slowDisk('shard-02-b', 5)")
         #expect(
@@ -194,7 +194,7 @@ import Testing
         #expect(bench.run("wait('1m')") == "1 min passed; n2, n3, n4 and n5 are down; n1 is up again")
     }
 
-    @Test func unreachableObjectsGo() {
+    @Test func unreachableObjectsAreCollected() {
         var bench = Bench()
         for _ in 0..<20 { _ = bench.run("Array.from({ length: 1000 }, () => ({})).length") }
         #expect(bench.shell.state.heap.count < 50)
@@ -238,7 +238,7 @@ import Testing
         }
     }
 
-    @Test func unknownOptionsAreReportedWhereTheyStand() throws {
+    @Test func reportsUnknownOptionsAtTheirPosition() throws {
         let program = try Parser.parse(
             """
             databases.create({ name: "a", engine: "redis", replica: 2 })

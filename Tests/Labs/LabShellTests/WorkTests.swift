@@ -65,7 +65,7 @@ import Testing
         #expect(work("db.many.aggregate([\(join("many", "_id"))]).toArray(); 1", after: setup) < 100_000)
     }
 
-    @Test func textsAreOrderedByTheirUnits() {
+    @Test func stringsAreOrderedByCodeUnit() {
         let pieces = ["a", "b", "é", "\u{D7FF}", "\u{E000}", "\u{FFFD}", "😀", "\u{10FFFF}", ""]
         for first in pieces {
             for second in pieces {

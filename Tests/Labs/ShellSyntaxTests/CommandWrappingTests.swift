@@ -2,7 +2,7 @@ import ShellSyntax
 import Testing
 
 @Suite struct CommandWrappingTests {
-    @Test func breaksBehindCommasAndOperators() {
+    @Test func breaksAfterCommasAndOperators() {
         let command = #"for (let i = 1; i <= 7; i++) { nodes.add("a long name" + i, { cpus: 4 }) }"#
         #expect(
             CommandWrapping.lines(command, width: 32) == [

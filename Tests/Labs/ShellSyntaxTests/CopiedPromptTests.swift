@@ -6,7 +6,7 @@ import Testing
         ">", "mongos>", "test>", "my-db>", "[direct: mongos] test>", "1/1 0:00:00 test>", "3/12 1d 2:00:05 shop>",
         "rs0:PRIMARY>", "rs0 [direct: primary] test>", "Atlas atlas-a1b2-shard-0 [primary] test>",
         "Enterprise shard-01 [direct: secondary] admin>",
-    ]) func isTakenOff(_ prompt: String) {
+    ]) func stripsThePrompt(_ prompt: String) {
         #expect(CopiedPrompt.removed(from: prompt + " sh.status()") == "sh.status()")
         #expect(CopiedPrompt.removed(from: prompt) == "")
     }
@@ -23,7 +23,7 @@ import Testing
         #expect(CopiedPrompt.removed(from: "list [i]> 5", isVariable: { $0 == "list" }) == nil)
     }
 
-    @Test func dotsOfFollowingLinesAreTakenOff() {
+    @Test func stripsContinuationPrompts() {
         #expect(CopiedPrompt.dotsRemoved(from: "... a: 1") == "a: 1")
         #expect(CopiedPrompt.dotsRemoved(from: "          ...   b") == "  b")
         #expect(CopiedPrompt.dotsRemoved(from: "...") == "")

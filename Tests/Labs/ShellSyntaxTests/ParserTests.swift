@@ -65,7 +65,7 @@ import Testing
         #expect(SourceText(source).position(of: diagnostic.span.start).column == mark.count)
     }
 
-    @Test func automaticSemicolonsAreJavaScripts() throws {
+    @Test func insertsSemicolonsLikeJavaScript() throws {
         #expect(try Parser.parse("a\nb").get().statements.count == 2)
         #expect(try Parser.parse("a\n(b)").get().statements.count == 1)
         #expect(try Parser.parse("a\n+b").get().statements.count == 1)

@@ -31,7 +31,7 @@ import Testing
         ("const db = {}; db.orders.fnid()", []),
         ("sh.addShard(...list)", ["15: list is not declared. Declare it: const list = ..."]),
         ("({ given })", []), ("lab", ["0: lab is not declared. Declare it: const lab = ..."]),
-    ]) func findsWhatIsNotThere(_ source: String, _ expected: [String]) throws {
+    ]) func findsUnknownNames(_ source: String, _ expected: [String]) throws {
         let program = try Parser.parse(source).get()
         let problems = Self.vocabulary.problems(in: program, declared: ["given"])
         #expect(problems.map { "\($0.span.start): \($0.text)" } == expected)

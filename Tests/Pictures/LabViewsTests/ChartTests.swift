@@ -19,13 +19,13 @@ import Testing
         #expect(lines[2].last != " " && lines[2].contains("   "))
     }
 
-    @Test func asciiUsesNothingElse() {
+    @Test func asciiOutputContainsOnlyASCII() {
         let lines = ChartText.lines(ramp, on: Surface(width: 50, glyphs: .ascii), height: 5)
         #expect(lines.joined().utf8.allSatisfy { $0 < 0x80 })
         #expect(lines.joined().contains("*"))
     }
 
-    @Test func severalSeriesWithoutColourAreToldByTheirMarks() {
+    @Test func seriesHaveDistinctMarksWithoutColour() {
         let data = ChartData(
             title: "Chunks",
             lines: [
@@ -38,7 +38,7 @@ import Testing
         #expect(drawing.contains("*") && drawing.contains("o"))
     }
 
-    @Test func plainSaysWhatTheDrawingShows() {
+    @Test func plainOutputDescribesTheChart() {
         let lines = ChartText.lines(ramp, on: .plain)
         #expect(
             lines[1]

@@ -42,7 +42,7 @@ import Testing
             ])
     }
 
-    @Test func plainSaysTheSameInSentences() {
+    @Test func plainOutputUsesSentences() {
         #expect(
             ClusterText.lines(picture, on: .plain) == [
                 "2 shards, 7.5 M documents, 233 MB. The balancer is on.",
@@ -57,7 +57,7 @@ import Testing
             ])
     }
 
-    @Test func noClusterIsSaid() {
+    @Test func reportsAMissingCluster() {
         let none = ClusterPicture(shards: [], collections: [], moves: [], isBalancerOn: true)
         #expect(ClusterText.lines(none, on: Surface()) == ["There is no cluster yet."])
     }

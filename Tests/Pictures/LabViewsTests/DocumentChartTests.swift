@@ -7,7 +7,7 @@ import Testing
 @Suite struct DocumentChartTests {
     private let epoch: Int64 = 1_767_225_600_000
 
-    @Test func metricSamplesBecomeALineAShardInVirtualTime() {
+    @Test func metricSamplesBecomeOneLinePerShardInVirtualTime() {
         let samples: [BSONValue] = [
             .document(["ts": .date(epoch), "value": 3, "shard": "shard-01"]),
             .document(["ts": .date(epoch), "value": 1, "shard": "shard-02"]),
@@ -34,7 +34,7 @@ import Testing
     }
 
     /// If one value is a string, numbers are categories too, because an axis has only one kind of scale.
-    @Test func numbersBesideNamesAreNames() {
+    @Test func numbersMixedWithNamesBecomeLabels() {
         let chart: BSONDocument = [
             "title": "c", "points": [["x": 1e300, "y": 1], ["x": 7, "y": 2], ["x": "north", "y": 3]],
         ]
@@ -48,7 +48,7 @@ import Testing
         #expect(ChartText.lines(data, on: Surface()) == ["\\u001b[2Jx", "No data yet."])
     }
 
-    @Test func aSandboxesClusterIsDrawn() {
+    @Test func drawsTheClusterOfASandbox() {
         var sandbox = Sandbox(SandboxConfiguration(shards: 2), seed: 1)
         let reply = sandbox.run(["shardCollection": "shop.orders", "key": ["customer": 1]], database: "admin")
         #expect(reply["ok"]?.double == 1)

@@ -49,13 +49,13 @@ import Testing
             ])
     }
 
-    @Test func plainSaysTheLevels() throws {
+    @Test func plainOutputListsTheLevels() throws {
         let lines = PlanText.lines(try plan(), on: .plain)
         #expect(lines[1] == "Level 1: SHARD_MERGE (2 keys, 12 documents, 3 returned).")
         #expect(lines.contains { $0.hasPrefix("Level 3: IXSCAN a_1") })
     }
 
-    @Test func pictureIsAsRecorded() throws {
+    @Test func pictureMatchesTheGoldenFile() throws {
         let text = PlanSVG.document(try plan())
         let picture = SVGPicture(text)
         #expect(picture.faults == [])

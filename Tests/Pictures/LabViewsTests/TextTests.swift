@@ -68,13 +68,13 @@ import Testing
         #expect(Figure.decimal(.nan) == "-")
     }
 
-    @Test func colourOnlyWhereThereIsSome() {
+    @Test func usesColourOnlyIfSupported() {
         #expect(Surface(hasColour: true).paint("x", .red) == "\u{1B}[31mx\u{1B}[0m")
         #expect(Surface(hasColour: false).paint("x", .red) == "x")
         #expect(Surface(hasColour: true, isPlain: true).paint("x", .red) == "x")
     }
 
-    @Test func tableAlignsNumbersAndSpeaksPlainly() {
+    @Test func tableAlignsNumbersAndHasAPlainForm() {
         var table = TextTable([.init("shard"), .init("chunks", isNumeric: true)])
         table.append(["shard-01", "27"])
         table.append(["north\u{1B}", "3"])

@@ -54,7 +54,7 @@ import Testing
             ])
     }
 
-    @Test func plainSaysTheSameInSentences() {
+    @Test func plainOutputUsesSentences() {
         #expect(
             TimelineText.lines(Self.picture, on: .plain) == [
                 "0:00:20 to 0:03:00: 1 election, 11.5 s without a primary, 1 fault, 2 migrations",
@@ -69,18 +69,18 @@ import Testing
             ])
     }
 
-    @Test func asciiUsesNothingElse() {
+    @Test func asciiOutputContainsOnlyASCII() {
         let lines = TimelineText.lines(Self.picture, on: Surface(width: 66, glyphs: .ascii))
         #expect(lines.joined().utf8.allSatisfy { $0 < 0x80 })
     }
 
-    @Test func pictureIsAsRecorded() throws {
+    @Test func pictureMatchesTheGoldenFile() throws {
         let text = TimelineSVG.document(Self.picture)
         #expect(SVGPicture(text).faults == [])
         try Golden.expect(text, named: "timeline.svg")
     }
 
-    @Test func nothingIsSaidToHaveHappened() {
+    @Test func reportsAnEmptyTimeline() {
         let none = TimelinePicture(lanes: [], now: 100)
         #expect(TimelineText.lines(none, on: .plain) == [TimelineText.nothing])
         let picture = SVGPicture(TimelineSVG.document(none))
@@ -142,7 +142,7 @@ import Testing
         #expect(few.omittedCount == 7)
     }
 
-    @Test func hostileNamesStayText() {
+    @Test func escapesHostileNames() {
         let name = "</text><script>alert(1)</script>&\u{1B}[2J\u{202E}"
         let picture = TimelinePicture(
             lanes: [.init(.faults, name, bars: [.init(start: 1, end: 2, text: name)])], now: 3)
@@ -153,7 +153,7 @@ import Testing
     }
 
     /// The timeline comes from a cluster whose primary is killed and restarted.
-    @Test func tellsAFailover() throws {
+    @Test func showsAFailover() throws {
         var cluster = Cluster(Topology(shards: ["rs0"], replicas: 3), generator: Generator(seed: 3), at: 0)
         let set = SetRef.shard(ShardID(0))
         cluster.advance(to: .seconds(30))
@@ -190,7 +190,7 @@ import Testing
         #expect(faults.map(\.start) == [30, 30] && faults.map(\.end) == [50, 50])
     }
 
-    @Test func tellsOfProcessesBesideTheCluster() throws {
+    @Test func showsProcessesOutsideTheCluster() throws {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         for name in ["n1", "n2"] { _ = try sandbox.call("nodes.add", [.string(name)]) }
         _ = try sandbox.call("databases.create", [["name": "orders", "engine": "postgres", "replicas": 2]])
@@ -218,7 +218,7 @@ import Testing
     }
 
     /// A primary that is paused and resumed before an election stays primary.
-    @Test func tellsAPause() throws {
+    @Test func showsAPause() throws {
         var cluster = Cluster(Topology(shards: ["rs0"], replicas: 3), generator: Generator(seed: 3), at: 0)
         cluster.advance(to: .seconds(30))
         cluster.inject(.paused(.member(.shard(ShardID(0)), 0)), named: "pause", for: .seconds(4))

@@ -4,7 +4,7 @@ import Testing
 @testable import Scenes
 
 @Suite struct CanvasTests {
-    @Test func namesStayText() {
+    @Test func escapesNames() {
         var options = RenderOptions()
         options.isInteractive = true
         let canvas = Canvas(options)

@@ -58,7 +58,7 @@ struct ConsistencyTests {
         #expect(RenderedScene(scene).parts.count { $0.label.hasPrefix("Link") } == 10)
     }
 
-    @Test func aGoalWithoutAValueSaysSoOrGivesWay() {
+    @Test func anUnmeasuredGoalIsLabelledOrHidden() {
         let scene: ReplicasScene = Playground().scene(ReplicasScene.self)
         var goal = SceneGoal(figure: nil, label: "up", limitText: "at least 3", limit: 3, isMet: false, measure: nil)
         #expect(texts(scene, goals: [goal]).contains("Not measured yet"))

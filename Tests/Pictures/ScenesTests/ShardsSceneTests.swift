@@ -58,7 +58,7 @@ import Testing
         playground.expectUsable(scene)
     }
 
-    @Test func aRangeBehindAValueIsNotNamedAfterIt() throws {
+    @Test func aRangeStartingAfterAValueIsLabelledAsSuch() throws {
         var playground = try shop(key: "{ country: 1, n: 1 }")
         try playground.run(
             """
@@ -69,7 +69,7 @@ import Testing
         #expect(shown.contains("FR") && shown.contains("after FR \u{2013} MaxKey"))
     }
 
-    @Test func aQueryLightsTheShardsThatExplainNames() throws {
+    @Test func aQueryHighlightsTheShardsListedByExplain() throws {
         var playground = try shop(key: #"{ c: "hashed" }"#)
         try playground.run("db.orders.insertMany(orders(0, 300))")
         #expect(!texts(playground.scene(ShardsScene.self)).contains("all new keys land here"))
@@ -83,7 +83,7 @@ import Testing
         #expect(playground.scene(ShardsScene.self).data.axis?.query == nil)
     }
 
-    @Test func aRangeTravelsAndTheCaptionSaysSo() throws {
+    @Test func aMigrationIsDrawnAndCaptioned() throws {
         var playground = try shop(shards: 2, key: "{ key: 1 }")
         try playground.run(Self.smallRanges.replacing("value: 1 ", with: "value: 16 "))
         try playground.run(#"load.start({ namespace: "shop.orders" })"#)
@@ -159,7 +159,7 @@ import Testing
         }
     }
 
-    @Test func whatIsNotBuiltYetIsOutlined() throws {
+    @Test func plannedPartsAreOutlined() throws {
         let empty = Playground(SandboxConfiguration(shards: 0))
         empty.expectUsable(empty.scene(ShardsScene.self))
         var playground = try shop(shards: 2)

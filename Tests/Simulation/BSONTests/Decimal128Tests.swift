@@ -12,7 +12,7 @@ import Testing
         ("9.999999999999999999999999999999999E+6144", "9.999999999999999999999999999999999E+6144"),
         ("10000000000000000000000000000000000", "1.000000000000000000000000000000000E+34"),
     ])
-    func textIsTheSpecifications(input: String, output: String) throws {
+    func textMatchesTheSpecification(input: String, output: String) throws {
         #expect(try Decimal128(parsing: input).description == output)
     }
 
@@ -20,11 +20,11 @@ import Testing
         "", "-", ".", "e5", "1e", "1.2.3", "0x1", "1 ", " 1", "1E7000", "1E-7000",
         "12345678901234567890123456789012345",
     ])
-    func whatIsNoDecimalIsRefused(text: String) {
+    func rejectsInvalidDecimals(text: String) {
         #expect(throws: BSONError.self) { try Decimal128(parsing: text) }
     }
 
-    @Test func bitsAreTheEncodings() throws {
+    @Test func bitsMatchTheEncoding() throws {
         #expect(try Decimal128(parsing: "1") == Decimal128(high: 0x3040_0000_0000_0000, low: 1))
         #expect(try Decimal128(parsing: "-1.5") == Decimal128(high: 0xB03E_0000_0000_0000, low: 15))
         #expect(Decimal128(.min).int64 == .min)

@@ -41,7 +41,7 @@ import Testing
         #expect(BSONValue.compare(try ExtendedJSON.parse(relaxed ?? canonical), value) == 0)
     }
 
-    @Test func everyValueOfTheCorpusComesBackFromItsCanonicalText() throws {
+    @Test func theCorpusRoundTripsThroughCanonicalJSON() throws {
         for value in ValueCorpus.ascending.flatMap({ $0 }) {
             let read = try ExtendedJSON.parse(ExtendedJSON.canonical(value))
             if case .double(let number) = value, number.isNaN {
@@ -64,7 +64,7 @@ import Testing
         (#"{"$numberInt":"2147483648"}"#, "invalid value for $numberInt", 0), ("nul", "expected a value", 0),
         (#"{"a\u0000":1}"#, "a field name contains a null byte", 10),
     ])
-    func wrongTextIsNamedWithItsPlace(text: String, message: String, position: Int) {
+    func reportsInvalidJSONWithItsPosition(text: String, message: String, position: Int) {
         let error = #expect(throws: BSONError.self) { try ExtendedJSON.parse(text) }
         #expect(error?.message == message)
         #expect(error?.position == position)

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct OrderTests {
     /// The corpus is in MongoDB's sort order, so every pair must compare like the positions of its groups.
-    @Test func everyPairComparesAsItStandsInTheCorpus() {
+    @Test func everyPairComparesInCorpusOrder() {
         for (i, group) in ValueCorpus.ascending.enumerated() {
             for (j, other) in ValueCorpus.ascending.enumerated() {
                 for a in group {

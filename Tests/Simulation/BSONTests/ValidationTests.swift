@@ -22,7 +22,7 @@ import Testing
             ([13, 0, 0, 0, 3, 0x61, 0, 255, 255, 255, 255, 0, 0], .badLength),
             ([17, 0, 0, 0, 5, 0x61, 0, 4, 0, 0, 0, 2, 1, 0, 0, 0, 0], .badSubtype),
         ] as [([UInt8], BSONError.Reason)])
-    func brokenBytesAreNamed(bytes: [UInt8], reason: BSONError.Reason) {
+    func reportsMalformedBytes(bytes: [UInt8], reason: BSONError.Reason) {
         let error = #expect(throws: BSONError.self) { try BSONDocument(bytes: bytes) }
         #expect(error?.reason == reason)
     }

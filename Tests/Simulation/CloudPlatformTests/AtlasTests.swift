@@ -40,7 +40,7 @@ import Testing
         #expect(try world.call("atlas.accessList", "proof") == [])
     }
 
-    @Test func keepsPasswordsToItself() throws {
+    @Test func hidesPasswords() throws {
         var world = try project()
         try world.call(
             "atlas.createDatabaseUser",
@@ -104,7 +104,7 @@ import Testing
         )
     }
 
-    @Test func aTierIsTheShardsToo() throws {
+    @Test func theTierAppliesToTheShards() throws {
         var world = try project()
         try world.call(
             "atlas.createCluster", ["project": "proof", "name": "shard-test", "numShards": 2, "instanceSize": "M30"])

@@ -18,7 +18,7 @@ import Testing
         #expect(CIDRBlock(text) == nil)
     }
 
-    @Test func knowsWhatItHolds() throws {
+    @Test func containsItsAddresses() throws {
         let block = try #require(CIDRBlock("203.0.113.0/24"))
         #expect(block.contains(try #require(CIDRBlock("203.0.113.255"))))
         #expect(!block.contains(try #require(CIDRBlock("203.0.114.0"))))
@@ -27,7 +27,7 @@ import Testing
         #expect(try #require(CIDRBlock("0.0.0.0/0")).contains(block))
     }
 
-    @Test func writesItselfInFull() throws {
+    @Test func printsTheFullNotation() throws {
         #expect(try #require(CIDRBlock("198.51.100.24")).description == "198.51.100.24/32")
         #expect(try #require(CIDRBlock("198.51.100.24/32")).addressText == "198.51.100.24")
     }

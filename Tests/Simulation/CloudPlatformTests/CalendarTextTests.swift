@@ -13,7 +13,7 @@ import Testing
         #expect(CalendarText.text(.seconds(second)) == text)
     }
 
-    @Test func stampsNames() {
+    @Test func formatsTimestampsForNames() {
         #expect(CalendarText.stamp(.seconds(432)) == "2026-01-01T00:07:12")
     }
 }

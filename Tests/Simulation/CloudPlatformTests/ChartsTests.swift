@@ -56,7 +56,7 @@ import Testing
             ])
     }
 
-    @Test func readsAnewEachTime() throws {
+    @Test func rereadsItsDataEachTime() throws {
         var world = world()
         try world.call("charts.create", .document(batches))
         world.run(
@@ -78,7 +78,7 @@ import Testing
     }
 
     /// Each error names what is missing.
-    @Test func saysWhatIsWrong() throws {
+    @Test func explainsErrors() throws {
         var world = world()
         func change(_ key: String, _ value: BSONValue) -> BSONValue {
             var changed = batches

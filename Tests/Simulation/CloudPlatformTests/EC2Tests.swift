@@ -48,7 +48,7 @@ import Testing
             world.error("files.copy", "shard_test.py", "load-host")?.message.contains("Connection timed out") == true)
     }
 
-    @Test func narrowsWhatWasTooWide() throws {
+    @Test func replacesAnOpenIngressRule() throws {
         var world = World(shards: 0)
         let wide: BSONValue = ["port": 22, "source": "0.0.0.0/0"]
         let mine: BSONValue = ["port": 22, "source": "203.0.113.10/32"]

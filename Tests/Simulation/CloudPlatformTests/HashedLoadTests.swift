@@ -32,7 +32,7 @@ import Testing
     }
 
     /// 300 MB fit, 600 MB do not.
-    @Test func whatDoesNotFitIsRefusedByName() throws {
+    @Test func explainsWhyALoadExceedsTheMemoryLimit() throws {
         var world = try loaded(["key": "hashed"], batch: 1_000, documentBytes: 300_000)
         #expect(try world.call("load.batches") == 1)
         let before = world.run(["count": "b"], "a")["n"]?.int64

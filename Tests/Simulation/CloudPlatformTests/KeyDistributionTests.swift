@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test func growingNeverComesBack() {
+    @Test func growingKeysNeverRepeat() {
         let first = keys(of: KeyDistribution.growing(keys).batches(count: 100, firstNumber: 0, padBytes: 0))
         let second = keys(of: KeyDistribution.growing(keys).batches(count: 100, firstNumber: 100, padBytes: 0))
         #expect(first == Array(0..<100))

@@ -33,7 +33,7 @@ import Testing
     }
 
     /// Two members with data and an arbiter: the default is w: 1, as for a command.
-    @Test func anArbiterMakesTheDefaultThePrimarysAlone() throws {
+    @Test func anArbiterMakesW1TheDefault() throws {
         var means: [Double] = []
         for concern in [nil, ["w": 1], ["w": "majority"]] as [BSONValue?] {
             var world = World(shards: 1)
@@ -85,7 +85,7 @@ import Testing
         )
     }
 
-    @Test func whatThePrimaryAloneHadIsLost() throws {
+    @Test func unreplicatedWritesAreLost() throws {
         for concern in [["w": 1], ["w": 0]] as [BSONValue] {
             let end = try failedOver(concern)
             #expect(end.found < end.reported - 10_000, "\(concern): told \(end.reported), found \(end.found)")
@@ -94,7 +94,7 @@ import Testing
     }
 
     /// Batches with a majority write concern wait for the failover, and are all stored exactly once.
-    @Test func whatAMajorityHasStays() throws {
+    @Test func majorityWritesSurvive() throws {
         for concern in [["w": "majority"], ["w": 2], nil, [:]] as [BSONValue?] {
             let end = try failedOver(concern)
             #expect(end.reported == end.found, "\(String(describing: concern))")
@@ -104,7 +104,7 @@ import Testing
     }
 
     /// A load without a write concern uses the default from `setDefaultRWConcern`, as a command does.
-    @Test func theClustersDefaultHoldsWhereNothingIsSaid() throws {
+    @Test func usesTheClusterDefaultIfNoConcernIsGiven() throws {
         let lost = try failedOver(nil, default: ["w": 1])
         #expect(lost.found < lost.reported - 10_000 && lost.failed == 0)
         let kept = try failedOver(["w": "majority"], default: ["w": 1])
@@ -113,7 +113,7 @@ import Testing
 
     /// One shard rolls back its part of a batch while another shard's third member is down. The loss is only reported
     /// when that member is back.
-    @Test func aLossIsToldWhenTheOtherShardsAreDone() throws {
+    @Test func aLossIsReportedAfterTheOtherShardsFinish() throws {
         var world = World(shards: 2)
         world.run(["shardCollection": "shop.events", "key": ["key": 1]])
         world.run(["moveRange": "shop.events", "min": ["key": 30_000], "toShard": "shard-02"])

@@ -49,7 +49,7 @@ import Testing
         #expect(!before.isEmpty && !after.isEmpty)
     }
 
-    @Test func knowsWhatCameBeforeAShard() throws {
+    @Test func countsBatchesBeforeAShardJoined() throws {
         var world = World()
         world.shard()
         #expect(try world.call("load.joined", "shard-03") == .null)

@@ -41,7 +41,7 @@ import Testing
         #expect(small < 2.2 * large)
     }
 
-    @Test func dataBeyondTheCacheCost() throws {
+    @Test func dataLargerThanTheCacheIsSlower() throws {
         var world = World(shards: 1, tier: "M10")
         world.shard()
         let specification: BSONValue = [
@@ -78,14 +78,14 @@ import Testing
         #expect(during > 1.15 * before, "before \(before) s, while ranges move \(during) s")
     }
 
-    @Test func keysDecideWhereWorkFalls() throws {
+    @Test func keysDetermineTheLoadDistribution() throws {
         let even = try settled(shards: 4, options: ["clients": 4])
         let growing = try settled(
             shards: 4, options: ["clients": 4, "keys": ["distribution": "growing", "low": 0, "high": 1_000_000_000]])
         #expect(growing > 2 * even, "all inserts of a growing key go to one shard: \(growing) s against \(even) s")
     }
 
-    @Test func noiseGivesPercentilesAMeaning() throws {
+    @Test func noiseSpreadsThePercentiles() throws {
         var world = World()
         world.shard(rangeMB: 4)
         try world.call("load.start", ["namespace": "shard_test.test_coll", "batch": 100_000])

@@ -113,7 +113,7 @@ import Testing
         #expect(first.write == 1)
     }
 
-    @Test func hybridClockPassesWhatItHasSeen() {
+    @Test func hybridClockAdvancesPastObservedTimestamps() {
         var clock = SiteClock(.hybrid)
         clock.skew = -5_000
         clock.observe(ClockReading(time: 1_000, counter: 3))

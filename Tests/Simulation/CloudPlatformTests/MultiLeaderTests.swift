@@ -122,7 +122,7 @@ import Testing
     }
 
     /// Two leaders whose link is cut get each other's writes through the third.
-    @Test func newsGoAroundACutLink() throws {
+    @Test func updatesRouteAroundACutLink() throws {
         var world = try world("lastWriterWins")
         try world.call("regions.partition", "us-east1", "us-west1")
         try world.call("regions.put", "s", "us-east1", "k", 7)
@@ -132,7 +132,7 @@ import Testing
         #expect(try value(&world, "us-west1") == 7)
     }
 
-    @Test func aMessageUnderWayIsLostWithItsLink() throws {
+    @Test func aMessageInFlightIsLostWithItsLink() throws {
         var world = try world("lastWriterWins", regions: ["us-east1", "us-west1"])
         try world.call("regions.put", "s", "us-east1", "k", 7)
         world.wait(.milliseconds(10))
@@ -170,7 +170,7 @@ import Testing
         #expect(world.platform.regions.stores[0].post.count == 0)
     }
 
-    @Test func errorsNameWhatThereIs() throws {
+    @Test func errorsListTheValidChoices() throws {
         var world = try world("lastWriterWins")
         #expect(world.error("regions.get", "t", "us-east1", "k")?.message == "There is no store \"t\". Available: s.")
         #expect(
@@ -189,7 +189,7 @@ import Testing
         #expect(world.error("regions.skew", "s", "us-east1", "40h")?.code == 2)
     }
 
-    @Test func oneSeedGivesOneTrace() throws {
+    @Test func sameSeedSameTrace() throws {
         func run() throws -> UInt64 {
             var world = try world("versionVectors")
             for step in Int64(0)..<20 {

@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test(arguments: OptionBoundsTests.calls.indices) func edgesAreAnsweredOrRefused(index: Int) throws {
+    @Test(arguments: OptionBoundsTests.calls.indices) func boundaryValuesAreAcceptedOrRejected(index: Int) throws {
         let (name, arguments) = Self.calls[index]
         let prepared = try world()
         let method = try #require(

@@ -135,7 +135,7 @@ import Testing
     }
 
     /// The probe detects documents that are missing from the collection.
-    @Test func missesWhatIsGone() throws {
+    @Test func countsMissingDocumentsAsLostWrites() throws {
         var world = World()
         try probe(&world, ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "for": "10s"])
         world.wait(.seconds(20))
@@ -161,7 +161,7 @@ import Testing
 
     /// A primary steps down while writes wait for a majority. A client that retries sees no error and writes nothing
     /// twice; one that does not retry gets errors.
-    @Test func sendsOnceMoreWhatMayWorkThen() throws {
+    @Test func retriesRetryableErrorsOnce() throws {
         var world = World(shards: 1)
         let set = SetRef.shard(ShardID(0))
         for member in 0..<3 { world.cluster.inject(.slowDisk(.member(set, member), factor: 20), named: "slow disk") }
@@ -192,7 +192,7 @@ import Testing
         #expect(try #require(codes).contains(189))
     }
 
-    @Test func refusesWhatMakesNoSense() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try world("counter")
         #expect(world.error("regions.probe", ["name": "p", "from": "us-east1", "store": "s"])?.code == 2)
         #expect(world.error("regions.probe", ["name": "p", "from": "us-east1", "reads": 1])?.code == 2)
@@ -230,7 +230,7 @@ import Testing
         #expect(log.staleness(of: 0, readAt: readAt, knows: log.known(showing: shown)) == expected)
     }
 
-    @Test func aWriteThatNobodyWasToldOfIsNewest() {
+    @Test func readingAnUnacknowledgedWriteIsNotStale() {
         var log = log()
         let number = log.begin(key: 0, leader: 1, at: 55)
         #expect(log.staleness(of: 0, readAt: 60, knows: log.known(showing: number)) == nil)

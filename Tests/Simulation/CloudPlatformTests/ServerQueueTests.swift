@@ -66,7 +66,7 @@ import Testing
     #endif
 
     @Test(arguments: [(1, 0.5), (1, 0.9), (2, 0.9), (10, 0.5), (10, 0.9)])
-    func waitsAsErlangSays(servers: Int, load: Double) {
+    func waitingTimeMatchesErlangC(servers: Int, load: Double) {
         let outcome = simulate(customers: Self.customers, servers: servers, load: load, seed: 7)
         let expected = Queueing.meanWait(servers: servers, offeredLoad: load * Double(servers), meanService: 1)
         let (mean, error) = estimate(outcome.waits)
@@ -74,7 +74,7 @@ import Testing
         #expect(error < 0.1 * expected + 0.001, "a wide error would let anything pass")
     }
 
-    @Test func holdsLittlesLaw() {
+    @Test func satisfiesLittlesLaw() {
         let outcome = simulate(customers: 20_000, servers: 3, load: 0.8, seed: 11)
         let customers = Double(outcome.waits.count)
         let inside = outcome.presence / outcome.end.inSeconds

@@ -40,7 +40,7 @@ import Testing
         #expect(world.error("cluster.changeTier", "M35")?.codeName == "BadValue")
     }
 
-    @Test func takesMinutesAShardAndOneShardAfterTheOther() throws {
+    @Test func updatesShardsSequentiallyInMinutesEach() throws {
         var world = World(shards: 2, tier: "M20")
         _ = try update(&world)
         let update = try #require(world.cluster.tierUpdate)
@@ -114,7 +114,7 @@ import Testing
     }
 
     @Test(arguments: 1...5)
-    func retriesNeitherLoseNorDouble(seed: Int) throws {
+    func retriesNeitherLoseNorDuplicateWrites(seed: Int) throws {
         var world = try inserters([
             ("retried", "", "skip"), ("skipped", "&retryWrites=false", "skip"),
             ("repeated", "&retryWrites=false", "repeat"),
@@ -131,7 +131,7 @@ import Testing
         #expect(repeated.last == Int64(Set(repeated).count), "no gap, seed \(seed)")
     }
 
-    @Test func refusesWhatMakesNoSense() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try inserters([])
         try world.call("files.write", "a.properties", "uri=mongodb://elsewhere:27017/\n")
         try world.call("files.copy", "a.properties", "host")

@@ -58,7 +58,7 @@ struct FaultMethodTests {
         #expect(sandbox.cluster.network.hasNoFaults)
     }
 
-    @Test func whatIsDeadCannotBeKilled() throws {
+    @Test func aDeadNodeCannotBeKilled() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.kill", ["shard-01-b"])
         #expect(throws: CommandError.self) { try sandbox.call("faults.kill", ["shard-01-b"]) }
@@ -71,7 +71,7 @@ struct FaultMethodTests {
     }
 
     /// A fault with a duration ends automatically.
-    @Test func spansEnd() throws {
+    @Test func timedFaultsExpire() throws {
         var sandbox = sandbox()
         let fault = try document(try sandbox.call("faults.pause", ["shard-01-a", "30s"]))
         #expect(fault["nodes"] == .array(["shard-01-a.shardlab.test:27018"]))
@@ -128,7 +128,7 @@ struct FaultMethodTests {
     }
 
     /// The same partition cannot be injected twice, but a larger one can.
-    @Test func cutsOnce() throws {
+    @Test func doesNotDuplicateAPartition() throws {
         var sandbox = sandbox()
         _ = try sandbox.call("faults.partition", [["shard-01-a"], ["shard-01-b"], "1m"])
         let faults = sandbox.cluster.network.faults
@@ -160,7 +160,7 @@ struct FaultMethodTests {
         #expect(won["ok"]?.double == 1)
     }
 
-    @Test func loseRegionKillsAllThere() throws {
+    @Test func loseRegionKillsAllItsNodes() throws {
         var sandbox = sandbox()
         let fault = try document(try sandbox.call("faults.loseRegion", ["EU_WEST_2", "1m"]))
         #expect(fault["nodes"]?.array?.count == 9)

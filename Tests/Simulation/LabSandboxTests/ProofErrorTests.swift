@@ -24,7 +24,7 @@ import Testing
         #expect(try run.start().contains("HTTP 401 Unauthorized"))
     }
 
-    @Test func aKeyThatMayOnlyLookIsForbidden() throws {
+    @Test func aReadOnlyKeyIsForbidden() throws {
         var run = try ProofRun(keyRole: "GROUP_READ_ONLY")
         #expect(try run.start().contains("HTTP 403 Forbidden"))
     }

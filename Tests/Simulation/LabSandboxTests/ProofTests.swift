@@ -6,7 +6,7 @@ import Testing
 
 /// Compares the scale-out script's results with those of the MongoDB exercise that it reproduces.
 @Suite struct ProofTests {
-    @Test func theAutomaticRunIsTheProof() throws {
+    @Test func theAutomaticRunReproducesTheProof() throws {
         var run = try ProofRun()
         let output = try run.start()
         #expect(output.contains("Signed in to project proof"))

@@ -80,7 +80,7 @@ import Testing
         #expect(time("far", on: "virginia", ["mode": "nearest", "tags": [["region": "US_EAST_1"]]]) == near + far)
     }
 
-    @Test func keysAreWhatItKnows() throws {
+    @Test func listsTheSupportedKeys() throws {
         for key in SandboxConfiguration.keys {
             do throws(CommandError) {
                 _ = try SandboxConfiguration(parameters: BSONDocument([(key, .minKey)]))

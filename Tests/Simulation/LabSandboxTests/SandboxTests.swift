@@ -19,7 +19,7 @@ import Testing
     }
 
     /// Only commands and waits advance the clock; reading state and calling methods do not.
-    @Test func methodsTakeNone() throws {
+    @Test func methodsTakeNoTime() throws {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         _ = try sandbox.call("load.running", [])
         _ = try sandbox.call("load.start", [["namespace": "a.b"]])

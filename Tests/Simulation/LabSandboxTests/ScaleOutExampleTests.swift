@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3, 4, 5] as [UInt64])
-    func nobodyNotices(seed: UInt64) throws {
+    func addingAShardDoesNotDisruptClients(seed: UInt64) throws {
         var sandbox = sandbox(seed: seed)
         try load(&sandbox)
         try sandbox.wait(.minutes(15))
@@ -53,7 +53,7 @@ import Testing
         #expect(try #require(after.double) <= 1.25 * (try #require(late.double)), "against the ten minutes before")
     }
 
-    @Test func addedBeforeTheLoadThereIsNoBefore() throws {
+    @Test func aShardAddedBeforeTheLoadHasNoBaseline() throws {
         var sandbox = sandbox(seed: 1)
         _ = sandbox.run(["addShard": "north"], database: "admin")
         try load(&sandbox)

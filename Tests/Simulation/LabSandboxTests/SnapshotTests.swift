@@ -46,7 +46,7 @@ import Testing
             ("ec2.createSecurityGroup", [["name": "g"]]), ("load.stop", []),
             ("load.start", [["namespace": "a.b", "clients": 2]]),
         ] as [(String, [BSONValue])])
-    func everyChangeShows(method: String, arguments: [BSONValue]) throws {
+    func everyChangeAffectsTheHash(method: String, arguments: [BSONValue]) throws {
         let original = try loaded()
         var fork = original
         _ = try fork.call(method, arguments)
@@ -55,7 +55,7 @@ import Testing
 
     /// The commands have equal lengths and are too long for the trace to hash their contents, so only the state
     /// differs.
-    @Test func contentsAreState() throws {
+    @Test func documentContentsAffectTheStateHash() throws {
         func written(_ letter: String) -> Sandbox {
             var sandbox = Sandbox(SandboxConfiguration(), seed: 9)
             let text = BSONValue.string(String(repeating: letter, count: 400))
@@ -67,7 +67,7 @@ import Testing
         #expect(written("a").stateHash() != written("b").stateHash())
     }
 
-    @Test func seedsDecide() throws {
+    @Test func theSeedDeterminesTheResult() throws {
         let one = Sandbox(SandboxConfiguration(), seed: 1)
         #expect(one.stateHash() == Sandbox(SandboxConfiguration(), seed: 1).stateHash())
         var first = try loaded()

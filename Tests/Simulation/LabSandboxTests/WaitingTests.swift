@@ -16,7 +16,7 @@ import Testing
         #expect(sandbox.now == .minutes(20) + 1)
     }
 
-    @Test func asksEachWholeSecond() throws {
+    @Test func checksTheConditionEverySecond() throws {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         try sandbox.wait(.milliseconds(300))
         var seen: [Micros] = []
@@ -34,7 +34,7 @@ import Testing
     }
 
     /// The result does not depend on how a wait is divided.
-    @Test func piecesMakeTheWhole() throws {
+    @Test func splittingAWaitGivesTheSameResult() throws {
         var whole = Sandbox(SandboxConfiguration(), seed: 3)
         _ = try whole.call("load.start", [["namespace": "shard_test.test_coll", "clients": 3]])
         var pieces = whole
@@ -45,13 +45,13 @@ import Testing
     }
 
     @Test(arguments: [-1, Limits.wait + 1, .max] as [Micros])
-    func refusesSpans(_ span: Micros) {
+    func rejectsInvalidDurations(_ span: Micros) {
         var sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         #expect(error(waiting: span, &sandbox)?.code == 2)
         #expect(sandbox.now == 0)
     }
 
-    @Test func livesNoLongerThanItMay() throws {
+    @Test func enforcesTheMaximumLifetime() throws {
         var sandbox = Sandbox(SandboxConfiguration(lifeLimit: .hours(2)), seed: 1)
         try sandbox.wait(.hours(1))
         #expect(error(waiting: .hours(1) + 1, &sandbox)?.codeName == "ExceededTimeLimit")

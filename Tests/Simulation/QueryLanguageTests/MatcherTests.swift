@@ -101,7 +101,7 @@ struct MatchCase: Sendable, CustomTestStringConvertible {
         #expect(try Matcher(["grades": ["$elemMatch": ["g": ["$gt": 90]]]]).matchedPosition(in: document) == 2)
     }
 
-    @Test func boundsKeysByWhatTheFilterSays() throws {
+    @Test func derivesKeyBoundsFromTheFilter() throws {
         let pattern: BSONDocument = ["key": 1]
         let equal = try #require(try Matcher(["key": 5]).keyBounds(for: pattern))
         #expect(equal.ranges == [.prefix(KeyString(.int32(5)))])

@@ -10,12 +10,12 @@ import Testing
     }
 
     @Test(arguments: ["{\"a\": 2}", "{\"a\": \"x\"}", "{}", "{\"a\": null}", "{\"a\": [9, 3]}", "{\"a\": 1.0}"])
-    func findsWhatIsAmongThem(_ json: String) throws {
+    func matchesListedValues(_ json: String) throws {
         #expect(try isFound(json))
     }
 
     @Test(arguments: ["{\"a\": 4}", "{\"a\": [9]}", "{\"a\": {\"b\": 1}}", "{\"a\": \"y\"}"])
-    func findsNothingElse(_ json: String) throws {
+    func doesNotMatchOtherValues(_ json: String) throws {
         #expect(try !isFound(json))
     }
 

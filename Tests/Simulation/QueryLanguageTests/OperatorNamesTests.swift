@@ -21,7 +21,7 @@ import Testing
         $year $zip
         """.split(whereSeparator: \.isWhitespace).map(String.init)
 
-    @Test func everyExpressionIsThereOrNamedAsMissing() {
+    @Test func everyExpressionIsImplementedOrListedAsUnavailable() {
         var missing: [String] = []
         for name in Self.names {
             do throws(CommandError) { _ = try Expression(parsing: [name: 1]) } catch {

@@ -21,7 +21,7 @@ import Testing
     @Test(arguments: [
         "(a", "a)", "*a", "[a", "(?=a", "(?<=a+)b", "\\p{Nope}", "\\p{L", "\\p", "(a)\\1", "a{5,2}", "(?>a)", "\\",
     ])
-    func refusesWhatItCannotHonour(_ pattern: String) {
+    func rejectsUnsupportedPatterns(_ pattern: String) {
         #expect(code { _ = try Pattern(pattern) } == 51091)
     }
 

@@ -117,7 +117,7 @@ struct UpdateCase: Sendable, CustomTestStringConvertible {
         #expect(code { _ = try UpdateExpression(update).apply(to: before, matchedBy: .all) } == expected)
     }
 
-    @Test func tellsWhereAFieldCannotBe() throws {
+    @Test func reportsWhereAFieldCannotBeCreated() throws {
         #expect(throws: CommandError.pathNotViable("Cannot create field 'b' in element {a: 1}")) {
             try UpdateExpression(["$set": ["a.b": 1]]).apply(to: ["_id": 1, "a": 1])
         }

@@ -22,7 +22,7 @@ struct ValidatorFacts: Sendable, CustomTestStringConvertible {
 }
 
 @Suite struct ValidatorTests {
-    @Test func factsAreThere() { #expect(ValidatorFacts.all.count > 60) }
+    @Test func fixturesAreLoaded() { #expect(ValidatorFacts.all.count > 60) }
 
     /// A document is valid or not, and the report says why, as on the server.
     @Test(arguments: ValidatorFacts.all) func explainsAsTheServerDoes(_ facts: ValidatorFacts) throws {

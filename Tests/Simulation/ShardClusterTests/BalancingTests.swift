@@ -39,7 +39,7 @@ struct BalancingTests {
     }
 
     /// Three full shards and two empty ones: two migrations at once, not three.
-    @Test func oneMigrationAShard() throws {
+    @Test func oneMigrationPerShard() throws {
         var harness = AdminHarness(shards: 5)
         try harness.setRangeSize(megabytes: 1)
         for number in 1...3 {

@@ -76,7 +76,7 @@ import Testing
             (["locale": "en", "strength": 4], "strength 4"),
             (["locale": "en", "normalization": true], "normalization"),
         ] as [(BSONValue, String)])
-    mutating func namesWhatIsNotAvailable(collation: BSONValue, name: String) {
+    mutating func reportsUnsupportedOptions(collation: BSONValue, name: String) {
         let index: BSONValue = ["key": ["s": 1], "name": "s", "collation": collation]
         let commands: [BSONDocument] = [
             ["find": "c", "collation": collation], ["create": "c", "collation": collation],

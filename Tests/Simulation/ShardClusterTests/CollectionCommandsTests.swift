@@ -84,7 +84,7 @@ import Testing
     }
 
     /// An unsupported MongoDB command is not reported as a typo.
-    @Test mutating func namesWhatTheSandboxLacks() {
+    @Test mutating func reportsUnavailableFeatures() {
         for name in ["mapReduce", "connPoolStats", "setFeatureCompatibilityVersion"] {
             #expect(refusal([name: 1]) == "115 \(name) is not available in this cluster")
             #expect(CommandTable.definition(of: name) == nil)

@@ -66,7 +66,7 @@ import Testing
     }
 
     /// `hello` and `isMaster` return the same information under different field names.
-    @Test func isMasterKeepsItsOwnWord() {
+    @Test func isMasterRepliesWithTheLegacyField() {
         var harness = AdminHarness()
         #expect(harness.run(["hello": 1])["isWritablePrimary"] == true)
         for name in ["isMaster", "ismaster"] {

@@ -26,7 +26,7 @@ import Testing
     }
 
     /// Unlike a trait, a list of names can miss an alias or a new command.
-    @Test func noListOfCommandsStandsElsewhere() throws {
+    @Test func commandsAreListedInOnePlace() throws {
         let sources = Checkout.root.appending(path: "Sources")
         let paths = try FileManager.default.subpathsOfDirectory(atPath: sources.path)
         // Many privilege actions have the same name as the command that they allow.

@@ -11,7 +11,7 @@ struct CreateInTransactionTests {
     ]
     private let name = Namespace("bank", "new")
 
-    @Test func comesWithTheCommit() throws {
+    @Test func theCollectionAppearsOnCommit() throws {
         var bank = TransactionHarness()
         #expect(bank.send(["create": "new"], starts: true)["ok"]?.double == 1)
         let made = bank.send(Self.index)
@@ -30,7 +30,7 @@ struct CreateInTransactionTests {
     }
 
     /// Later statements see what earlier ones inserted into a new collection.
-    @Test func statementsSeeWhatIsNew() {
+    @Test func statementsSeeTheNewCollection() {
         var bank = TransactionHarness()
         bank.send(["insert": "new", "documents": [["_id": 1]]], starts: true)
         bank.send(["insert": "new", "documents": [["_id": 2]]])
@@ -40,7 +40,7 @@ struct CreateInTransactionTests {
         #expect(bank.harness.cluster[ShardID(0)].collections[name]?.count == 2)
     }
 
-    @Test func goesWithTheAbort() {
+    @Test func theCollectionIsDiscardedOnAbort() {
         var bank = TransactionHarness()
         bank.send(["create": "new"], starts: true)
         bank.send(Self.index)

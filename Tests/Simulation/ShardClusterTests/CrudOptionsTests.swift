@@ -43,7 +43,7 @@ import Testing
         #expect(message == "BSON field '\(name).colour' is an unknown field.")
     }
 
-    @Test(arguments: commands) func holdsTheTimeLimit(command: BSONDocument) throws {
+    @Test(arguments: commands) func enforcesTheTimeLimit(command: BSONDocument) throws {
         var wrong = command
         wrong.append("maxTimeMS", "soon")
         let told = try error(wrong)

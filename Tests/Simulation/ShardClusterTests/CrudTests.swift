@@ -79,7 +79,7 @@ import Testing
         #expect(byValue == [["key": 6], ["key": 13]])
     }
 
-    @Test mutating func givesCursorsInBatchesFromTheStateAtTheirBeginning() throws {
+    @Test mutating func cursorsReturnBatchesFromTheirInitialSnapshot() throws {
         let reply = run(["find": "c"])
         let cursor = try #require(reply["cursor"]?.document)
         let id = try #require(cursor["id"])
@@ -141,7 +141,7 @@ import Testing
     }
 
     /// The other shard may hold an orphan, or another document of the same `_id`.
-    @Test mutating func aMovedDocumentMeetsItsIDOnTheOtherShard() {
+    @Test mutating func aMovedDocumentConflictsWithTheSameIDOnTheOtherShard() {
         run(["insert": "c", "documents": [["_id": 5_000, "key": 1], ["_id": 5_000, "key": 900]]])
         let reply = runRetryable(["update": "c", "updates": [["q": ["key": 900], "u": ["$set": ["key": 2]]]]])
         let error = reply["writeErrors"]?.array?.first?.document

@@ -43,7 +43,7 @@ struct ElectionTests {
     }
 
     /// A stable replica set stops scheduling events.
-    @Test func calmsDown() {
+    @Test func returnsToTheUndisturbedState() {
         var cluster = cluster(1)
         cluster.inject(.killed([.member(set, 0)]), named: "kill")
         cluster.advance(to: .seconds(30))
@@ -136,7 +136,7 @@ struct ElectionTests {
 
     /// All members know a new primary after one round trip, not only after their next heartbeats.
     @Test(arguments: 1...20 as ClosedRange<UInt64>)
-    func newsOfAPrimarySpreadAtOnce(seed: UInt64) throws {
+    func membersLearnOfANewPrimaryImmediately(seed: UInt64) throws {
         var cluster = cluster(seed, replicas: 5)
         cluster.advance(to: .seconds(100))
         cluster.inject(.killed([.member(set, 0)]), named: "kill")
@@ -165,7 +165,7 @@ struct ElectionTests {
         #expect(cluster[set].primary == 0)
     }
 
-    @Test func priorityZeroNeverStands() {
+    @Test func priorityZeroIsNeverACandidate() {
         var cluster = cluster(5)
         var configuration = cluster[set].configuration
         configuration.version.number = 2

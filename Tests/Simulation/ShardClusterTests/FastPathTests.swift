@@ -137,7 +137,7 @@ struct FastPathTests {
     }
 
     /// A command that has to wait changes neither routers nor cursors nor transactions.
-    @Test("A command that has to wait has no side effects yet") func waitsUnbegun() throws {
+    @Test("A command that has to wait has no side effects yet") func waitsBeforeStarting() throws {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(1))
         harness.kill(1)

@@ -42,7 +42,7 @@ import Testing
             ("a", ["a": .null], ["a": ["$not": ["$exists": false]]]), ("a", [:], ["a": ["$not": ["$gt": .null]]]),
             ("a.0", ["a": [["b": 1]]], ["a.0": .null]),
         ] as [(String, BSONDocument, BSONDocument)])
-    func keepsMatch(_ path: String, _ document: BSONDocument, _ filter: BSONDocument) throws {
+    func anIndexScanFindsTheMatchingDocument(_ path: String, _ document: BSONDocument, _ filter: BSONDocument) throws {
         var collection = try StoredCollection(
             namespace: "t.c", uuid: [1], indexes: [IndexSpec(key: [path: 1])], hash: HashedKey.hash)
         try collection.insert(document.setting("_id", 1))

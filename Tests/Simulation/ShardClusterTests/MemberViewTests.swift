@@ -88,7 +88,7 @@ import Testing
     }
 
     /// The last checkpoint is at most a minute old, and contains only majority-committed data.
-    @Test func toldTheStableCheckpoint() throws {
+    @Test func reportsTheStableCheckpoint() throws {
         var harness = AdminHarness(shards: 1)
         func stable() -> BSONValue? {
             harness.run(["replSetGetStatus": 1], on: .member(ShardID(0), 0))["lastStableRecoveryTimestamp"]

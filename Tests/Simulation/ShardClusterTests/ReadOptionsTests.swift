@@ -76,7 +76,7 @@ import Testing
         #expect(Self.find(options).value(at: ["cursor", "firstBatch"])?.array?.first?.document == first)
     }
 
-    @Test(arguments: ["$out", "$merge"]) func whatIsWrittenIsNotReadLinearizably(_ stage: String) {
+    @Test(arguments: ["$out", "$merge"]) func writingPipelinesRejectLinearizableReads(_ stage: String) {
         var harness = Self.harness()
         let reply = harness.run(
             [

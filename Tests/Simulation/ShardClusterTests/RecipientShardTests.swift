@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test mutating func someDatabasesKeepTheirPlace() {
+    @Test mutating func systemDatabasesCannotBeMoved() {
         for name in ["config", "admin"] {
             let reply = harness.run(["movePrimary": .string(name), "to": "shard-02"])
             #expect(reply["codeName"] == "InvalidOptions")

@@ -87,7 +87,7 @@ import Testing
     }
 
     /// The range has moved between the write and its retry: the recipient must know of it.
-    @Test mutating func aRetryAfterAMigrationDoesNotDouble() {
+    @Test mutating func aRetryAfterAMigrationIsNotAppliedTwice() {
         send(insert, number: 1)
         let update: BSONDocument = ["update": "c", "updates": [["q": ["key": 1], "u": ["$inc": ["v": 1]]]]]
         send(update, number: 2)
@@ -112,7 +112,7 @@ import Testing
     }
 
     /// Only the second statement is rolled back: the write is still known, and an older one is refused.
-    @Test mutating func aWriteIsKnownWhileOneOfItsStatementsIs() throws {
+    @Test mutating func aPartlyRolledBackWriteKeepsItsTransactionNumber() throws {
         send(insert, number: 1)
         let shard = try #require(harness.cluster.shardID(named: "shard-01"))
         let increment: BSONDocument = ["q": ["key": 1], "u": ["$inc": ["v": 1]]]

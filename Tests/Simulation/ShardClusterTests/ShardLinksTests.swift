@@ -38,7 +38,7 @@ import Testing
         #expect(harness.cluster.checkInvariants() == [])
     }
 
-    @Test func aMigrationOutlivesAShortCut() {
+    @Test func aMigrationSurvivesAShortPartition() {
         var harness = harness()
         harness.cluster.inject(Self.cut, named: "partition", for: .seconds(10))
         let began = harness.cluster.now

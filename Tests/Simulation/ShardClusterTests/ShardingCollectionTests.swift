@@ -18,7 +18,7 @@ struct ShardingCollectionTests {
     }
 
     /// One chunk per shard, split at the server's points.
-    @Test func hashedBeginsWithOneChunkAShard() throws {
+    @Test func hashedBeginsWithOneChunkPerShard() throws {
         var harness = AdminHarness(shards: 4)
         harness.run(["shardCollection": "test.items", "key": ["key": "hashed"]])
         let chunks = try harness.cluster.chunkFacts(Namespace("test", "items"))

@@ -159,7 +159,7 @@ import Testing
         #expect(collection.count(inShardKeyRange: StorageFixtures.range(30, 61), keyIndex: "k_1") == 110_000_000)
     }
 
-    @Test func matchingDocumentsTurnRealWithinALimit() throws {
+    @Test func matchingDocumentsAreMaterialisedUpToALimit() throws {
         var (bulk, real) = try twins(3)
         let access = StoredCollection.Access.index("k_1", ranges: [StorageFixtures.range(0, 20)], reverse: false)
         let matching = bulk.count(inShardKeyRange: StorageFixtures.range(0, 20), keyIndex: "k_1")
@@ -176,7 +176,7 @@ import Testing
         #expect(throws: CommandError.self) { try bulk.insert(["_id": try sorted(real)[3]["_id"] ?? nil, "k": 1]) }
     }
 
-    @Test func whatBulkCannotDoIsNamed() throws {
+    @Test func reportsUnsupportedBulkOperations() throws {
         var collection = try StorageFixtures.collection([IndexSpec(key: ["k": 1]), IndexSpec(key: ["z": 1, "k": 1])])
         let batch = BulkBatch(field: "k", low: 0, width: 10, count: 10, firstNumber: 0)
         #expect(throws: CommandError.self) { try collection.append(bulk: batch) }

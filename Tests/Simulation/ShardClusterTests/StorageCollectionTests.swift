@@ -4,7 +4,7 @@ import ShardCluster
 import Testing
 
 @Suite struct StorageCollectionTests {
-    @Test func aSecondDocumentOfAnIDIsRefusedInTheServersWords() throws {
+    @Test func aDuplicateIDGetsTheServersErrorMessage() throws {
         var collection = try StorageFixtures.collection()
         try collection.insert(["_id": 1, "k": 1])
         let error = #expect(throws: CommandError.self) { try collection.insert(["_id": .double(1), "k": 2]) }
@@ -115,7 +115,7 @@ import Testing
         #expect(collection.totals(in: .all, keyIndex: "k_1").bytes == collection.dataBytes)
     }
 
-    @Test func arraysHaveAnEntryAnElementAndAreSeenOnce() throws {
+    @Test func arraysHaveOneEntryPerElementAndAreReturnedOnce() throws {
         var collection = try StorageFixtures.collection([IndexSpec(key: ["tags": 1])])
         try collection.insert(["_id": 1, "tags": ["a", "c", "a"]])
         try collection.insert(["_id": 2, "tags": "b"])
@@ -176,7 +176,7 @@ import Testing
         }
     }
 
-    @Test func whatNoDocumentMayBeIsRefused() throws {
+    @Test func rejectsInvalidDocuments() throws {
         var collection = try StorageFixtures.collection()
         var deep: BSONValue = 1
         for _ in 0..<100 { deep = [deep] }

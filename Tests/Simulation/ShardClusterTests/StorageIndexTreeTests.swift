@@ -42,7 +42,7 @@ import Testing
     }
 
     /// The duplicate may be the last entry of the block before the new record's block.
-    @Test func aUniqueKeyIsSeenBehindABlocksStart() {
+    @Test func aDuplicateKeyIsFoundAcrossABlockBoundary() {
         var tree = IndexTree()
         for key in 0..<300 { _ = tree.insert(entry(key, record: key + 1000), unique: true) }
         for key in 0..<300 {
@@ -58,7 +58,7 @@ import Testing
     /// Removes and reinserts runs of adjacent keys, as in a range deletion. Leaves at the edge of a branch disappear,
     /// the next leaves get smaller keys, and branches merge whose first key no longer bounds its child.
     @Test(arguments: [1, 2, 3, 4])
-    func blocksKeepTheirBoundsWhenRunsGoAndCome(seed: UInt64) {
+    func blocksKeepTheirBoundsWhenRunsAreRemovedAndInserted(seed: UInt64) {
         var numbers = StorageFixtures.Numbers(state: seed &* 0x9E37_79B9_7F4A_7C15)
         var tree = IndexTree()
         var isPresent = Array(repeating: false, count: 6_000)

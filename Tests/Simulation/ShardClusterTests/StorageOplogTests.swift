@@ -17,14 +17,14 @@ import Testing
         return oplog
     }
 
-    @Test func timesAdvanceEvenWhenTheClockStandsOrGoesBack() {
+    @Test func timestampsIncreaseEvenIfTheClockStopsOrGoesBack() {
         var clock = LogicalClock(maker: 1)
         let times = [100, 100, 99, 101].map { clock.tick(at: .seconds($0)) }
         #expect(times.map { Int64($0.seconds) - VirtualDate.epochSeconds } == [100, 100, 100, 101])
         #expect(times.map(\.increment) == [1, 2, 3, 1])
     }
 
-    @Test func theOldestGoWhenThereAreTooMany() {
+    @Test func dropsTheOldestEntriesAtTheCountLimit() {
         let oplog = filled(2000, maximumCount: 512)
         #expect((512...768).contains(oplog.count))
         #expect(oplog.last?.object == ["_id": 1999])
@@ -34,7 +34,7 @@ import Testing
         #expect(oplog.bytes == oplog.suffix(.max).reduce(0) { $0 + Int64($1.object.bytes.count + 6 + 64) })
     }
 
-    @Test func theOldestGoWhenTheyAreTooLarge() {
+    @Test func dropsTheOldestEntriesAtTheSizeLimit() {
         var oplog = Oplog()
         let pad = String(repeating: "x", count: 1 << 20)
         for n in 0..<200 {

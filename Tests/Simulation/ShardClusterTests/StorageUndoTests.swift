@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3])
-    func everyStateComesBack(seed: UInt64) throws {
+    func restoresEveryState(seed: UInt64) throws {
         var numbers = StorageFixtures.Numbers(state: seed &* 0x9E37_79B9_7F4A_7C15)
         var collection = try StorageFixtures.collection(Self.indexes)
         var live: [RecordID] = []
@@ -91,7 +91,7 @@ import Testing
         #expect(collection.count == 0 && end.count > 10)
     }
 
-    @Test func generatedDocumentsComeBackToo() throws {
+    @Test func restoresGeneratedDocuments() throws {
         var collection = try StorageFixtures.collection()
         var history: [(before: StoredCollection, undo: StorageUndo)] = []
         func batch(_ number: Int64) -> BulkBatch {
@@ -117,7 +117,7 @@ import Testing
         #expect(collection.count == 0)
     }
 
-    @Test func aRestoredDocumentIsNotHeldAgainstUniqueIndexes() throws {
+    @Test func restoringSkipsUniqueIndexChecks() throws {
         var collection = try StorageFixtures.collection([IndexSpec(key: ["u": 1], unique: true)])
         let first = try collection.insert(["_id": 1, "u": [1, 2]])
         let removed = collection.remove(first)
@@ -131,7 +131,7 @@ import Testing
         #expect(collection.totals(in: .all, keyIndex: "_id_").bytes == collection.dataBytes)
     }
 
-    @Test func anIDThatWasNeverGivenIsLeftAlone() throws {
+    @Test func ignoresAnUnassignedID() throws {
         var collection = try StorageFixtures.collection()
         let id = try collection.insert(["_id": 1, "k": 1])
         let before = try Content(collection)

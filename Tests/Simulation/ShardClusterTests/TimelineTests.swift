@@ -21,7 +21,7 @@ struct TimelineTests {
         #expect(timeline([]).firstPrimary(of: set) == 0)
     }
 
-    @Test func remembersWhoLed() {
+    @Test func recordsPastPrimaries() {
         #expect(timeline([(.primaryReady(term: 2), 2)]).firstPrimary(of: set) == 2)
         #expect(timeline([(.primaryReady(term: 2), 2), (.memberDown, 1)]).firstPrimary(of: set) == 2)
         #expect(timeline([(.primaryReady(term: 2), 2), (.memberDown, 2)]).firstPrimary(of: set) == nil)

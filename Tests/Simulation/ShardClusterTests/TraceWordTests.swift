@@ -36,7 +36,7 @@ import Testing
         return others + elections.map { .election($0) } + replication.map { .replication($0) }
     }
 
-    @Test func eventsHaveWordsOfTheirOwn() {
+    @Test func eventsHaveDistinctTraceWords() {
         var known: [UInt64: ClusterEvent] = [:]
         for event in (1...5).flatMap(Self.events) {
             let other = known.updateValue(event, forKey: event.traceWord)

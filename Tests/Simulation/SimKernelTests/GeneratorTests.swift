@@ -33,7 +33,7 @@ import Testing
         #expect(generator.below(0) == 0)
     }
 
-    @Test func drawsAgainWhereTheProductFallsIntoTheUnevenRest() {
+    @Test func rejectsBiasedSamples() {
         // With 3 * 2^62 as bound a quarter of all words is rejected: without it the low quarter is drawn twice as often.
         let bound: UInt64 = 3 << 62
         var generator = Generator(seed: 3)

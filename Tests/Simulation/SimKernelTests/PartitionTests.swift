@@ -3,7 +3,7 @@ import Testing
 
 struct PartitionTests {
     /// Compared with a linear search.
-    @Test func findsTheFirstBehind() {
+    @Test func findsThePartitioningIndex() {
         for count in 0..<20 {
             let numbers = (0..<count).map { 2 * $0 }
             for limit in -1...2 * count {

@@ -39,7 +39,7 @@ import Testing
     private let accessLevels: Set<Substring> = ["public", "package", "internal", "fileprivate", "private"]
     private let kinds: Set<Substring> = ["struct", "class", "enum", "protocol", "func", "var", "let", "typealias"]
 
-    @Test func simulationUsesNothingOfTheSystem() throws {
+    @Test func simulationImportsNoSystemLibraries() throws {
         let simulation = try Manifest.loaded.get().importable(by: "LabSandbox")
         #expect(simulation.contains("SimKernel"))
         for module in simulation.union(["LabSandbox", "Swarms"]) {

@@ -10,7 +10,7 @@ struct ElasticSwarmTests {
         #expect(report.requests > 100 && report.faults > 0, "\(report.text)")
     }
 
-    @Test func oneSeedOneTrace() {
+    @Test func sameSeedSameTrace() {
         #expect(ElasticSwarm.run(seed: 3).traceHash == ElasticSwarm.run(seed: 3).traceHash)
         #expect(ElasticSwarm.run(seed: 3).traceHash != ElasticSwarm.run(seed: 4).traceHash)
     }

@@ -27,7 +27,7 @@ import Testing
     }
 
     /// 32 M/M/1 queues at half load: the mean response time is twice the service time.
-    @Test func queuesAsErlangSays() throws {
+    @Test func queueingMatchesErlangC() throws {
         var traffic = KeyTraffic(cluster(), namespace, seed: 2)
         try traffic.run(.seconds(6))
         let mean = try #require(traffic.responses.mean)

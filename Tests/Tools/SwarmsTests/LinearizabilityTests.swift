@@ -9,7 +9,7 @@ struct LinearizabilityTests {
         RegisterOperation(kind: kind, call: call, end: end)
     }
 
-    @Test func oneAfterTheOther() {
+    @Test func sequentialHistories() {
         let history = [operation(.write(1), 0, 1), operation(.read(1), 2, 3), operation(.write(2), 4, 5)]
         #expect(LinearizabilityCheck.verdict(on: history, initially: 0) == .linearizable)
         let stale = history + [operation(.read(1), 6, 7)]
@@ -26,7 +26,7 @@ struct LinearizabilityTests {
     }
 
     /// Reads concurrent with a write may see either value, but never the old one after the new one.
-    @Test func readsGoForward() {
+    @Test func readsAreMonotonic() {
         let write = operation(.write(1), 0, 100)
         let forward = [write, operation(.read(0), 10, 20), operation(.read(1), 30, 40)]
         #expect(LinearizabilityCheck.verdict(on: forward, initially: 0) == .linearizable)

@@ -13,7 +13,7 @@ struct SwarmTests {
     static let blocks: [ClosedRange<UInt64>] = [1...4, 5...8]
     #endif
 
-    @Test(arguments: blocks) func promisesHold(_ seeds: ClosedRange<UInt64>) {
+    @Test(arguments: blocks) func invariantsHold(_ seeds: ClosedRange<UInt64>) {
         for seed in seeds {
             let report = Swarm.run(seed: seed)
             #expect(report.violations == [], "\(report.replay)")
@@ -31,7 +31,7 @@ struct SwarmTests {
             (18, "snapshot-waits-for-slowest-shard"), (49, "retry-waits-for-majority"),
             (164, "split-vote-one-victory"), (395, "snapshot-not-before-range-came"), (883, "paused-in-rollback"),
         ] as [(UInt64, String)])
-    func staysRight(_ seed: UInt64, _ script: String) {
+    func regressionSeedsPass(_ seed: UInt64, _ script: String) {
         #expect(FileManager.default.fileExists(atPath: Self.scripts.appending(path: script + ".txt").path))
         let report = Swarm.run(
             seed: seed, parts: SwarmPart.all.subtracting([.variation(.batches), .variation(.rivals)]))
@@ -48,7 +48,7 @@ struct SwarmTests {
             (8207, "the same, by a lost document"),
             (24276, "what older-write-comes-after-rollback.txt shows"), (33324, "the same"),
         ] as [(UInt64, String)])
-    func staysRightInBatches(_ seed: UInt64, _ once: String) {
+    func regressionSeedsPassWithBatches(_ seed: UInt64, _ once: String) {
         let report = Swarm.run(seed: seed)
         #expect(report.violations == [], "\(report.replay): once \(once)")
     }
@@ -60,7 +60,7 @@ struct SwarmTests {
     }
 
     /// Writes are acknowledged although faults occur and ranges move.
-    @Test func muchHappens() {
+    @Test func runsExerciseMigrationsAndWrites() {
         let reports = (1...2 as ClosedRange<UInt64>).map { Swarm.run(seed: $0) }
         #expect(reports.reduce(0) { $0 + $1.migrations } > 5)
         #expect(reports.allSatisfy { $0.acknowledged > $0.operations / 2 })

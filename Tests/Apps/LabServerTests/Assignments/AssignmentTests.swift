@@ -61,7 +61,7 @@ struct AssignmentTests {
         #expect(try lab.grade() == "0 of 8")
     }
 
-    @Test func theModesOfACourseHoldWithoutItsNameInTheURL() async throws {
+    @Test func courseModesApplyWithoutTheCourseInTheURL() async throws {
         try await site.post(site.path("labs"), ["do": "save", "lab": "sample/extra"])
         for (query, status) in [("", 200), ("?mode=challenge", 403), ("?mode=demo", 403)] {
             #expect(try await site.get("/labs/sample/extra" + query, as: lab.learner).status == status)

@@ -53,7 +53,7 @@ struct DecisionTests {
         }
     }
 
-    @Test func aPreviewThatNoLongerHoldsIsShownAgain() async throws {
+    @Test func anOutdatedPreviewIsShownAgain() async throws {
         try await lab.insert()
         let first = try await lab.saveRules(["max-points": "16"])
         try await lab.type(":answer secret-answer", ":check")

@@ -30,7 +30,7 @@ struct ExamTests {
         #expect(try await site.get("/labs/mine/first", as: lab.learner).body.contains("Secret title"))
     }
 
-    @Test func whateverExposesAnExamAsksFirst() async throws {
+    @Test func exposingAnExamNeedsConfirmation() async throws {
         let exam = ["exam": "on", "opens": "2098-01-01T00:00", "due": "2098-01-02T00:00", "solutions": "withheld"]
         let question = try await lab.saveRules(exam)
         #expect(question.body.contains("Anybody in another class"))

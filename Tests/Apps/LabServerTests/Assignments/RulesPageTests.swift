@@ -56,7 +56,7 @@ struct RulesPageTests {
         #expect(history.map { [$0.change.old, $0.change.new, $0.author] } == [["6 of 8", "3 of 8", "Teacher"]])
     }
 
-    @Test func anOverrideOutlastsLaterWorkAndItsReasonStaysText() async throws {
+    @Test func anOverrideSurvivesLaterWorkAndItsReasonIsEscaped() async throws {
         for fields in [[("points", "9"), ("reason", "r")], [("points", "1"), ("reason", " ")]] {
             #expect(try await site.post(lab.gradePath, fields: [("do", "set")] + fields).status == 400)
         }

@@ -108,7 +108,7 @@ struct WrittenAnswerTests {
         #expect(obstacle?.reason.contains("written answers") == true)
     }
 
-    @Test func answersAndCommentsStayText() async throws {
+    @Test func escapesAnswersAndComments() async throws {
         let text = "=1+1</textarea>" + ManagedSite.hostileName
         try await write(text)
         #expect(try await grade(site.get(path), "1", comment: text) == 303)

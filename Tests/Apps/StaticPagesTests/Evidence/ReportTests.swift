@@ -65,7 +65,7 @@ import Testing
         #expect(page.prefix(4_096).contains(ReportPage.mark))
     }
 
-    @Test func aTextStaysAText() {
+    @Test func escapesText() {
         let page = document(report(Self.hostile))
         for text in ["<script", "<img", "onerror=\"", "\u{1B}", "\u{202E}", "\u{0}", "\u{FFFE}"] {
             #expect(!page.contains(text), "\(text.debugDescription)")
@@ -123,7 +123,7 @@ import Testing
     }
 
     /// Nothing is fetched: links lead within the page and to the files beside it.
-    @Test func nothingComesFromElsewhere() {
+    @Test func loadsNoExternalResources() {
         let page = document(report("x"))
         let targets = page.matches(of: /(?:href|src|url)[=(]"?([^")\s>]*)/).map { String($0.1) }
         #expect(targets.allSatisfy { $0.hasPrefix("#") || $0 == "series.csv" }, "\(targets)")
@@ -178,7 +178,7 @@ import Testing
     }
 
     /// RFC 8259 has no NaN and no infinity, and a name that looks like a number is still a name.
-    @Test func labelsStayText() throws {
+    @Test func escapesLabels() throws {
         let names = ["Nan", "Inf", "007", "0x10", "12e3"]
         let file = SeriesFile(
             lab: "t/n", learner: "ann", seed: "0f", state: "01",

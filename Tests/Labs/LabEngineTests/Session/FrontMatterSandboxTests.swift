@@ -21,14 +21,14 @@ import Testing
         return try SessionState(Sample.plan(text), seed: 1, rules: .init()).sandbox.configuration
     }
 
-    @Test func truthValuesAndNumbersAreRead() throws {
+    @Test func parsesBooleansAndNumbers() throws {
         let configuration = try configuration("{ shards: 3, replicas: 1, auth: true }")
         #expect(configuration.authorization)
         #expect(configuration.shards == 3 && configuration.replicas == 1)
         #expect(try !self.configuration("{ shards: 1, auth: false }").authorization)
     }
 
-    @Test func whatIsNeitherIsRefused() {
+    @Test func rejectsAnInvalidBoolean() {
         #expect(throws: SessionError.self) { try configuration("{ shards: 1, auth: yes }") }
     }
 }

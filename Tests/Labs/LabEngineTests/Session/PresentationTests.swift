@@ -162,7 +162,7 @@ struct PresentationTests {
         #expect(marks(after: .undo(1)) == [false, true])
     }
 
-    @Test func theCostOfAWrongAnswerIsWhatItTakes() throws {
+    @Test func theShownCostOfAWrongAnswerEqualsItsDeduction() throws {
         var session = try start()
         for cost in [3, 1, 1, 0] {
             let before = session.value(ofQuiz: 1)

@@ -105,7 +105,7 @@ struct SubmissionTests {
     @Test(
         "Rejects a file that is not a submission",
         arguments: ["{}", "hello\nworld\nagain\n", "{\"format\":1}\n\n"])
-    func nonsense(text: String) throws {
+    func invalidInput(text: String) throws {
         #expect(try verify(text).reason == SubmissionError.notASubmission.description)
     }
 }

@@ -96,7 +96,7 @@ struct FileProseTests {
         #expect(lab.steps[0].shells[0].fragment.blanks.map(\.position) == [SourcePosition(line: 19, column: 6)])
     }
 
-    @Test func commentsHideBlocksAndSeparateNone() throws {
+    @Test func commentsHideBlocksButDoNotSeparateThem() throws {
         let lab = try lab(
             """
             ## Run `a` <!-- not --yet ${x} -->

@@ -32,7 +32,7 @@ import Testing
     }
 
     /// As in Prometheus, an alert is pending from the first evaluation over the threshold, and fires `for` later.
-    @Test func waitsForItsTime() throws {
+    @Test func firesAfterThePendingPeriod() throws {
         var world = try watched()
         world.wait(.minutes(1))
         #expect(try state(&world) == "inactive")
@@ -60,7 +60,7 @@ import Testing
     }
 
     /// A short dip does not fire the alert.
-    @Test func forgetsWhatPasses() throws {
+    @Test func aTransientBreachDoesNotFire() throws {
         var world = try watched(hold: "5m")
         try world.call("nodes.kill", "n3")
         world.wait(.minutes(2))
@@ -72,7 +72,7 @@ import Testing
     }
 
     /// Each label value has its own alert, which resolves when its node is killed.
-    @Test func eachLabelAlone() throws {
+    @Test func evaluatesEachLabelSeparately() throws {
         var world = try watched()
         try world.call("alerts.add", ["name": "cpu", "metric": "node_cpu", "over": 2])
         world.wait(.seconds(10 as Int64))
@@ -85,7 +85,7 @@ import Testing
     }
 
     /// As in Prometheus, a series with explicit timestamps stays visible for five minutes after its last sample.
-    @Test func seesWhatHasTimesOfItsOwn() throws {
+    @Test func evaluatesMetricsWithTheirOwnSampleTimes() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", ["servers": 1, "time": "10ms"])
         try world.call("alerts.add", ["name": "load", "metric": "stress_throughput", "over": 1, "for": "20s"])
@@ -104,7 +104,7 @@ import Testing
     }
 
     /// Tests the state machine on its own, with properties that hold for every sequence of samples.
-    @Test func firesOnlyAfterUnbrokenTime() throws {
+    @Test func firesOnlyAfterAContinuousBreach() throws {
         let rule = try AlertRule(
             Options(
                 ["name": "a", "metric": "nodes_active", "under": 3, "for": "30s"], of: "alerts.add", AlertRule.options))
@@ -120,7 +120,7 @@ import Testing
         }
     }
 
-    @Test func refusesWhatCannotBe() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try watched()
         let rules: [(BSONDocument, String)] = [
             (["name": "b", "metric": "warmth", "over": 1], "There is no metric \"warmth\""),

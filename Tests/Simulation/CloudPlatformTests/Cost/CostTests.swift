@@ -39,7 +39,7 @@ import Testing
     }
 
     /// Nodes are billed from the second they join to the second they leave, even while they are down.
-    @Test func nodesCostWhileTheyAreThere() throws {
+    @Test func nodesAreBilledWhileTheyExist() throws {
         var world = World(shards: 0)
         world.wait(.minutes(10))
         try world.call("nodes.add", "n1", ["cpus": 4, "memoryGB": 16, "diskGB": 100])
@@ -59,7 +59,7 @@ import Testing
     }
 
     /// A rolling update changes the price member by member.
-    @Test func aLargerTierCostsMoreFromItsMembersOn() throws {
+    @Test func aLargerTierIsBilledFromTheUpgrade() throws {
         var world = World(shards: 1, tier: "M10")
         world.wait(.minutes(10))
         try world.call("cluster.changeTier", "M40")
@@ -70,7 +70,7 @@ import Testing
         #expect(total > 10.0 / 60 * 0.08 && total < 1.04 * 70 / 60)
     }
 
-    @Test func budgetsHoldWhatRunsAgainstALimit() throws {
+    @Test func budgetsCompareRunningCostWithALimit() throws {
         var world = World(shards: 2, tier: "M40")
         world.wait(.hours(1))
         let within = try #require(try world.call("cost.budget", ["perHour": 2.5]).document)
@@ -86,7 +86,7 @@ import Testing
             "cost.budget: perHour applies to what is running now")
     }
 
-    @Test func aWindowWithoutTimeIsRefused() {
+    @Test func rejectsAnEmptyWindow() {
         var world = World(shards: 2)
         world.refuses("cost.report", [], 2, "cost.report: no time has passed")
         world.wait(.hours(1))
@@ -94,7 +94,7 @@ import Testing
         world.refuses("cost.report", [["first": "1h"]], 2, "window has no option")
     }
 
-    @Test func estimatesAreTheListTimesTheCount() throws {
+    @Test func estimatesAreListPriceTimesCount() throws {
         var world = World()
         let cluster = try #require(try world.call("cost.estimate", ["tier": "M30", "shards": 3]).document)
         #expect(cluster["perHour"]?.double == 1.62)

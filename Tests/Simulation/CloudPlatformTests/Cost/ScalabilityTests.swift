@@ -12,7 +12,7 @@ import Testing
 
     /// Without measurement error the fit recovers the coefficients, even if size 1 was not measured.
     @Test(arguments: [(0.05, 0.001), (0.02, 0.0), (0.0, 0.0005), (0.3, 0.02)])
-    func exactPointsGiveTheLawBack(sigma: Double, kappa: Double) throws {
+    func exactPointsRecoverTheCoefficients(sigma: Double, kappa: Double) throws {
         let law = UniversalScalability(lambda: 995.6, sigma: sigma, kappa: kappa)
         for sizes in [[1.0, 2, 4, 8, 16, 32], [3, 9, 27]] {
             let fit = try #require(ScalabilityFit(points(law, sizes)))
@@ -24,7 +24,7 @@ import Testing
     }
 
     /// With errors of 2 % each, the mean of 200 fits lies within three standard errors of the law.
-    @Test func noisyPointsGiveTheLawOnTheMean() throws {
+    @Test func noisyPointsRecoverTheCoefficientsOnAverage() throws {
         let law = UniversalScalability(lambda: 1_000, sigma: 0.08, kappa: 0.002)
         var generator = Generator(seed: 7)
         var sigmas: [Double] = []
@@ -78,7 +78,7 @@ import Testing
         #expect(fit.law.kappa == 0)
     }
 
-    @Test func nonsenseIsRefused() {
+    @Test func rejectsInvalidArguments() {
         var world = World()
         let point: (Double, Double) -> BSONValue = { ["size": .double($0), "throughput": .double($1)] }
         world.refuses("cost.usl", [], 2, "cost.usl needs measured points")
@@ -100,7 +100,7 @@ import Testing
 
     /// Small machines win if the workload scales, and a large one otherwise. A single machine counts as vertical
     /// scaling.
-    @Test func eachWayWinsSomewhere() throws {
+    @Test func eachStrategyWinsInSomeCase() throws {
         var world = World()
         let rows = try #require(
             try world.call(

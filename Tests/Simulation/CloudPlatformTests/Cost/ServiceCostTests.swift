@@ -29,7 +29,7 @@ import Testing
     private let twoWorkers = 2 * 0.04048 + 4 * 0.004445
 
     /// A server is billed by the second, from when it is requested until it has finished draining.
-    @Test func serversArePaidForFromOrderToLeave() throws {
+    @Test func serversAreBilledFromLaunchToRemoval() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 2, "workers": 2, "time": "10ms", "startup": "60s"])
         world.wait(.minutes(30))

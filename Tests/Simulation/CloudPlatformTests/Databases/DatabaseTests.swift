@@ -72,7 +72,7 @@ import Testing
     }
 
     /// Copying 2 GB at 1 Gbit/s takes 17 s. The replica must then catch up and pass two health checks.
-    @Test func newReplicaNeedsItsCopy() throws {
+    @Test func aNewReplicaNeedsAnInitialCopy() throws {
         var world = try Self.made(["dataGB": 2], replicas: 1)
         world.wait(.seconds(1 as Int64))
         try world.call("databases.scale", "orders", 2)
@@ -135,7 +135,7 @@ import Testing
         #expect(try world.call("databases.balancer", "orders").array?[2].document?["status"] == "UP")
     }
 
-    @Test func backupServesOnlyAlone() throws {
+    @Test func aBackupServesOnlyAsALastResort() throws {
         var world = try Self.made(["reads": "primary"], replicas: 1)
         try world.call("databases.load", "orders", ["reads": 100])
         world.wait(.seconds(10 as Int64))
@@ -158,7 +158,7 @@ import Testing
         #expect(rows.map { $0["bck"] } == [1, 0, 0] && rows.map { $0["act"] } == [0, 1, 1])
     }
 
-    @Test func refusesWhatCannotBe() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try Self.made()
         let refused: [(BSONDocument, String)] = [
             (["name": "b", "engine": "oracle"], "databases.create: engine must be postgres or redis"),

@@ -154,7 +154,7 @@ import Testing
         return (violations, try DatabaseTests.status(&world)["lostSynchronous"]?.int64 ?? 0)
     }
 
-    @Test func acknowledgedIsKept() throws {
+    @Test func acknowledgedWritesSurvive() throws {
         for seed in 1...40 as ClosedRange<UInt64> {
             let (violations, lost) = try swarm(seed: seed, plant: false)
             #expect(violations.isEmpty, "seed \(seed): \(violations.first ?? "")")
@@ -162,7 +162,7 @@ import Testing
         }
     }
 
-    @Test func plantedFaultIsFound() throws {
+    @Test func detectsAnInjectedBug() throws {
         let lost = try (1...10 as ClosedRange<UInt64>).map { try swarm(seed: $0, plant: true).lostSynchronous }
         #expect(lost.contains { $0 > 0 })
     }

@@ -108,7 +108,7 @@ import Testing
     }
 
     /// The same key on both sides: each shows its own value, and the old side's write is lost though it was acknowledged.
-    @Test func eachSideShowsItsOwn() throws {
+    @Test func eachPrimaryReadsItsOwnWrites() throws {
         var world = try split()
         try world.call("databases.write", "orders", "cart", "old", "orders-1")
         try world.call("databases.write", "orders", "cart", "new", "orders-2")
@@ -124,7 +124,7 @@ import Testing
     }
 
     /// When the old primary is killed, its diverged writes count as lost and the split brain ends.
-    @Test func aRivalThatDiesIsNone() throws {
+    @Test func killingTheStalePrimaryEndsTheSplitBrain() throws {
         var world = try split()
         let diverged = try number(&world, "divergedWrites")
         let before = try number(&world, "lost")
@@ -135,7 +135,7 @@ import Testing
         #expect(world.platform.databaseViolations.isEmpty, "\(world.platform.databaseViolations)")
     }
 
-    @Test func nonsenseIsRefused() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try DatabaseTests.made()
         world.refuses(
             "databases.cutOff", ["orders", "orders-2", ["clients": 0.5]], 2, "databases.cutOff: clients only applies to"

@@ -24,7 +24,7 @@ import Testing
 
     /// One node with two vCPUs, minus its idle load, is an M/M/2 queue: the mean follows Erlang C, and only the tail is
     /// late.
-    @Test func latencyIsErlangs() {
+    @Test func latencyMatchesErlangC() {
         var queue = NodeQueue()
         let outcome = queue.accept(1_710, cores: 1.9, span: 10, objective: 0.05)
         let expected = 2 / 1_900.0 + Queueing.meanWait(servers: 2, offeredLoad: 1.8, meanService: 2 / 1_900.0)

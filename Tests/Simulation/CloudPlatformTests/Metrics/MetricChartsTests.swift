@@ -46,7 +46,7 @@ import Testing
         #expect(abs(mean - rise) < 1e-9)
     }
 
-    @Test func saysWhatIsWrong() throws {
+    @Test func explainsErrors() throws {
         var world = try world()
         let cases: [(BSONDocument, String)] = [
             (["title": "a"], "charts.create needs source or metric"),

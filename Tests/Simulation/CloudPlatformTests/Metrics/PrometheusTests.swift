@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct PrometheusTests {
     /// Checks the tests' own parser with a shortened example from the format's documentation.
-    @Test func readerTakesTheDocumentedExample() throws {
+    @Test func parserAcceptsTheDocumentedExample() throws {
         let text = #"""
             # HELP http_requests_total The total number of HTTP requests.
             # TYPE http_requests_total counter
@@ -103,7 +103,7 @@ import Testing
     }
 
     /// The series of a removed component are no longer exposed.
-    @Test func forgetsWhatIsGone() throws {
+    @Test func omitsStaleSeries() throws {
         var world = World()
         for node in ["n1", "n2"] as [BSONValue] { try world.call("nodes.add", node) }
         world.wait(.seconds(20 as Int64))

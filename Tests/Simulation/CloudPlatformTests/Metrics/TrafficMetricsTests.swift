@@ -12,7 +12,7 @@ import Testing
     }
 
     /// M/M/1 at rho .5 with a mean service of 10 ms: sojourn times are exponential with a mean of 20 ms.
-    @Test func latenciesAreTheReportsAndTheorys() throws {
+    @Test func latenciesMatchTheReportAndTheory() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", ["servers": 1, "time": "10ms"])
         try world.call("traffic.start", "users", ["to": "shop", "rate": 50])
@@ -99,7 +99,7 @@ import Testing
     }
 
     /// Clients that have stopped are sampled until their last answer is counted, and no longer.
-    @Test func whoHasStoppedIsGone() throws {
+    @Test func stoppedClientsAreNoLongerExported() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "shop", ["servers": 1, "time": "10ms"])
         try world.call("traffic.start", "users", ["to": "shop", "rate": 20, "duration": "25s"])
@@ -113,7 +113,7 @@ import Testing
     }
 
     /// Without spare capacity, the desired count stays above the actual count.
-    @Test func scalersTellWhatTheyWant() throws {
+    @Test func scalersReportTheirDesiredSize() throws {
         var world = World(shards: 0)
         try world.call("traffic.service", "web", ["servers": 2, "time": "20ms", "startup": "10s"])
         try world.call("traffic.start", "users", ["to": "web", "rate": 90])

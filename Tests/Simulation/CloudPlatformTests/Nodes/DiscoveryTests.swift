@@ -29,7 +29,7 @@ import Testing
         try #require(try world.call("events.list", .string(name)).array).compactMap(\.document)
     }
 
-    @Test func aNewcomerLearnsWhoIsThereFromASeedThatIsUp() throws {
+    @Test func aNewNodeLearnsTheMembersFromALiveSeed() throws {
         var world = try world(5)
         try world.call("nodes.kill", "n1")
         try join(&world, "late", ["n1", "10.9.9.9:7000", "10.0.1.4:7000"])
@@ -54,7 +54,7 @@ import Testing
         #expect(world.platform.discoveryViolations.isEmpty)
     }
 
-    @Test func withoutASeedThatAnswersItGoesOnTrying() throws {
+    @Test func retriesUntilASeedAnswers() throws {
         var world = try world(3)
         try world.call("nodes.pause", "n2")
         try join(&world, "late", ["n2"])
@@ -70,7 +70,7 @@ import Testing
     }
 
     /// A new node cannot act as a seed until it has joined.
-    @Test func newcomersCannotLetEachOtherIn() throws {
+    @Test func joiningNodesCannotAdmitEachOther() throws {
         var world = try world(2)
         try join(&world, "a", ["10.0.1.6:7000"])
         try join(&world, "b", ["a"])
@@ -87,7 +87,7 @@ import Testing
         #expect(try discovered(&world, "n1", "knows") == ["n2", "c", "d"])
     }
 
-    @Test func aNewcomersProcessMayEndMeanwhile() throws {
+    @Test func aNodeCanDieWhileJoining() throws {
         var world = try world(3)
         try world.call("nodes.kill", "n1", "20s")
         try join(&world, "late", ["n1"])
@@ -133,7 +133,7 @@ import Testing
     }
 
     /// A node that was down when another was removed still lists it, but does not spread the stale entry.
-    @Test func gossipBringsNobodyBack() throws {
+    @Test func gossipDoesNotRestoreRemovedNodes() throws {
         var world = try world(6)
         try join(&world, "late", ["n1"])
         world.wait(.seconds(20))
@@ -160,7 +160,7 @@ import Testing
         #expect(world.platform.discoveryViolations.isEmpty)
     }
 
-    @Test func theOperatorsListIsEverybodysAtOnce() throws {
+    @Test func operatorChangesReachAllNodesImmediately() throws {
         var world = try world(4)
         world.wait(.minutes(1))
         #expect(try events(&world, "MEMBERSHIP_AGREED").isEmpty)
@@ -173,7 +173,7 @@ import Testing
     }
 
     /// After any faults, once all nodes are running again, each knows exactly the current members.
-    @Test func viewsEndUpEqual() throws {
+    @Test func viewsConverge() throws {
         for seed in 1...60 as ClosedRange<UInt64> {
             var world = try world(4, seed: seed)
             var chance = Generator(seed: seed)

@@ -27,7 +27,7 @@ import Testing
         return pool
     }
 
-    @Test func whoAsksFirstIsServedFirstWithWhatWasUsedLast() {
+    @Test func waitersAreFIFOAndConnectionsAreLIFO() {
         var pool = pool(with: 3)
         for request in [7, 5, 9] { pool.enqueue(request) }
         var given: [(request: Int, connection: UInt32)] = []
@@ -43,7 +43,7 @@ import Testing
         #expect(pool.counts.peakInUse == 3)
     }
 
-    @Test func makesAsManyAsAreNeededAndNoMoreAtOnceThanItMay() throws {
+    @Test func opensConnectionsOnDemandUpToMaxConnecting() throws {
         var pool = pool(with: 0)
         let settings = try settings(["maxPoolSize": 5, "minPoolSize": 1])
         #expect(pool.wanted(settings) == 1)
@@ -64,7 +64,7 @@ import Testing
         #expect(pool.waiting.count == 4)
     }
 
-    @Test func aClearedPoolGivesNothingAndTakesBackNothingOld() {
+    @Test func aClearedPoolRejectsCheckOutsAndStaleConnections() {
         var pool = pool(with: 2)
         pool.enqueue(1)
         let given = pool.checkOut(at: 1)
@@ -83,7 +83,7 @@ import Testing
         #expect(pool.connections.count == 1)
     }
 
-    @Test func closesWhatIsIdleForTooLong() {
+    @Test func closesIdleConnections() {
         var pool = pool(with: 4)
         let (closed, next) = pool.closeIdle(after: 10, at: 11)
         #expect(closed == [0, 1])

@@ -89,7 +89,7 @@ import Testing
     }
 
     /// With spare cores, the connections are the queue's servers, so waiting times follow M/M/4.
-    @Test func aPoolIsAQueueWithSoManyServers() throws {
+    @Test func aPoolBehavesLikeAMultiServerQueue() throws {
         var world = try world(tier: "M60")
         try world.call("pools.create", "four", ["replicaSet": "shard-01", "maxPoolSize": 4, "minPoolSize": 4])
         world.wait(.seconds(1))
@@ -243,7 +243,7 @@ import Testing
         #expect(view["body"]?.document?["pools"]?.array?.count == 6)
     }
 
-    @Test func idleConnectionsAreClosedDownToTheLeast() throws {
+    @Test func idleConnectionsAreClosedDownToMinPoolSize() throws {
         var world = try world()
         try world.call("pools.run", ["name": "r", "pool": "read", "clients": 30, "readWork": "20ms", "duration": "5s"])
         world.wait(.seconds(6))
@@ -277,7 +277,7 @@ import Testing
     }
 
     @Test(arguments: [PoolRegistry.InjectedBug.leaksConnections, .forgetsRequests])
-    func aPlantedFaultIsFound(plant: PoolRegistry.InjectedBug) throws {
+    func detectsAnInjectedBug(plant: PoolRegistry.InjectedBug) throws {
         var world = try world()
         world.platform.pools.injectedBugs = [plant]
         try world.call(
@@ -289,7 +289,7 @@ import Testing
         #expect(!world.platform.poolFaults().isEmpty)
     }
 
-    @Test func refusesWhatMakesNoSense() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = try world()
         func refuse(_ options: BSONDocument, _ message: String, _ code: Int32 = 2) {
             world.refuses("pools.create", ["x", .document(options)], code, message)

@@ -137,7 +137,7 @@ import Testing
         #expect(point < 1_000)
     }
 
-    @Test func refusesWhatMakesNoSense() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = world()
         let uri: BSONValue = "mongodb://shard-01-a/?replicaSet=shard-01"
         func refuse(_ options: BSONDocument, _ message: String, _ code: Int32 = 2) {

@@ -79,7 +79,7 @@ import Testing
     }
 
     /// When a middle node leaves, the ring and rendezvous hashing move only its keys; jump hash must renumber.
-    @Test func whoLeavesMattersToJumpHash() {
+    @Test func jumpHashDependsOnWhichNodeLeaves() {
         var comparison = HashComparison()
         comparison.leaves = 3
         let shares = Dictionary(

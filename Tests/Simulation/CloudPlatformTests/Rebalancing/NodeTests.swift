@@ -69,7 +69,7 @@ import Testing
     }
 
     /// Events that were scheduled before a restart do not affect the new process.
-    @Test func anEarlierAppointmentIsVoid() throws {
+    @Test func aManualRestartCancelsTheScheduledOne() throws {
         var world = try world(2)
         try world.call("nodes.kill", "n1", "1m")
         try world.call("nodes.restart", "n1")

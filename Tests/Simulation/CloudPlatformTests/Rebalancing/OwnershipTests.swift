@@ -19,7 +19,7 @@ import Testing
     }
 
     /// Each key always has one owner while a node joins, one is killed during the moves, and a removal is cancelled.
-    @Test func oneOwnerWhateverHappens() throws {
+    @Test func everyKeyAlwaysHasOneOwner() throws {
         var (world, ledger) = try world()
         try world.call("nodes.add", "n4")
         try world.call("rebalancer.run")

@@ -103,7 +103,7 @@ import Testing
 
     /// A node failure ends the rebalance with a reason; partitions that had not finished moving keep their owner.
     @Test(arguments: ["nodes.kill", "nodes.pause"], ["n5", "n1"])
-    func aNodeFailsMeanwhile(method: String, node: String) throws {
+    func aNodeFailsDuringARebalance(method: String, node: String) throws {
         var world = try world(4)
         try world.call("nodes.add", "n5")
         try world.call("rebalancer.run")
@@ -127,7 +127,7 @@ import Testing
     }
 
     /// An undetected pause only delays the moves.
-    @Test func aPausedNodesMovesGoOn() throws {
+    @Test func movesOfAPausedNodeResume() throws {
         var world = try world(4)
         try world.call("nodes.add", "n5")
         let plan = try document(&world, "rebalancer.plan")
@@ -168,7 +168,7 @@ import Testing
         #expect(try document(&world, "rebalancer.status")["status"] == "IDLE")
     }
 
-    @Test func itActsByItselfOnceAndAgainAfterAFailure() throws {
+    @Test func rebalancesAutomaticallyAndRetriesAfterAFailure() throws {
         var world = try world(4)
         try world.call("rebalancer.configure", ["automatic": true])
         try world.call("nodes.add", "n5")

@@ -25,7 +25,7 @@ import Testing
     }
 
     /// New nodes start, join and receive their share of the keys, and leave again without losing any.
-    @Test func upAndDownByHand() throws {
+    @Test func scalesUpAndDownManually() throws {
         var world = try world()
         try world.call("scaler.create", "s", ["target": "nodes", "policy": "MANUAL", "count": 2])
         try world.call("scaler.scale", "s", 5)
@@ -60,7 +60,7 @@ import Testing
     }
 
     /// The invariants detect a decision that ignores its cooldown.
-    @Test func aPlantedFaultIsFound() throws {
+    @Test func detectsAnInjectedBug() throws {
         var world = try world(2, requests: 9_000)
         try world.call("scaler.create", "s", ["target": "nodes", "policy": "AUTOMATIC", "max": 12])
         try world.call("scaler.capacity", ["startTime": "5s"])

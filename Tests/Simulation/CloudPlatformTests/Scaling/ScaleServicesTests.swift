@@ -57,7 +57,7 @@ import Testing
         #expect((mean(.cpu) == mean(.busyWorkers)) == !hasLimit)
     }
 
-    @Test func byHandUpAndDownWithoutALostRequest() throws {
+    @Test func manualScalingLosesNoRequests() throws {
         var world = try world(servers: 4, rate: 60)
         try world.call("scaler.create", "s", ["target": "service/web", "policy": "MANUAL", "count": 4])
         try world.call("scaler.scale", "s", 7)

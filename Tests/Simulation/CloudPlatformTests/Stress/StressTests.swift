@@ -20,7 +20,7 @@ import Testing
     }
 
     /// M/M/1 at rho .5: sojourn times are exponential with mean 1/(mu - lambda), 20 ms; percentile p is ln(1/(1-p)) of it.
-    @Test func openLoadIsAQueueOfTheory() throws {
+    @Test func openLoadMatchesQueueingTheory() throws {
         var world = try world()
         try world.call(
             "stress.start",

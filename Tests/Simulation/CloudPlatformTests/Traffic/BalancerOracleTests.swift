@@ -34,7 +34,7 @@ import Testing
             (BalancingAlgorithm.random, 10.0, 46.1), (.roundRobin, 5.66, 26.1), (.twoChoices, 2.98, 10.4),
             (.leastConnections, 1.91, 7.9),
         ])
-    func tenServersAtNineTenths(algorithm: BalancingAlgorithm, mean: Double, p99: Double) throws {
+    func tenServersAtNinetyPercentLoad(algorithm: BalancingAlgorithm, mean: Double, p99: Double) throws {
         var (means, percentiles) = (Replications(), Replications())
         for seed in 1...12 {
             let run = try measure(

@@ -46,7 +46,7 @@ import Testing
         #expect(world.brokenInvariant() == nil)
     }
 
-    @Test func aCookieKeepsAUserOnHisServer() throws {
+    @Test func aCookiePinsAUserToAServer() throws {
         for hasAffinity in [true, false] {
             var world = try TrafficScene.world(servers: 4, workers: 8) {
                 $0.sessions = .memory
@@ -202,7 +202,7 @@ import Testing
         #expect((algorithm == .ipHash) == (moved > 0.7))
     }
 
-    @Test func aGlobalBalancerSendsToTheNearestThatIsWell() throws {
+    @Test func aGlobalBalancerPicksTheNearestHealthyRegion() throws {
         var world = TrafficWorld(generator: Generator(seed: 6))
         for (name, region) in [("eu", "eu-west-2"), ("us", "us-east-1")] {
             try world.addService(ServiceSettings(name: name, servers: 2, workers: 8, time: ServiceTime(mean: 5_000)))

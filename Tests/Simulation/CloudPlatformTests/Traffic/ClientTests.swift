@@ -55,7 +55,7 @@ import Testing
     }
 
     /// M/G/1 (Pollaczek and Khinchine): the mean wait is rho (1 + c^2) / 2 / (1 - rho) service times.
-    @Test func lognormalServiceWaitsAsLongAsItsVarianceSays() throws {
+    @Test func lognormalWaitingTimeFollowsTheVariance() throws {
         var means = Replications()
         for seed in 1...12 {
             var world = try TrafficScene.world(servers: 1, seed: UInt64(seed)) {
@@ -71,7 +71,7 @@ import Testing
     }
 
     /// The server does not know that the client has timed out, and finishes the request.
-    @Test func whatTimesOutIsServedAllTheSame() throws {
+    @Test func timedOutRequestsAreStillServed() throws {
         var world = try TrafficScene.world(servers: 1) { $0.time.distribution = .fixed }
         try world.start(
             TrafficScene.clients(rate: 5) {
@@ -130,7 +130,7 @@ import Testing
     }
 
     /// A delayed request keeps its intended start time, which is needed to correct for coordinated omission.
-    @Test func pacedUsersRememberWhenTheyMeantToSend() throws {
+    @Test func pacedUsersRecordTheIntendedSendTime() throws {
         var world = try TrafficScene.world(servers: 1) { $0.time.distribution = .fixed }
         var users = ClientSettings.Users(count: 1, thinkTime: 0)
         users.pacing = Self.second

@@ -35,7 +35,7 @@ import Testing
         #expect(world.brokenInvariant()?.hasPrefix("web-2 was drained and got") == true)
     }
 
-    @Test func aKilledServerLosesWhatItHas() throws {
+    @Test func aKilledServerLosesItsRequests() throws {
         var world = try busy()
         let server = try #require(world.servers.firstIndex { $0.name == "web-1" })
         world.kill(server: server, for: .seconds(10 as Int64))

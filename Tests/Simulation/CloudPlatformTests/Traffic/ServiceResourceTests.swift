@@ -28,7 +28,7 @@ import Testing
 
     /// Nothing is throttled below the limit, but a limit of less than one core slows even a single worker.
     @Test(arguments: [("2", 100.0), ("1", 100), ("500m", 200), ("0.25", 400)])
-    func oneRequestAlone(limit: String, milliseconds: Double) throws {
+    func latencyOfASingleRequestUnderACPULimit(limit: String, milliseconds: Double) throws {
         var world = World(shards: 0)
         try world.call(
             "traffic.service", "web",
@@ -59,7 +59,7 @@ import Testing
 
     /// Processor sharing: M/G/1-PS has the mean s / (1 - rho) for any distribution. With two cores and exponential
     /// work, the number of requests in the system is that of M/M/2.
-    @Test func theSharedProcessorsTimes() throws {
+    @Test func latencyMatchesProcessorSharing() throws {
         #expect(try meanTime(cores: 1, rate: 6, .fixed).agrees(with: 0.25, slack: 0.002))
         #expect(try meanTime(cores: 1, rate: 7, .exponential).agrees(with: 0.1 / 0.3, slack: 0.002))
         let two = 0.1 + Queueing.meanWait(servers: 2, offeredLoad: 1.4, meanService: 0.1)
@@ -243,7 +243,7 @@ import Testing
         #expect(abs(try running(&world) - (2 * 0.04048 + 4 * 0.004445)) < 1e-6)
     }
 
-    @Test func nonsenseIsRefused() throws {
+    @Test func rejectsInvalidArguments() throws {
         var world = World(shards: 0)
         func refuse(_ options: BSONDocument, _ message: String) {
             var all: BSONDocument = ["time": "5ms"]

@@ -48,7 +48,7 @@ import Testing
     }
 
     /// The result does not depend on how the time is divided into waits.
-    @Test func timeMayBeCut() throws {
+    @Test func splittingAWaitGivesTheSameResult() throws {
         var (whole, cut) = (try world(), try world())
         for way in 0..<2 {
             var world = way == 0 ? whole : cut

@@ -79,7 +79,7 @@ import Testing
         #expect(hosts.sandbox.cluster.checkInvariants() == [])
     }
 
-    @Test mutating func addShardRefusesWhatIsNoSet() throws {
+    @Test mutating func addShardRequiresAReplicaSet() throws {
         try hosts.makeConfigServers()
         try hosts.makeRouters()
         try hosts.makeSet("a")
@@ -126,7 +126,7 @@ import Testing
         #expect(add("rs-b/b-1:27018", nil, &hosts) == nobody + "cfg")
     }
 
-    @Test mutating func withAKeyTheFirstUserShutsTheDoor() throws {
+    @Test mutating func withAKeyFileTheFirstUserEndsTheLocalhostException() throws {
         try hosts.write(BareHosts.names)
         let key = "--keyFile /etc/mongo.key"
         try hosts.makeConfigServers(options: key)

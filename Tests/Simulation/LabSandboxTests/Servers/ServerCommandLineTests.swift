@@ -38,11 +38,11 @@ import Testing
         ("mongod --keyFile /etc/none.key", "InvalidPath: Error reading file /etc/none.key: No such file or directory"),
         ("mongo", "bash: mongo: command not found"),
     ])
-    mutating func linesThatMakeNoSense(_ line: String, _ expected: String) {
+    mutating func rejectsInvalidOptions(_ line: String, _ expected: String) {
         #expect(hosts.refusal("a-1", line)?.hasPrefix(expected) == true)
     }
 
-    @Test mutating func keyFilesHaveSixLettersOfBase64AtLeast() throws {
+    @Test mutating func keyFilesNeedAtLeastSixBase64Characters() throws {
         try hosts.write(["a-1"], "a b c")
         #expect(
             hosts.refusal("a-1", "mongod --keyFile /etc/mongo.key")
@@ -53,7 +53,7 @@ import Testing
                 == "UnsupportedFormat: invalid char in key file /etc/mongo.key: !")
     }
 
-    @Test mutating func aPortAndADataDirectoryHaveOneUser() throws {
+    @Test mutating func portsAndDataDirectoriesCannotBeShared() throws {
         try hosts.start("a-1", "mongod --replSet x --port 27018")
         #expect(hosts.refusal("a-1", "mongod --replSet x --port 27018")?.hasPrefix("DBPathInUse") == true)
         #expect(

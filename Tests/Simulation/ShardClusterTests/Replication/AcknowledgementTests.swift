@@ -74,7 +74,7 @@ import Testing
     }
 
     /// A commit point does not commit older entries of a diverged history.
-    @Test func aTailOfItsOwnIsNotCommittedByALaterPoint() throws {
+    @Test func aDivergedTailIsNotCommittedByALaterCommitPoint() throws {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(0))
         harness.cutOff([0], with: [.router(0), .client])
@@ -90,7 +90,7 @@ import Testing
     }
 
     /// A vote for a losing candidate does not count as a second winner of the term.
-    @Test func aVoteForALoserIsNoVictory() {
+    @Test func aVoteForALosingCandidateIsNotAViolation() {
         var log = ElectionLog()
         log.note(.config, term: 4, voter: 0, candidate: 0)
         log.note(.config, term: 4, voter: 1, candidate: 2)

@@ -55,7 +55,7 @@ import Testing
                 == [2])
     }
 
-    @Test func whatMakesNoSenseIsRefused() {
+    @Test func rejectsInvalidPreferences() {
         let cases: [(BSONDocument, Int32)] = [
             (["mode": "fastest"], 2), (["mode": "primary", "tags": [["dc": "london"]]], 2),
             (["mode": "primary", "maxStalenessSeconds": 120], 2),
@@ -68,7 +68,7 @@ import Testing
         }
     }
 
-    @Test func aRouterRefusesWhatNobodyFits() {
+    @Test func aRouterFailsIfNoMemberMatches() {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(1))
         let reply = harness.run([
@@ -80,7 +80,7 @@ import Testing
         #expect(harness.ids(["$readPreference": ["mode": "secondary", "tags": [["dc": "oslo"]]]]) == [1])
     }
 
-    @Test func aSecondaryIsReadOnlyByWhoAsksForIt() {
+    @Test func readingASecondaryNeedsAReadPreference() {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(1))
         let node = NodeAddress.member(harness.shard, 1)

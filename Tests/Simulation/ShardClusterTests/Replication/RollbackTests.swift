@@ -112,7 +112,7 @@ import Testing
     }
 
     /// Entries that were not in the journal are lost with the process, so that no rollback is necessary.
-    @Test func aKilledPrimaryLosesWhatItsJournalHasNot() throws {
+    @Test func aKilledPrimaryLosesUnjournaledWrites() throws {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(0))
         harness.cluster.disturb(.shard(harness.shard))
@@ -160,7 +160,7 @@ import Testing
         #expect(run(1) != run(2))
     }
 
-    @Test func theStateHashKnowsWhoIsBehind() {
+    @Test func theStateHashCoversReplicationLag() {
         var harness = ReplicationHarness()
         harness.run(harness.insertion(0))
         harness.cluster.disturb(.shard(harness.shard))

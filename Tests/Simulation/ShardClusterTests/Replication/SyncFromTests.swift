@@ -18,7 +18,7 @@ struct SyncFromTests {
         return members.map { $0.document?["syncSourceHost"] }
     }
 
-    @Test func fetchesFromTheOneThatIsNamed() {
+    @Test func fetchesFromTheRequestedSource() {
         var harness = ReplicationHarness()
         let reply = ask(&harness, host("b"), of: 2)
         #expect(reply["ok"]?.double == 1)

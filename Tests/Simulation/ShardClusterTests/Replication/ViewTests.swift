@@ -7,7 +7,7 @@ import Testing
 /// A lagging member shows the same documents as a replay of its oplog.
 @Suite struct ViewTests {
     @Test(arguments: 1...12)
-    func everyPointIsAReplay(seed: UInt64) throws {
+    func theViewAtEveryOpTimeMatchesAReplay(seed: UInt64) throws {
         var harness = ReplicationHarness(seed: seed)
         harness.run(["create": "items"])
         harness.run(["createIndexes": "items", "indexes": [["key": ["a": 1], "name": "a_1"]]])

@@ -82,7 +82,7 @@ import Testing
         #expect(reply["writeConcernError"]?.document?["code"] == 64)
     }
 
-    @Test func distanceIsPaidForByAMajority() {
+    @Test func majorityLatencyGrowsWithDistance() {
         var harness = disturbed()
         for member in [1, 2] { harness.cluster.shards[0].replicaSet.members[member].region = "US_EAST_1" }
         let began = harness.cluster.now
