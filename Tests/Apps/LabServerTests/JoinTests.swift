@@ -23,7 +23,7 @@ struct JoinTests {
         try site.classStore.members(of: labClass.id).map(\.person.name)
     }
 
-    @Test("A class that is not open takes its code, however it is typed, and a closed one nobody")
+    @Test("A join code is accepted in any spelling, unless the class is closed")
     func code() async throws {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass { ($0.admission, $0.name) = (.code, "<b>Autumn") }
@@ -42,7 +42,7 @@ struct JoinTests {
         #expect(try members(of: labClass, on: site) == ["Ann"])
     }
 
-    @Test("A newcomer chooses among the open classes, and only among them")
+    @Test("A new learner can only choose an open class")
     func openClasses() async throws {
         let site = try Site.shared()
         var spring = try site.classStore.addClass(named: "Spring", clock: 0)
@@ -55,7 +55,7 @@ struct JoinTests {
         #expect(try members(of: spring, on: site) == ["Ann"])
     }
 
-    @Test("A learner joins a further class as the same person, and staff keep their role")
+    @Test("A learner joins another class as the same person, and staff keep their role")
     func furtherClass() async throws {
         let site = try Site.shared()
         let (ann, bo) = (try await site.join("Ann"), try await site.join("Bo"))
@@ -74,7 +74,7 @@ struct JoinTests {
         #expect(try members(of: site.changeFirstClass(), on: site) == ["Ann", "Bo", "Cy"])
     }
 
-    /// The site and the path of its join link.
+    /// Returns a site with a roster, and the path of its join link.
     private func withRoster() throws -> (Site, String) {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass()
@@ -113,7 +113,7 @@ struct JoinTests {
     }
 
     @Test(
-        "A match that is not exact needs a confirmation, and declining it leaves the entry to its owner",
+        "An inexact match needs confirmation, and declining it leaves the roster entry unclaimed",
         arguments: [("Maria Santos", "Maria Elena Santos"), ("Zoe Muller", "Zoë Müller")])
     func similarName(typed: String, listed: String) async throws {
         let (site, path) = try withRoster()
@@ -123,7 +123,7 @@ struct JoinTests {
         #expect(try keys(on: site).count == 2 && keys(on: site)[typed] != keys(on: site)[listed])
     }
 
-    @Test("Namesakes type an identifier, and are shown none")
+    @Test("Learners with the same name must enter an identifier, and no identifier is revealed")
     func namesakes() async throws {
         let (site, path) = try withRoster()
         for identifier in [nil, "rsmith"] {
@@ -183,7 +183,7 @@ struct JoinTests {
         }
     }
 
-    @Test("A link to a lab leads there after joining")
+    @Test("Joining redirects to the requested lab")
     func returning() async throws {
         let site = try Site.shared()
         let lab = "/labs/sample/two?course=shops"
@@ -196,11 +196,11 @@ struct JoinTests {
     }
 
     @Test(
-        "Joining leads to no other site",
+        "Joining never redirects to another site",
         arguments: ["https://other.example/", "//other.example", "/labs/\\other", "/labs/a\r\nX: y", "/labs/%2E./me/x"])
     func foreignReturn(path: String) { #expect(ReturnPath(path) == nil) }
 
-    @Test("After too many wrong codes a browser is refused even the right one, but its neighbour is not")
+    @Test("Too many wrong codes block a browser, but not others at the same address")
     func guessing() async throws {
         let site = try Site.shared()
         let right = "/join/\(try site.changeFirstClass().code)"
@@ -213,7 +213,7 @@ struct JoinTests {
         #expect(try await site.get(right).status == 200)
     }
 
-    @Test("The limits hold for two servers together, and spare a code that is in use at the address")
+    @Test("Rate limits are shared between servers, and are higher for a code already used at the address")
     func limits() throws {
         let store = try TestStore.open()
         let (limiters, now) = ([JoinLimiter(store), JoinLimiter(store)], Int64(1_000_000))

@@ -16,7 +16,7 @@ struct RoleTests {
         case signedOut, expired, learner, assistant, instructor, administrator, otherAssistant, otherInstructor
     }
 
-    /// Who may call what, stated independently of the route table. Whatever is not named here is for instructors if it
+    /// The expected permissions, stated independently of the route table. An unlisted route is for instructors if it
     /// belongs to a class, and for administrators otherwise.
     private enum Expected {
         static let everyone: Set<String> = [
@@ -25,9 +25,9 @@ struct RoleTests {
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz", "POST /me/{token}",
             "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
         ]
-        /// The routes below these only concern the caller's own work and account.
+        /// Routes with these prefixes only concern the caller's own work and account.
         static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]
-        /// The list has only the caller's own classes.
+        /// The class list shows only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"
         /// An assistant reads work, replies and grades written answers, but changes nothing else and exports nothing.
@@ -47,7 +47,7 @@ struct RoleTests {
         static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {
             let name = "\(route.method) \(route.path)"
             if everyone.contains(name) { return nil }
-            // It needs the ticket from a launch, and no session replaces that.
+            // This route needs a launch ticket; a session is not enough.
             if name == "POST /lti/deep-link" { return 403 }
             if caller == .signedOut || caller == .expired { return 401 }
             if route.path == askingForHelp { return caller == .learner ? nil : 403 }
@@ -89,7 +89,7 @@ struct RoleTests {
         #expect(try await site.routed(by: router).get("/unlisted", headers: headers).status == 404)
     }
 
-    @Test("Each is answered or refused", arguments: Caller.allCases)
+    @Test("Each route allows or refuses the caller according to their role", arguments: Caller.allCases)
     func call(as caller: Caller) async throws {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass { $0.name = "Autumn term" }

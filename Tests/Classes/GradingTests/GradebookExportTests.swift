@@ -3,13 +3,13 @@ import LabEngine
 import LabFormat
 import Testing
 
-@Suite("The gradebook keeps namesakes apart, and says whom it could not place")
+@Suite("The gradebook export separates learners with the same name, and reports unmatched ones")
 struct GradebookExportTests {
     private let room: Classroom
 
     init() throws { room = try Classroom() }
 
-    /// A submission from a data folder of its own.
+    /// Creates a submission from a separate data folder.
     private func handIn(_ name: String, as file: String, hints: Int = 0) throws {
         let home = try Classroom()
         try home.play(
@@ -22,7 +22,7 @@ struct GradebookExportTests {
         return try GradebookExport(room.verify(), roster: roster, options: options ?? GradebookOptions())
     }
 
-    @Test("Namesakes whom Canvas tells apart get a row each")
+    @Test("Learners with the same name and different Canvas ids get separate rows")
     func namesakes() throws {
         try handIn("Wei Wang", as: "wangwei_1_7_a.submission")
         try handIn("Wei Wang", as: "wangwei_2_8_a.submission", hints: 1)
@@ -34,7 +34,7 @@ struct GradebookExportTests {
         #expect(imported.table.rows.suffix(2) == [["Wang, Wei", "2", "A", "2"], ["Wang, Wei", "1", "A", "3"]])
     }
 
-    @Test("Other namesakes are pointed out, and can be told apart by their files")
+    @Test("Other duplicate names are reported, and can be matched by file")
     func ambiguousNamesakes() throws {
         try handIn("Wei Wang", as: "a.submission")
         try handIn("Wei Wang", as: "b.submission", hints: 1)
@@ -57,7 +57,7 @@ struct GradebookExportTests {
         #expect(failure { try export(list, GradebookOptions(matches: ["x=8"])) }.hasPrefix("Nobody on the roster"))
     }
 
-    @Test("Work with different maximums is scaled to one, and the largest share counts")
+    @Test("Work with different maximums is scaled to a common maximum, and the best percentage counts")
     func maximums() throws {
         let extra = "\n\n## More\n\n```step\nminutes: 1\nmodes: [challenge]\n```\n\nInsert another.\n\n"
         let check = "```check points=3 \"Two\"\ndb.t.countDocuments() == 2 // Insert it.\n```\n"

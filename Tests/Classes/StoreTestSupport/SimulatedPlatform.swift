@@ -4,20 +4,20 @@ package import LTI
 package import Synchronization
 package import SystemIO
 
-/// The services of Canvas, Moodle or Open edX, as far as they differ in what they accept. It has its own clock.
+/// Simulates the LTI services of Canvas, Moodle or Open edX, including their differences. It has its own clock.
 package final class SimulatedPlatform: Sendable {
     package enum Product: CaseIterable, Sendable {
         case canvas, moodle, openEdX
     }
 
     package struct Grade: Sendable {
-        /// Of 100, before Moodle's multiplier and override. Nil if the learner is excused.
+        /// The grade before Moodle's multiplier and override. Nil if the learner is excused.
         package var percent: Double?
-        /// What the result service reports. Canvas changes it even if it keeps the grade.
+        /// The score that the result service reports. Canvas changes it even if it keeps the grade.
         package var result: Double?
         package var timestamp: Int64
         package var submissions = 0
-        /// Canvas sets it only for a new submission, and judges lateness by it.
+        /// The submission time. Canvas sets it only for a new submission, and uses it to decide whether work is late.
         package var submitted: Int64?
     }
 
@@ -37,7 +37,7 @@ package final class SimulatedPlatform: Sendable {
         package var lineItems: [String?] = ["t/base"]
         package var due: String?
         package var members: [JSON] = []
-        /// By the line item's number and the subject, such as `0 ada`.
+        /// Keyed by line item number and subject, such as `0 ada`.
         package var grades: [String: Grade] = [:]
         package var attemptLimit = Int.max
         /// Moodle accepts scores for these subjects, and keeps reporting the override, which may be empty.
@@ -47,7 +47,7 @@ package final class SimulatedPlatform: Sendable {
         package var requests: [Request] = []
     }
 
-    /// Gets a request and the platform's own handler.
+    /// Intercepts a request. The second argument runs the platform's normal handler.
     package typealias Fault = @Sendable (Request, () -> HTTPClient.Response) throws -> HTTPClient.Response
 
     package let product: Product
@@ -74,7 +74,7 @@ package final class SimulatedPlatform: Sendable {
 
     package func lineItem(_ number: Int) -> String { "\(origin)/items/\(number)\(query)" }
 
-    /// What the gradebook shows.
+    /// The grade that the platform's gradebook shows.
     package func percent(of subject: String, in item: Int = 0) -> Double? {
         state.withLock { state in
             if let override = state.overrides[subject] { return override }
@@ -163,7 +163,7 @@ package final class SimulatedPlatform: Sendable {
             URLComponents(string: "?" + String(decoding: request.body ?? Data(), as: UTF8.self))?.queryItems ?? []
         let field: (String) -> String = { name in form.first { $0.name == name }?.value ?? "" }
         let claims: JSON = (try? JWT(field("client_assertion")))?.claims ?? .null
-        // Its clock is a little behind the tool's.
+        // The platform's clock is slightly behind the tool's.
         guard claims["aud"].string == request.url, claims["iat"].number ?? .infinity <= Double(state.now - 5),
             claims["exp"].number ?? 0 > Double(state.now), field("grant_type") == "client_credentials"
         else { return Self.reply(400, ["error": "invalid_client"]) }
