@@ -103,7 +103,7 @@ struct RoleTests {
         #expect(try await site.routed(by: router).get("/internal", headers: headers).status == 404)
     }
 
-    @Test("Each is answered or refused", arguments: Caller.allCases)
+    @Test("Each route allows or refuses the caller according to their role", arguments: Caller.allCases)
     func call(as caller: Caller) async throws {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass { $0.name = "Autumn term" }
