@@ -26,7 +26,7 @@ package enum HostingError: Error, Sendable {
     case invalidFile(String)
     /// Never `.progress`, which has its own case.
     indirect case attempt(AttemptError)
-    case progress(ProgressError)
+    case progress(StoreError)
 
     init(_ error: AttemptError) {
         if case .progress(let error) = error { self = .progress(error) } else { self = .attempt(error) }

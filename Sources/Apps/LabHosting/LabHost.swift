@@ -20,7 +20,7 @@ package final class LabHost: Sendable {
         package let openAttempts: Int
     }
 
-    package let store: ProgressStore
+    package let store: DataStore
     package let source: Source
     /// For short jobs, such as rendering a page or looking something up.
     package let pages: FairPool
@@ -37,7 +37,7 @@ package final class LabHost: Sendable {
 
     /// - Parameter whenStuck: called if a computation cannot be stopped, or a page exceeds the same CPU limit.
     package init(
-        store: ProgressStore, source: Source, addsLearners: Bool = true, inputs: FairPool = .forComputations(),
+        store: DataStore, source: Source, addsLearners: Bool = true, inputs: FairPool = .forComputations(),
         memory: MemoryBudget = MemoryBudget(), whenStuck: @escaping @Sendable () -> Void = {}
     ) {
         self.store = store
@@ -45,12 +45,12 @@ package final class LabHost: Sendable {
         self.addsLearners = addsLearners
         pages = FairPool(cpuLimit: (Computations.maxCPUMinutes * 60, whenStuck))
         computations = Computations(pool: inputs, cache: cache, memory: memory, whenStuck: whenStuck)
-        lines = BatchWriter { lines in Result { () throws(ProgressError) in try store.append(lines) } }
+        lines = BatchWriter { lines in Result { () throws(StoreError) in try store.append(lines) } }
         scratch = BatchWriter { changes in
-            Result { () throws(ProgressError) in try store.apply(changes, clock: WallTime.now()) }
+            Result { () throws(StoreError) in try store.apply(changes, clock: WallTime.now()) }
         }
         signals = BatchWriter { signals in
-            Result { () throws(ProgressError) in try store.send(signals) }.map { signals.map { _ in nil } }
+            Result { () throws(StoreError) in try store.send(signals) }.map { signals.map { _ in nil } }
         }
     }
 

@@ -60,7 +60,7 @@ package struct ClassCopy: Sendable {
         for lab in try String.fetchAll(db, sql: "SELECT lab FROM hidden_lab WHERE class = ?", arguments: [source.id]) {
             try ClassStore.hide(lab, in: target, db)
         }
-        try ProgressStore.markSchedulesChanged(of: target, db)
+        try DataStore.markSchedulesChanged(of: target, db)
     }
 }
 

@@ -4,12 +4,12 @@ package import Storage
 /// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.
 extension ClassStore {
     /// The requests that wait for a reply, oldest first.
-    package func openHelpRequests(in classID: ClassID) throws(ProgressError) -> [HelpRequest] {
+    package func openHelpRequests(in classID: ClassID) throws(StoreError) -> [HelpRequest] {
         try progress.read { db in try Self.helpRequests("class = ? AND reply IS NULL", [classID], db) }
     }
 
     /// The request that a learner's page shows: it is open, or its reply has not been dismissed.
-    package func helpRequest(of person: PersonID, lab: String, in classID: ClassID) throws(ProgressError)
+    package func helpRequest(of person: PersonID, lab: String, in classID: ClassID) throws(StoreError)
         -> HelpRequest?
     {
         try progress.read { db in
@@ -26,7 +26,7 @@ extension ClassStore {
     @discardableResult
     package func askForHelp(
         _ question: HelpQuestion, by person: PersonID, in classID: ClassID, clock: Int64
-    ) throws(ProgressError) -> [HelpRequest]? {
+    ) throws(StoreError) -> [HelpRequest]? {
         let inputs = question.inputs.joined(separator: "\n")
         return try progress.write { db -> [HelpRequest]? in
             let open = try Self.helpRequests("class = ? AND person = ? AND reply IS NULL", [classID, person], db)
@@ -50,7 +50,7 @@ extension ClassStore {
     }
 
     /// Deletes a learner's request, unless a reply has arrived in the meantime.
-    package func withdrawHelpRequest(_ id: Int64, of person: PersonID) throws(ProgressError) {
+    package func withdrawHelpRequest(_ id: Int64, of person: PersonID) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: "DELETE FROM help_request WHERE id = ? AND person = ? AND reply IS NULL", arguments: [id, person])
@@ -58,7 +58,7 @@ extension ClassStore {
     }
 
     /// Removes a reply from the learner's page.
-    package func dismissReply(to id: Int64, of person: PersonID) throws(ProgressError) {
+    package func dismissReply(to id: Int64, of person: PersonID) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE help_request SET is_closed = TRUE WHERE id = ? AND person = ? AND reply IS NOT NULL",
@@ -72,7 +72,7 @@ extension ClassStore {
     @discardableResult
     package func reply(
         _ text: String, to id: Int64, in classID: ClassID, clock: Int64
-    ) throws(ProgressError) -> HelpRequest? {
+    ) throws(StoreError) -> HelpRequest? {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE help_request SET reply = ?, replied = ? WHERE id = ? AND class = ? AND reply IS NULL",

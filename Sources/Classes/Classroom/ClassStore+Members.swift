@@ -43,21 +43,21 @@ extension ClassStore {
         "SELECT * FROM member JOIN learner USING (person) LEFT JOIN platform_member USING (class, person) WHERE class = ?"
 
     /// All members, or only the given people. Sorted by name.
-    package func members(of classID: ClassID, people: [PersonID]? = nil) throws(ProgressError) -> [Member] {
+    package func members(of classID: ClassID, people: [PersonID]? = nil) throws(StoreError) -> [Member] {
         try progress.read { db in
             let query = "\(Self.members) AND \(db.dialect.isAmong("person", people)) ORDER BY lower(name), person"
             return try Row.fetchAll(db, sql: query, arguments: [classID]).map(Member.init)
         }
     }
 
-    package func member(_ person: PersonID, of classID: ClassID) throws(ProgressError) -> Member? {
+    package func member(_ person: PersonID, of classID: ClassID) throws(StoreError) -> Member? {
         try progress.read { db in
             try Row.fetchOne(db, sql: Self.members + " AND person = ?", arguments: [classID, person]).map(Member.init)
         }
     }
 
     /// Oldest class first. An administrator has that role in every class.
-    package func memberships(of person: Person) throws(ProgressError) -> [Membership] {
+    package func memberships(of person: Person) throws(StoreError) -> [Membership] {
         try progress.read { db in
             if person.isAdministrator {
                 return try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id")
@@ -79,11 +79,11 @@ extension ClassStore {
     /// Adds a new person to a class; nil if somebody in the class has that name, or the name is reserved.
     package func addMember(
         named name: String, role: Role = .learner, to classID: ClassID, clock: Int64
-    ) throws(ProgressError) -> Person? {
+    ) throws(StoreError) -> Person? {
         guard !LearnerName.isReserved(name) else { return nil }
         return try progress.write { db in
             guard try !Self.hasMember(named: name, in: classID, db) else { return nil }
-            let person = try ProgressStore.addPerson(named: name, clock: clock, db)
+            let person = try DataStore.addPerson(named: name, clock: clock, db)
             try Self.set(role, of: person.id, in: classID, clock: clock, db)
             return person
         }
@@ -92,14 +92,14 @@ extension ClassStore {
     /// Adds an existing person to a class as a learner, unless they are in it. False if somebody else has their name.
     package func admit(
         _ person: Person, rosterKey: String?, to classID: ClassID, clock: Int64
-    ) throws(ProgressError) -> Bool {
+    ) throws(StoreError) -> Bool {
         if try member(person.id, of: classID) != nil { return true }
         return try progress.write { db in
             guard try !Self.hasMember(named: person.name, in: classID, db) else { return false }
             try db.execute(
                 sql: "INSERT INTO member (class, person, role, joined, roster_key) VALUES (?, ?, ?, ?, ?)",
                 arguments: [classID, person.id, Role.learner.rawValue, clock, rosterKey])
-            try ProgressStore.adoptAttempts(where: "member.person = ?", person.id, db)
+            try DataStore.adoptAttempts(where: "member.person = ?", person.id, db)
             return true
         }
     }
@@ -115,7 +115,7 @@ extension ClassStore {
     }
 
     /// Adds a person to a class, or changes their role in it.
-    package func set(_ role: Role, of person: PersonID, in classID: ClassID, clock: Int64) throws(ProgressError) {
+    package func set(_ role: Role, of person: PersonID, in classID: ClassID, clock: Int64) throws(StoreError) {
         try progress.write { db in try Self.set(role, of: person, in: classID, clock: clock, db) }
     }
 
@@ -130,7 +130,7 @@ extension ClassStore {
         try db.execute(
             sql: "UPDATE platform_member SET launch_role = NULL WHERE class = ? AND person = ?",
             arguments: [classID, person])
-        try ProgressStore.adoptAttempts(where: "member.person = ?", person, db)
-        try ProgressStore.recordGradeChange(of: person, in: classID, db)
+        try DataStore.adoptAttempts(where: "member.person = ?", person, db)
+        try DataStore.recordGradeChange(of: person, in: classID, db)
     }
 }

@@ -10,7 +10,7 @@ package struct ClassSize: Sendable, Hashable {
 
 extension ClassStore {
     /// Keyed by class id.
-    package func sizes(of classIDs: [ClassID]) throws(ProgressError) -> [ClassID: ClassSize] {
+    package func sizes(of classIDs: [ClassID]) throws(StoreError) -> [ClassID: ClassSize] {
         try progress.read { db in
             let members = "role = ? AND \(db.dialect.isOneOf("class", classIDs))"
             let counts = "SELECT class, COUNT(*) FROM member WHERE \(members) GROUP BY class"
@@ -29,7 +29,7 @@ extension ClassStore {
     }
 
     /// When each member last worked on one of the class's labs, in seconds since 1970.
-    package func lastActivity(in labClass: LabClass) throws(ProgressError) -> [PersonID: Int64] {
+    package func lastActivity(in labClass: LabClass) throws(StoreError) -> [PersonID: Int64] {
         try progress.read { db in
             let rows = try Row.fetchAll(
                 db,
@@ -50,7 +50,7 @@ extension ClassStore {
     }
 
     /// How many personal links a person has, and how many sessions that have not expired.
-    package func signIns(of person: PersonID, clock: Int64) throws(ProgressError) -> (links: Int, sessions: Int) {
+    package func signIns(of person: PersonID, clock: Int64) throws(StoreError) -> (links: Int, sessions: Int) {
         try progress.read { db in
             let links = try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM link WHERE person = ?", arguments: [person])
             let sessions = try Int.fetchOne(

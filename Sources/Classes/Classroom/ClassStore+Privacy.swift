@@ -5,14 +5,14 @@ package import Storage
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
 extension ClassStore {
     /// A member's data as JSON. For somebody who is also in other classes, it has only the attempts on this class's labs.
-    package func export(person: PersonID, in labClass: LabClass) throws(ProgressError) -> Data {
+    package func export(person: PersonID, in labClass: LabClass) throws(StoreError) -> Data {
         guard try member(person, of: labClass.id) != nil else { throw Self.notAMember }
         let labs = try exportedLabs(of: person, in: labClass)
         return try Self.json(progress.export(person: person, classes: .only(labClass.id), labs: labs))
     }
 
     /// The class as JSON: `records` has its own rows by table, and `people` each member's attempts, one member per line.
-    package func export(_ labClass: LabClass) throws(ProgressError) -> Data {
+    package func export(_ labClass: LabClass) throws(StoreError) -> Data {
         let records = try progress.read { try StoredRows(from: "class", where: "id = \(labClass.id)", $0) }
         var json = Data(#"{"records":"#.utf8) + (try Self.json(records)) + Data(#","people":["#.utf8)
         // One member at a time, so that inputs are stored in between.
@@ -26,7 +26,7 @@ extension ClassStore {
 
     /// Removes a member with their extensions, help requests and uploads. The person, their attempts and the history of
     /// their grades stay.
-    package func removeMember(_ person: PersonID, from classID: ClassID) throws(ProgressError) {
+    package func removeMember(_ person: PersonID, from classID: ClassID) throws(StoreError) {
         try progress.erase { db in
             try Self.removeMember(person, from: classID, db)
             return []
@@ -36,9 +36,9 @@ extension ClassStore {
     /// Removes a member, and deletes the person unless they are in another class or an administrator.
     ///
     /// - Returns: Whether the person was deleted.
-    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    /// - Throws: `StoreError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
     @discardableResult
-    package func deleteMember(_ person: PersonID, of classID: ClassID) throws(ProgressError) -> Bool {
+    package func deleteMember(_ person: PersonID, of classID: ClassID) throws(StoreError) -> Bool {
         let deleted = try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db).filter { $0.id == person }
             try Self.removeMember(person, from: classID, db)
@@ -49,9 +49,9 @@ extension ClassStore {
 
     /// Deletes a class, and returns the people who were deleted with it.
     ///
-    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    /// - Throws: `StoreError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
     @discardableResult
-    package func deleteClass(_ classID: ClassID) throws(ProgressError) -> [Person] {
+    package func deleteClass(_ classID: ClassID) throws(StoreError) -> [Person] {
         try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db)
             try db.execute(
@@ -68,11 +68,11 @@ extension ClassStore {
     }
 
     /// The members who would be deleted with a class: those who are in no other class and are not administrators.
-    package func people(onlyIn classID: ClassID) throws(ProgressError) -> [Person] {
+    package func people(onlyIn classID: ClassID) throws(StoreError) -> [Person] {
         try progress.read { db in try Self.people(onlyIn: classID, db) }
     }
 
-    private static let notAMember = ProgressError.rejected("This person is not in the class.")
+    private static let notAMember = StoreError.rejected("This person is not in the class.")
 
     private static func people(onlyIn classID: ClassID, _ db: Database) throws -> [Person] {
         try Row.fetchAll(
@@ -99,7 +99,7 @@ extension ClassStore {
     }
 
     /// The labs to include in a member's export; nil for all labs.
-    private func exportedLabs(of person: PersonID, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
+    private func exportedLabs(of person: PersonID, in labClass: LabClass) throws(StoreError) -> Set<String>? {
         let (classes, played) = try progress.read { db -> (Int?, Set<String>) in
             let labs = "SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?"
             return (
@@ -112,7 +112,7 @@ extension ClassStore {
         return labClass.hasAllLabs && played.allSatisfy(schedule.contains) ? nil : played.filter(schedule.contains)
     }
 
-    private static func json(_ value: some Encodable) throws(ProgressError) -> Data {
+    private static func json(_ value: some Encodable) throws(StoreError) -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         do {

@@ -7,7 +7,7 @@ extension ClassStore {
     ///
     /// The first time, this also adds a class that is open to everybody, with the learners who are already there.
     @discardableResult
-    package func setUp(clock: Int64) throws(ProgressError) -> Person {
+    package func setUp(clock: Int64) throws(StoreError) -> Person {
         try progress.write { db in
             let first = "SELECT * FROM learner WHERE administrator ORDER BY since, person LIMIT 1"
             if let row = try Row.fetchOne(db, sql: first) { return try Person(row) }
@@ -18,9 +18,9 @@ extension ClassStore {
                         INSERT INTO member (class, person, role, joined) SELECT ?, person, ?, since FROM learner WHERE name <> ?
                         """,
                     arguments: [labClass.id, Role.learner.rawValue, SessionIdentity.unnamed])
-                try ProgressStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
+                try DataStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
             }
-            var person = try ProgressStore.addPerson(named: "Instructor", clock: clock, db)
+            var person = try DataStore.addPerson(named: "Instructor", clock: clock, db)
             try db.execute(sql: "UPDATE learner SET administrator = TRUE WHERE person = ?", arguments: [person.id])
             person.isAdministrator = true
             return person

@@ -5,7 +5,7 @@ extension ClassStore {
     /// An ended class cannot be joined, keeps its grades as they are, and sends none to its platform.
     ///
     /// - Parameter ended: Nil reopens the class.
-    package func setEnded(_ ended: Int64?, of classID: ClassID) throws(ProgressError) {
+    package func setEnded(_ ended: Int64?, of classID: ClassID) throws(StoreError) {
         try progress.write { db in
             guard var labClass = try Self.labClass(id: classID, db) else { return }
             labClass.ended = ended
@@ -17,8 +17,7 @@ extension ClassStore {
     /// A new class with the settings, instructors, packs and assignments of another.
     ///
     /// - Parameter days: How much later all dates are. Their times of day stay the same.
-    package func copy(_ source: LabClass, named name: String, days: Int, clock: Int64) throws(ProgressError) -> LabClass
-    {
+    package func copy(_ source: LabClass, named name: String, days: Int, clock: Int64) throws(StoreError) -> LabClass {
         try progress.write { db in
             var copy: LabClass = try Self.addClass(named: name, admission: .code, clock: clock, db)
             (copy.hasAllLabs, copy.countsHomeWork) = (source.hasAllLabs, source.countsHomeWork)
@@ -39,12 +38,12 @@ extension ClassStore {
     }
 
     /// What an existing class would get from another. It stores nothing.
-    package func planCopy(of source: LabClass, into target: ClassID, days: Int) throws(ProgressError) -> ClassCopy {
+    package func planCopy(of source: LabClass, into target: ClassID, days: Int) throws(StoreError) -> ClassCopy {
         try progress.read { db in try ClassCopy(of: source, into: target, days: days, db) }
     }
 
-    /// - Throws: `ProgressError.rejected` at one of the class's limits for packs.
-    package func addPacks(of copy: ClassCopy, clock: Int64) throws(ProgressError) {
+    /// - Throws: `StoreError.rejected` at one of the class's limits for packs.
+    package func addPacks(of copy: ClassCopy, clock: Int64) throws(StoreError) {
         try progress.write { db in try copy.addPacks(clock: clock, db) }
     }
 }

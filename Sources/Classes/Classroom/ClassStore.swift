@@ -3,30 +3,30 @@ package import Storage
 
 /// The classes in a progress store. Each writing method is one transaction.
 package struct ClassStore: Sendable {
-    package let progress: ProgressStore
+    package let progress: DataStore
 
-    package init(_ progress: ProgressStore) {
+    package init(_ progress: DataStore) {
         self.progress = progress
     }
 
     /// Oldest first.
-    package func classes() throws(ProgressError) -> [LabClass] {
+    package func classes() throws(StoreError) -> [LabClass] {
         try progress.read { db in try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id").map(LabClass.init) }
     }
 
     /// The classes that anybody can join without a code. Oldest first.
-    package func openClasses() throws(ProgressError) -> [LabClass] {
+    package func openClasses() throws(StoreError) -> [LabClass] {
         try progress.read { db in
             let query = "SELECT * FROM class WHERE admission = '\(LabClass.Admission.open.rawValue)' ORDER BY id"
             return try Row.fetchAll(db, sql: query).map(LabClass.init)
         }
     }
 
-    package func labClass(id: ClassID) throws(ProgressError) -> LabClass? {
+    package func labClass(id: ClassID) throws(StoreError) -> LabClass? {
         try progress.read { db in try Self.labClass(id: id, db) }
     }
 
-    package func labClass(code: JoinCode) throws(ProgressError) -> LabClass? {
+    package func labClass(code: JoinCode) throws(StoreError) -> LabClass? {
         try progress.read { db in
             try Row.fetchOne(db, sql: "SELECT * FROM class WHERE code = ?", arguments: [code.characters])
                 .map(LabClass.init)
@@ -34,16 +34,16 @@ package struct ClassStore: Sendable {
     }
 
     /// A new class has all labs, and is joined with its code.
-    package func addClass(named name: String, clock: Int64) throws(ProgressError) -> LabClass {
+    package func addClass(named name: String, clock: Int64) throws(StoreError) -> LabClass {
         try progress.write { db in try Self.addClass(named: name, admission: .code, clock: clock, db) }
     }
 
-    package func update(_ labClass: LabClass) throws(ProgressError) {
+    package func update(_ labClass: LabClass) throws(StoreError) {
         try progress.write { db in try Self.update(labClass, db) }
     }
 
     /// Changes some settings, and keeps the others as they are stored.
-    package func changeClass(_ id: ClassID, _ change: (inout LabClass) -> Void) throws(ProgressError) {
+    package func changeClass(_ id: ClassID, _ change: (inout LabClass) -> Void) throws(StoreError) {
         try progress.write { db in
             guard var labClass = try Self.labClass(id: id, db) else { return }
             change(&labClass)
@@ -51,7 +51,7 @@ package struct ClassStore: Sendable {
         }
     }
 
-    package func replaceCode(of id: ClassID) throws(ProgressError) {
+    package func replaceCode(of id: ClassID) throws(StoreError) {
         try progress.write { db in
             let holder = "SELECT id FROM class WHERE code = ?"
             var code = JoinCode.random()
@@ -71,8 +71,8 @@ package struct ClassStore: Sendable {
                 labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
                 labClass.countsHomeWork, labClass.timeZone, labClass.ended, labClass.id,
             ])
-        try ProgressStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
-        try ProgressStore.recordGradeChange(in: labClass.id, db)
+        try DataStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
+        try DataStore.recordGradeChange(in: labClass.id, db)
     }
 
     static func labClass(id: ClassID, _ db: Database) throws -> LabClass? {

@@ -48,12 +48,12 @@ extension ClassStore {
     /// included.
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
-    package func attempts(in classID: ClassID, lab: String? = nil, people: [PersonID]? = nil) throws(ProgressError)
+    package func attempts(in classID: ClassID, lab: String? = nil, people: [PersonID]? = nil) throws(StoreError)
         -> [MemberAttempt]
     {
         // An attempt without a class would be adopted if its lab were assigned, which a preview has to show.
         let origin = """
-            COALESCE(origin, CASE WHEN \(ProgressStore.hasNoClass)
+            COALESCE(origin, CASE WHEN \(DataStore.hasNoClass)
                 AND (SELECT ended IS NULL FROM class WHERE class.id = member.class) THEN 'regular' END) AS origin
             """
         let query =
@@ -77,7 +77,7 @@ extension ClassStore {
     }
 
     /// By lab.
-    package func activity(in classID: ClassID, now: Int64) throws(ProgressError) -> [String: LabActivity] {
+    package func activity(in classID: ClassID, now: Int64) throws(StoreError) -> [String: LabActivity] {
         try progress.read { db in
             let query = """
                 SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,
@@ -96,7 +96,7 @@ extension ClassStore {
     }
 
     /// The learners, in any class or none, who have not opened a lab. Sorted.
-    package func namesWithoutAttempts() throws(ProgressError) -> [String] {
+    package func namesWithoutAttempts() throws(StoreError) -> [String] {
         try progress.read { db in
             try String.fetchAll(
                 db,
@@ -114,11 +114,11 @@ extension ClassStore {
 extension MemberAttempt {
     /// Nil if the row has no usable status, and none can be derived from its journal in `db`.
     fileprivate init?(_ row: Row, journalIn db: Database? = nil) throws {
-        let attempt: SavedAttempt = try ProgressStore.attempt(row)
+        let attempt: SavedAttempt = try DataStore.attempt(row)
         let stored: String? = try row.decode(forColumn: "status")
         let status: AttemptStatus? =
             stored.flatMap(AttemptStatus.init(stored:))
-            ?? db.flatMap { try? ProgressStore.status(of: attempt.id, stored: nil, $0) }
+            ?? db.flatMap { try? DataStore.status(of: attempt.id, stored: nil, $0) }
         guard let status else { return nil }
         let origin: String? = try row.decode(forColumn: "origin")
         self.init(

@@ -11,7 +11,7 @@ package struct ListedLearner: Sendable, Hashable {
 
 extension ClassStore {
     /// In the order in which they joined.
-    package func learners(of classID: ClassID) throws(ProgressError) -> [ListedLearner] {
+    package func learners(of classID: ClassID) throws(StoreError) -> [ListedLearner] {
         try progress.read { db in
             let query = """
                 SELECT person, name, roster_key, identifier

@@ -15,7 +15,7 @@ package struct RosterFile: Sendable, Hashable {
 }
 
 extension ClassStore {
-    package func roster(of classID: ClassID) throws(ProgressError) -> RosterFile? {
+    package func roster(of classID: ClassID) throws(StoreError) -> RosterFile? {
         try progress.read { db in
             try Row.fetchOne(db, sql: "SELECT * FROM roster WHERE class = ?", arguments: [classID]).map { row in
                 RosterFile(
@@ -27,7 +27,7 @@ extension ClassStore {
     }
 
     /// Nil removes the roster.
-    package func setRoster(_ file: RosterFile?, of classID: ClassID) throws(ProgressError) {
+    package func setRoster(_ file: RosterFile?, of classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
             try db.execute(sql: "UPDATE exported_grade SET replaced = NULL WHERE class = ?", arguments: [classID])
@@ -39,7 +39,7 @@ extension ClassStore {
     }
 
     /// Also clears the members' roster keys, which are logins or e-mail addresses.
-    package func eraseRoster(of classID: ClassID) throws(ProgressError) {
+    package func eraseRoster(of classID: ClassID) throws(StoreError) {
         try progress.erase { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
             try db.execute(sql: "UPDATE exported_grade SET replaced = NULL WHERE class = ?", arguments: [classID])
@@ -49,7 +49,7 @@ extension ClassStore {
     }
 
     /// Links a member to a row of the roster. With nil, they are matched by name.
-    package func setRosterKey(_ key: String?, of person: PersonID, in classID: ClassID) throws(ProgressError) {
+    package func setRosterKey(_ key: String?, of person: PersonID, in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE member SET roster_key = ? WHERE class = ? AND person = ?",

@@ -24,7 +24,7 @@ package final class Attempt: Sendable {
     package let editionOffer: EditionOffer?
     /// Whether it stays in an earlier edition until an instructor regrades it.
     let needsRegrade: Bool
-    private let store: ProgressStore
+    private let store: DataStore
     private let lock: (any StoreLock)?
 
     /// Replays the learner's attempt, or begins one; `clock` is the wall time in seconds since 1970.
@@ -34,7 +34,7 @@ package final class Attempt: Sendable {
     /// something else now, it is only opened with `replaying`; without it, the error offers the replay. `watch` sees the
     /// inputs that are replayed. Without `addsLearner`, the learner must already be stored.
     package init(
-        _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
+        _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: DataStore,
         clock: Int64, replaying: Bool = false, addsLearner: Bool = true, opener: Opener = .terminal,
         scope: AttemptScope? = nil,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
@@ -42,13 +42,13 @@ package final class Attempt: Sendable {
         let header = JournalHeader(
             edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
         self.store = store
-        let known = try Self.stored { () throws(ProgressError) in try store.attempt(like: header) }
+        let known = try Self.stored { () throws(StoreError) in try store.attempt(like: header) }
         if known == nil, !addsLearner, case .server = opener {
-            try Self.stored { () throws(ProgressError) in try store.read { try Quota.checkNewAttempt(header, $0) } }
+            try Self.stored { () throws(StoreError) in try store.read { try Quota.checkNewAttempt(header, $0) } }
         }
         // The session comes first, so that a lab that cannot begin leaves no attempt behind.
         let begun = known == nil ? try Self.begun(edition, identity, mode) : nil
-        let (held, lock) = try Self.stored { () throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) in
+        let (held, lock) = try Self.stored { () throws(StoreError) -> (SavedAttempt, (any StoreLock)?) in
             guard case .server = opener else {
                 return try store.lockedAttempt(
                     header, texts: texts, clock: clock, addsLearner: addsLearner, scope: scope)
@@ -62,7 +62,7 @@ package final class Attempt: Sendable {
             return (known, nil)
         }
         self.lock = lock
-        let lines = try Self.stored { () throws(ProgressError) in try store.lines(of: held) }
+        let lines = try Self.stored { () throws(StoreError) in try store.lines(of: held) }
         if let begun, lines.isEmpty, held.header == header {
             (session, remainingLines, saved, change, replayed) = (begun, [], held, nil, nil)
             (editionOffer, needsRegrade) = (nil, false)
@@ -73,7 +73,7 @@ package final class Attempt: Sendable {
         let old =
             held.header.logic == header.logic
             ? nil
-            : try Self.stored { () throws(ProgressError) in
+            : try Self.stored { () throws(StoreError) in
                 try store.texts(logic: held.header.logic)?.edition
             }
         let change = LabChange(from: held.header, to: edition, header, lines, played: old)
@@ -83,17 +83,17 @@ package final class Attempt: Sendable {
         if let offer, offer.inputs > 0, !replaying, !played.replays(held.header, lines) { throw .offersReplay(offer) }
         saved =
             change == .adopted || change == .rehashed
-            ? try Self.stored { () throws(ProgressError) in try store.adopt(header, texts: texts, for: held) } : held
+            ? try Self.stored { () throws(StoreError) in try store.adopt(header, texts: texts, for: held) } : held
         remainingLines = offer == nil ? opener.ownLines(of: lines) : []
         let first: [JournalLine] = lines.dropLast(remainingLines.count)
         session = try Self.replayed(played, saved.header, first, carrying: offer != nil, clock: clock, watch: watch)
         if offer != nil, let line = session.journal.lines.last {
-            try Self.stored { [saved] () throws(ProgressError) in
+            try Self.stored { [saved] () throws(StoreError) in
                 try store.append(line, after: lines.last, to: saved)
             }
         }
         needsRegrade =
-            change == .keptOld ? try Self.stored { () throws(ProgressError) in try store.countsInClass(held) } : false
+            change == .keptOld ? try Self.stored { () throws(StoreError) in try store.countsInClass(held) } : false
         let canMove: Bool = change == .keptOld && !needsRegrade
         editionOffer =
             canMove
@@ -103,7 +103,7 @@ package final class Attempt: Sendable {
     }
 
     /// The line is on disk when this returns.
-    func save(_ line: PendingLine) throws(ProgressError) {
+    func save(_ line: PendingLine) throws(StoreError) {
         if let error = try store.append([line])[0] { throw error }
     }
 
@@ -133,7 +133,7 @@ package final class Attempt: Sendable {
         }
     }
 
-    private static func stored<T>(_ body: () throws(ProgressError) -> T) throws(AttemptError) -> T {
+    private static func stored<T>(_ body: () throws(StoreError) -> T) throws(AttemptError) -> T {
         // An interrupted replay has wrong results, which must not be stored.
         guard !StopRequest.current.isMade else { throw .interrupted }
         do {

@@ -2,7 +2,7 @@ package import LabEngine
 
 /// Why an attempt cannot be opened.
 package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
-    case progress(ProgressError)
+    case progress(StoreError)
     case session(SessionError)
     case replay(ReplayError)
     /// It was recorded under another behaviour of the engine, and continues if it is opened with `replaying`.

@@ -44,7 +44,7 @@ package struct CommandHistory: Sendable {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Nil if the store has no folder for history files.
     package func history(of learner: String) -> CommandHistory? {
         let name = "history-\(SHA256Text.of(learner).prefix(32))"

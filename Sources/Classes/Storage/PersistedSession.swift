@@ -23,7 +23,7 @@ package struct PersistedSession {
     }
 
     /// Handles an input. If it is interrupted or its line cannot be stored, the session is unchanged.
-    package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
+    package mutating func handle(_ input: Input) throws(StoreError) -> [Effect] {
         let clock: Int64 = WallTime.now()
         if let reason = limits.refusal(of: input, now: clock) { return [.refused(Refusal(reason))] }
         var next = session

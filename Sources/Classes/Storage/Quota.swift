@@ -24,18 +24,18 @@ enum Quota {
             ? (labs.count, maxPracticeAttempts, "practice attempts")
             : (labs.count { $0 == header.lab }, maxAttemptsPerLab, "attempts at this lab")
         guard count >= limit else { return }
-        throw ProgressError.rejected("You have reached the limit of \(limit) \(noun). Continue an earlier one.")
+        throw StoreError.rejected("You have reached the limit of \(limit) \(noun). Continue an earlier one.")
     }
 
     /// - Parameter row: A row that includes `journalBytesColumn`.
-    static func refusal(ofLine json: String, _ row: Row) throws -> ProgressError? {
+    static func refusal(ofLine json: String, _ row: Row) throws -> StoreError? {
         guard try row.decode(Int.self, forColumn: "used_bytes") + json.utf8.count > maxJournalBytes else { return nil }
         return .rejected(
             "Your attempts have reached the storage limit of \(maxJournalBytes >> 20) MiB, so this input was not saved. "
                 + "Please tell your instructor.")
     }
 
-    static func refusal(ofScratchLine json: String, by learner: String, _ db: Database) throws -> ProgressError? {
+    static func refusal(ofScratchLine json: String, by learner: String, _ db: Database) throws -> StoreError? {
         let sizes: [Int] = try Int.fetchAll(
             db, sql: "SELECT line_bytes FROM scratch WHERE learner = ?", arguments: [learner])
         guard sizes.reduce(json.utf8.count, +) > maxScratchBytes else { return nil }

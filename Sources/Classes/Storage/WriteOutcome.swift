@@ -17,7 +17,7 @@ package enum WriteOutcome: Sendable, Hashable {
     }
 }
 
-extension ProgressError {
+extension StoreError {
     /// Whether a write that failed with this error may have taken effect.
     package var mayHaveCommitted: Bool {
         guard case .unreachable(_, _, let outcome) = self else { return false }

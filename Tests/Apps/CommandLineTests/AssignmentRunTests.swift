@@ -13,7 +13,7 @@ extension CommandLineTests {
 
         init() throws {
             shardlab = try Shardlab()
-            classes = ClassStore(try ProgressStore(folder: shardlab.folder.appending(path: "server")))
+            classes = ClassStore(try DataStore(folder: shardlab.folder.appending(path: "server")))
             id = try classes.addClass(named: "Autumn", clock: 0).id
             _ = try classes.addMember(named: "ann", to: id, clock: 0)
             var rules = Assignment(due: WallTime.now() + 86_400)

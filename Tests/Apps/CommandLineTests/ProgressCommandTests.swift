@@ -11,7 +11,7 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--script", "-", "--data-dir", "room", input: "1\n")
-            _ = try ProgressStore(folder: shardlab.folder.appending(path: "room")).addedPerson(learner: "bob", clock: 0)
+            _ = try DataStore(folder: shardlab.folder.appending(path: "room")).addedPerson(learner: "bob", clock: 0)
 
             let text = try shardlab("progress", "--plain", "--data-dir", "room").output
             #expect(text.contains("learner ann, lab sample/shop, step 1, last input just now, open task An item\n"))

@@ -9,7 +9,7 @@ import Testing
 @Suite struct BatchWriterTests {
     @Test("A batch is not repeated item by item while the database is unreachable")
     func unreachable() async {
-        let error = ProgressError.unreachable(store: "db", detail: "down", outcome: .inputUnconfirmed)
+        let error = StoreError.unreachable(store: "db", detail: "down", outcome: .inputUnconfirmed)
         let sent = Mutex<[Int]>([])
         let queued = DispatchGroup()
         queued.enter()

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("Replaying attempts for the staff")
 struct ReviewerTests {
-    private func reviewer(_ store: ProgressStore, in folder: URL, maxBytes: Int = 1 << 30) -> AttemptReviewer {
+    private func reviewer(_ store: DataStore, in folder: URL, maxBytes: Int = 1 << 30) -> AttemptReviewer {
         let labs = LabProvider(LabSearchPath(from: folder), store: store)
         return AttemptReviewer(host: LabHost(store: store, source: .library(labs)), labs: labs, maxBytes: maxBytes)
     }
@@ -79,8 +79,8 @@ struct ReviewerTests {
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try FileManager.default.copyItem(
             at: Checkout.released.appending(path: "\(version)/progress.sqlite"),
-            to: folder.appending(path: ProgressStore.fileName))
-        let store = try ProgressStore(folder: folder)
+            to: folder.appending(path: DataStore.fileName))
+        let store = try DataStore(folder: folder)
         let before = try store.summaries(lab: "scale-out/overview")
         let summary = try #require(before.max { $0.status.points < $1.status.points })
         let review = try await reviewer(store, in: shop.folder).review(summary.attempt, for: "staff")

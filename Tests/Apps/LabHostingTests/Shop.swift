@@ -10,7 +10,7 @@ import TestSupport
 /// A host with one lab, `sample/shop`, and a data folder of its own.
 struct Shop {
     let folder: URL
-    let store: ProgressStore
+    let store: DataStore
 
     init(text: String = SampleLab.shop) throws {
         folder = try temporaryFolder()

@@ -23,7 +23,7 @@ struct AccountTests {
         let home = try await site.get("/", headers: kim)
         let link = try #require(home.personalLink)
         #expect(home.body.contains(">http://127.0.0.1:8137\(link)<"))
-        let file = try Data(contentsOf: site.folder.appending(path: ProgressStore.fileName))
+        let file = try Data(contentsOf: site.folder.appending(path: DataStore.fileName))
         for text: String in [link, kim["Cookie"] ?? ""] {
             #expect(file.range(of: Data(text.utf8.suffix(22))) == nil)
         }

@@ -75,7 +75,7 @@ struct PublicURLTests {
             (nil, nil, "https://127.0.0.1/labs", "https://127.0.0.1/labs/"),
         ] as [(String?, String?, String?, String)])
     func greeting(host: String?, name: String?, publicURL: String?, url: String) throws {
-        let store = try ProgressStore()
+        let store = try DataStore()
         let address = ServerAddress(
             host: host, names: try name.map { [try #require(HostName($0))] } ?? [],
             publicURL: publicURL.flatMap(SiteURL.init))

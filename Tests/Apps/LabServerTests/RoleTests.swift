@@ -114,7 +114,7 @@ struct RoleTests {
             "class": "\(labClass.id)", "person": "\(learner.id)", "topic": "sample", "name": "shop", "id": "shops",
             "code": labClass.code.description,
         ]
-        let age = caller == .expired ? ProgressStore.sessionSeconds : 0
+        let age = caller == .expired ? DataStore.sessionSeconds : 0
         let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
         // Joining and signing out come last, because they change the caller's role.
         let ranks: [String: Int] = ["/join": 1, "/join/{code}": 1, "/sign-out": 2]

@@ -157,6 +157,6 @@ struct Site {
 
 extension Visitor {
     static func owner(_ name: String) throws -> Visitor {
-        Visitor(person: try ProgressStore().addedPerson(learner: name, clock: 0), isOwner: true)
+        Visitor(person: try DataStore().addedPerson(learner: name, clock: 0), isOwner: true)
     }
 }

@@ -45,7 +45,7 @@ struct StoreChangeTests {
     func restored() async throws {
         let small = try await SmallClass()
         let site = small.site
-        let file = site.folder.appending(path: ProgressStore.fileName)
+        let file = site.folder.appending(path: DataStore.fileName)
         try await type("'before the backup'", as: small.first, on: site)
         let backup = try Data(contentsOf: file)
         let version = try await type("'after the backup'", as: small.first, on: site).version

@@ -70,7 +70,7 @@ struct StoreSizeTests {
 
     @Test("Every foreign key has an index, so that a deletion finds its rows")
     func foreignKeys() throws {
-        try ProgressStore().read { db in
+        try DataStore().read { db in
             let query = """
                 SELECT info.name FROM pragma_index_list(?1) AS list, pragma_index_info(list.name) AS info
                 WHERE seqno = 0 AND NOT partial
@@ -101,7 +101,7 @@ struct StoreSizeTests {
     }
 
     /// By statement, with lists of ids left out.
-    private static func steps(in store: ProgressStore) throws -> [String: Int] {
+    private static func steps(in store: DataStore) throws -> [String: Int] {
         try store.read { db in
             var steps: [String: Int] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT sql, nstep FROM sqlite_stmt") {
@@ -123,7 +123,7 @@ struct StoreSizeTests {
                         """,
                     arguments: ["CODE\(number)"])
             }
-            for number in 1...otherPeople { _ = try ProgressStore.addPerson(named: "Other \(number)", clock: 7, db) }
+            for number in 1...otherPeople { _ = try DataStore.addPerson(named: "Other \(number)", clock: 7, db) }
             try db.execute(
                 sql: """
                     INSERT INTO member (class, person, role, joined)

@@ -17,19 +17,19 @@ struct CopyTests {
     }
 
     /// Each one is a copy of the one before.
-    private func copies() throws -> [ProgressStore] {
+    private func copies() throws -> [DataStore] {
         var route: [StoreLocation] = ["first", "second"].map { .folder(filled.folder.appending(path: $0).path) }
         if TestStore.isPostgres { route += try (0..<2).map { _ in .postgres(try TestStore.emptySchema()) } }
         var source: StoreLocation = try #require(filled.store.location)
         return try route.map { destination in
             _ = try StoreCopy.run(from: source, to: destination)
             source = destination
-            return try ProgressStore(existing: destination)
+            return try DataStore(existing: destination)
         }
     }
 
     /// How often each row occurs, by table.
-    private func rows(of store: ProgressStore) throws -> [String: [[String: SQLValue]: Int]] {
+    private func rows(of store: DataStore) throws -> [String: [[String: SQLValue]: Int]] {
         try store.read { db in
             var tables: [String: [[String: SQLValue]: Int]] = [:]
             for table in try db.tables() where !StoreCopy.transientTables.contains(table.name) {

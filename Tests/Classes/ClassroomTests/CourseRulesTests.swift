@@ -12,12 +12,12 @@ final class CourseRulesTests {
     private static let solved: [Input] = [.command("db.t.insertOne({ _id: 1 })"), .check]
 
     private let root: URL
-    private let store: ProgressStore
+    private let store: DataStore
     private var library: LabSearchPath { LabSearchPath(from: root) }
 
     init() throws {
         root = try temporaryFolder()
-        store = try ProgressStore()
+        store = try DataStore()
         for file in ["labs/t/base.md", "labs/t/more.md"] { try root.write(SampleLab.base, to: file) }
         let labs = "[t/base, { lab: t/more, requires: [t/base] }]"
         for (name, modes) in [("easy", "lab, challenge"), ("hard", "challenge")] {

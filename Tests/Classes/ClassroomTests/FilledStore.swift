@@ -12,7 +12,7 @@ import Testing
 /// A store in which a person can be given a row in every table.
 final class FilledStore {
     let folder: URL
-    let store: ProgressStore
+    let store: DataStore
     let classes: ClassStore
 
     init() throws {

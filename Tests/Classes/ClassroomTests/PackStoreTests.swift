@@ -25,7 +25,7 @@ struct PackStoreTests {
     @Test("A class has a limited number of packs, and can still update them")
     func count() throws {
         for number in 1...ClassStore.maxPacks { _ = try add("p\(number)") }
-        #expect(throws: ProgressError.self) { try add("more") }
+        #expect(throws: StoreError.self) { try add("more") }
         _ = try add("p1", clock: 2)
         #expect(try classes.classPacks(of: labClass.id)?.current.count == ClassStore.maxPacks)
     }
@@ -39,7 +39,7 @@ struct PackStoreTests {
         let latest = try add("t", clock: 12)
         #expect(try classes.packs(in: labClass.id).map(\.id) == [used, replaced, latest])
         try filled.execute("UPDATE pack SET size = ? WHERE id = ?", [ClassStore.maxPackStorageBytes, used])
-        #expect(throws: ProgressError.self) { try add("t", clock: 15) }
+        #expect(throws: StoreError.self) { try add("t", clock: 15) }
     }
 
     @Test("An uploaded lab is not part of other classes until the server has it too")

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Finding, renaming and merging people")
 struct PeopleTests {
-    private let store: ProgressStore
+    private let store: DataStore
     private let classes: ClassStore
     private let first: LabClass
     private let second: LabClass
@@ -24,7 +24,7 @@ struct PeopleTests {
     }
 
     private func rejection(_ body: () throws -> some Any) -> String {
-        #expect(throws: ProgressError.self) { _ = try body() }?.description ?? ""
+        #expect(throws: StoreError.self) { _ = try body() }?.description ?? ""
     }
 
     @Test("Every former name finds the person, until somebody else has it")
@@ -44,7 +44,7 @@ struct PeopleTests {
     func namesakes() throws {
         let added: [String] = try store.write { db in
             try (1...11).map {
-                try ProgressStore.addPerson(named: $0 == 1 ? "JOSE\u{301}" : "José", clock: 1, db).learner
+                try DataStore.addPerson(named: $0 == 1 ? "JOSE\u{301}" : "José", clock: 1, db).learner
             }
         }
         #expect(added == ["JOSÉ"] + (2...11).map { "José (\($0))" })

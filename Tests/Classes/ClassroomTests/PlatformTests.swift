@@ -142,7 +142,7 @@ struct PlatformTests {
     @Test func aRegistrationIsNeverReplaced() throws {
         var other: LearningPlatform = try #require(try classes.platform(id: platform)).platform
         other.jwksURL = "https://other.example.org/keys"
-        #expect(throws: ProgressError.self) { try classes.register(other, clock: 2) }
+        #expect(throws: StoreError.self) { try classes.register(other, clock: 2) }
     }
 
     @Test func onlyThePlatformItselfCanRepeatARegistration() throws {
@@ -152,7 +152,7 @@ struct PlatformTests {
         otherKeys.jwksURL += "/other"
         otherHost.serviceOrigins = ["https://other.example.org"]
         for other in [otherKeys, otherHost] {
-            #expect(throws: ProgressError.self) { try classes.registerOrUpdate(other, clock: 2) }
+            #expect(throws: StoreError.self) { try classes.registerOrUpdate(other, clock: 2) }
         }
         let updated: RegisteredPlatform = try classes.registerOrUpdate(repeated, clock: 2)
         #expect(updated.id == platform && updated.platform.deployments == stored.deployments + ["new"])

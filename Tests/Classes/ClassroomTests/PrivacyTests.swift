@@ -121,7 +121,7 @@ struct PrivacyTests {
         #expect(try classes.memberships(of: person).map(\.labClass) == [labClass])
         #expect(try filled.store.summaries(learner: person.learner).count == 1)
         #expect(try !filled.contains("A private question"))
-        #expect(throws: ProgressError.self) { try classes.deleteMember(person.id, of: other.id) }
+        #expect(throws: StoreError.self) { try classes.deleteMember(person.id, of: other.id) }
     }
 
     @Test("A class is deleted with the people who are in no other, but not with an administrator")
@@ -141,7 +141,7 @@ struct PrivacyTests {
     func busy() throws {
         let lock = try filled.store.lock(filled.begin("t/more", by: person))
         let before = try filled.counts()
-        let error = #expect(throws: ProgressError.self) { try classes.deleteClass(labClass.id) }
+        let error = #expect(throws: StoreError.self) { try classes.deleteClass(labClass.id) }
         #expect(error?.description.hasPrefix("Learner 07 has t/more open") == true)
         #expect(try filled.counts() == before)
         lock?.release()

@@ -15,14 +15,14 @@ final class Classroom {
     /// 2026-09-28 08:00 UTC.
     static let monday: Int64 = 1_790_582_400
 
-    let store: ProgressStore
+    let store: DataStore
     private let root: URL
     var library: LabSearchPath { LabSearchPath(from: root) }
 
     /// With `isOnDisk`, the store is in the folder `data`.
     init(isOnDisk: Bool = false) throws {
         root = try temporaryFolder()
-        store = try isOnDisk ? ProgressStore(folder: root.appending(path: "data")) : TestStore.open()
+        store = try isOnDisk ? DataStore(folder: root.appending(path: "data")) : TestStore.open()
         for name in ["base", "more"] { try write(SampleLab.base, to: "labs/t/\(name).md") }
         try write(
             "---\ntitle: Both\nlabs: [t/base, t/more]\nmodes: [lab]\naudience: All.\nstory: None.\n---\n",

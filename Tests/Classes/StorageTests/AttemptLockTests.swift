@@ -12,7 +12,7 @@ struct AttemptLockTests {
         let attempt = SavedAttempt(id: 4, header: Samples.header(), began: 0)
         var first: AttemptLock? = try AttemptLock(attempt: attempt, folder: folder)
         let holder = "process \(ProcessInfo.processInfo.processIdentifier)"
-        #expect(throws: ProgressError.attemptTaken(lab: "scale-out/overview", holder: holder)) {
+        #expect(throws: StoreError.attemptTaken(lab: "scale-out/overview", holder: holder)) {
             _ = try AttemptLock(attempt: attempt, folder: folder)
         }
         let other = SavedAttempt(id: 5, header: Samples.header(learner: "bob"), began: 0)

@@ -62,7 +62,7 @@ struct AttemptStatusTests {
             ```
             """, enhancements: [])
 
-    private let store: ProgressStore
+    private let store: DataStore
     private let attempt: Attempt
     private var session: Session
     private var clock: Int64 = 1_000

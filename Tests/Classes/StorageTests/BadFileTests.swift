@@ -11,14 +11,14 @@ import Testing
 struct BadFileTests {
     private func folder(holding bytes: Data) throws -> (URL, URL) {
         let folder = try temporaryFolder()
-        let file = folder.appendingPathComponent(ProgressStore.fileName)
+        let file = folder.appendingPathComponent(DataStore.fileName)
         try bytes.write(to: file)
         return (folder, file)
     }
 
-    private func error(opening folder: URL) -> ProgressError? {
+    private func error(opening folder: URL) -> StoreError? {
         do {
-            _ = try ProgressStore(folder: folder)
+            _ = try DataStore(folder: folder)
             return nil
         } catch {
             return error
@@ -40,7 +40,7 @@ struct BadFileTests {
     @Test("A newer version's file is refused")
     func newer() throws {
         let folder = try temporaryFolder()
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         try store.write { db in
             try db.execute(sql: "INSERT INTO grdb_migrations (identifier) VALUES ('from the future')")
         }
@@ -50,9 +50,9 @@ struct BadFileTests {
     @Test("A page overwritten with noise is reported as damage, and does not trap")
     func noise() throws {
         let folder = try temporaryFolder()
-        let file = folder.appendingPathComponent(ProgressStore.fileName)
+        let file = folder.appendingPathComponent(DataStore.fileName)
         do {
-            let store = try ProgressStore(folder: folder)
+            let store = try DataStore(folder: folder)
             let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
             for n in 1...200 {
                 try store.append(Samples.line(n), after: n == 1 ? nil : Samples.line(n - 1), to: attempt)
@@ -80,7 +80,7 @@ struct BadFileTests {
     @Test("No tables are added to another program's database")
     func foreign() throws {
         let folder = try temporaryFolder()
-        let path = folder.appendingPathComponent(ProgressStore.fileName).path
+        let path = folder.appendingPathComponent(DataStore.fileName).path
         let database = try DatabaseQueue(path: path)
         try database.write { try $0.execute(sql: "CREATE TABLE recipe (name TEXT)") }
         try database.close()
@@ -95,7 +95,7 @@ struct BadFileTests {
         ]) func wrongValue(sql: String) throws
     {
         let folder = try temporaryFolder()
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)
         try store.sqlite!.writeWithoutTransaction { db in
@@ -103,7 +103,7 @@ struct BadFileTests {
             try db.execute(sql: sql)
         }
         do {
-            _ = try ProgressStore(folder: folder).export(learner: "ann")
+            _ = try DataStore(folder: folder).export(learner: "ann")
             Issue.record("it was read")
         } catch {
             guard case .damaged = error else {
@@ -116,7 +116,7 @@ struct BadFileTests {
     @Test("A committed transaction survives a power failure")
     func durable() throws {
         let folder = try temporaryFolder()
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         // With a truncated journal FULL (2) is enough, with a deleted one it takes EXTRA (3).
         #expect(try store.read { try String.fetchOne($0, sql: "PRAGMA journal_mode") } == "truncate")
         #expect(try store.read { try Int.fetchOne($0, sql: "PRAGMA synchronous") } == 3)
@@ -125,13 +125,13 @@ struct BadFileTests {
     @Test("On a full disk the line is not acknowledged, and earlier lines are kept")
     func full() throws {
         let folder = try temporaryFolder()
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)
         let pages = try store.read { try Int.fetchOne($0, sql: "PRAGMA page_count") ?? 0 }
         try store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = \(pages)") }
         let long = String(repeating: "x", count: 60_000)
-        #expect(throws: ProgressError.full(path: store.name)) {
+        #expect(throws: StoreError.full(path: store.name)) {
             try store.append(Samples.line(2, input: .command(long)), after: Samples.line(1), to: attempt)
         }
         #expect(try store.lines(of: attempt) == [Samples.line(1)])

@@ -6,9 +6,9 @@ import Testing
 
 @Suite("Command history")
 struct CommandHistoryTests {
-    private func withStore(_ body: (ProgressStore) throws -> Void) throws {
+    private func withStore(_ body: (DataStore) throws -> Void) throws {
         let folder = try temporaryFolder()
-        try body(ProgressStore(folder: folder))
+        try body(DataStore(folder: folder))
     }
 
     @Test("Each learner has a private file")

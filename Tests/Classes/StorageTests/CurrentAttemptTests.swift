@@ -10,7 +10,7 @@ import Testing
 
 @Suite("A learner has one current attempt, however the lab is opened")
 struct CurrentAttemptTests {
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws { store = try TestStore.open() }
 
@@ -66,7 +66,7 @@ struct CurrentAttemptTests {
 
     @Test("A deleted learner is not stored again where learners must join")
     func deleted() throws {
-        #expect(throws: ProgressError.unknownLearner("ann")) {
+        #expect(throws: StoreError.unknownLearner("ann")) {
             try store.begin(Samples.header(), texts: Samples.texts, clock: 1, addsLearner: false)
         }
         #expect(try store.learners().isEmpty)

@@ -14,7 +14,7 @@ final class DataFolderTests {
 
     init() throws {
         folder = try temporaryFolder()
-        file = folder.appending(path: ProgressStore.fileName)
+        file = folder.appending(path: DataStore.fileName)
         journal = URL(filePath: ProgressFile.journal(file.path))
     }
 
@@ -24,7 +24,7 @@ final class DataFolderTests {
 
     /// The modes of the database, its journal and a lock file, after an attempt was started.
     private func modes(in folder: URL) throws -> [Int?] {
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         _ = try store.lock(store.begin(Samples.header(), texts: Samples.texts, clock: 1))
         return try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil).map(mode)
     }
@@ -53,7 +53,7 @@ final class DataFolderTests {
 
     /// Fills the store, and returns the journal that a process killed during a commit would leave.
     private func hotJournal() throws -> Data {
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         for n in 1...200 { try store.append(Samples.line(n), after: n == 1 ? nil : Samples.line(n - 1), to: attempt) }
         var bytes = Data()
@@ -71,28 +71,28 @@ final class DataFolderTests {
     func orphanedJournal() throws {
         try hotJournal().write(to: journal)
         try FileManager.default.removeItem(at: file)
-        #expect(try ProgressStore(folder: folder).summaries().isEmpty)
+        #expect(try DataStore(folder: folder).summaries().isEmpty)
         #expect(
-            try ProgressStore(folder: folder).read { try String.fetchOne($0, sql: "PRAGMA integrity_check") } == "ok")
+            try DataStore(folder: folder).read { try String.fetchOne($0, sql: "PRAGMA integrity_check") } == "ok")
     }
 
     @Test("A journal restores its own file, and a backup that it does not match is reported")
     func restoredBackup() throws {
-        try ProgressStore(folder: folder).sqlite!.close()
+        try DataStore(folder: folder).sqlite!.close()
         let backup = try Data(contentsOf: file)
         let hot = try hotJournal()
         try hot.write(to: journal)
-        #expect(try ProgressStore(folder: folder).summaries().map(\.inputs) == [200])
+        #expect(try DataStore(folder: folder).summaries().map(\.inputs) == [200])
         try backup.write(to: file)
         try hot.write(to: journal)
         // The first attempt uses up the journal.
         for _ in 1...2 {
-            let error = #expect(throws: ProgressError.self) { try ProgressStore(folder: self.folder) }
+            let error = #expect(throws: StoreError.self) { try DataStore(folder: self.folder) }
             #expect(error?.description.contains("Delete progress.sqlite-journal and restore a backup") == true)
         }
-        #expect(throws: ProgressError.self) { try StoreSnapshot(.folder(self.folder.path)) }
+        #expect(throws: StoreError.self) { try StoreSnapshot(.folder(self.folder.path)) }
         try backup.write(to: file)
-        #expect(try ProgressStore(folder: folder).summaries().isEmpty)
+        #expect(try DataStore(folder: folder).summaries().isEmpty)
         #expect(!FileManager.default.fileExists(atPath: file.path + "-unchecked"))
     }
 

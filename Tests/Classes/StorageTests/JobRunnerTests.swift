@@ -14,7 +14,7 @@ import Testing
         let starts = Atomic(0)
         let ends = Atomic(0)
 
-        init(_ store: ProgressStore) { runner = JobRunner(store: store) { Issue.record("\($0): \($1)") } }
+        init(_ store: DataStore) { runner = JobRunner(store: store) { Issue.record("\($0): \($1)") } }
 
         var job: Job {
             Job("job") { [self] lease in
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws { store = try TestStore.open() }
 

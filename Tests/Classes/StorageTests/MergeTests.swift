@@ -10,7 +10,7 @@ import Testing
 @Suite("Seeds and attempts after a rename or merge")
 final class MergeTests {
     private let folder: URL
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws {
         folder = try temporaryFolder()
@@ -85,7 +85,7 @@ final class MergeTests {
     func unnamed() throws {
         let merged = try play(opening("me"))
         try play(opening("Lou"))
-        #expect(throws: ProgressError.self) { try self.merge("Lou", into: "me") }
+        #expect(throws: StoreError.self) { try self.merge("Lou", into: "me") }
         try merge("me", into: "Lou")
         #expect(try store.person(named: "me") == nil)
         let new = try play(opening("me"))

@@ -14,7 +14,7 @@ final class MigrationTests {
 
     init() throws {
         folder = try temporaryFolder()
-        file = folder.appending(path: ProgressStore.fileName)
+        file = folder.appending(path: DataStore.fileName)
     }
 
     private func released(_ version: String) throws -> Data {
@@ -39,7 +39,7 @@ final class MigrationTests {
             "SELECT id, learner, course, lab, mode, seed, practice, behaviour, logic, began FROM attempt ORDER BY id",
         ]
         let before = try queries.map(rows)
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         #expect(try queries.map(rows) == before)
         #expect(try rows("PRAGMA foreign_key_check").isEmpty)
         let learners = try store.learners()
@@ -54,7 +54,7 @@ final class MigrationTests {
     func links() throws {
         let links = try releasedLinks()
         try #require(links.count == 4)
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         let files = try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
         let contents = try files.map { try Data(contentsOf: $0) }
         for (name, token) in links {
@@ -67,11 +67,11 @@ final class MigrationTests {
     @Test("A released link outlasts any number of new links, and ends when it is revoked")
     func keptLink() throws {
         let token = try #require(try releasedLinks()["Ada Lovelace"])
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         let ada = try store.existingPerson(named: "Ada Lovelace")
         try store.write { db in
-            for number in 0...ProgressStore.maxLinks {
-                try ProgressStore.insertLink("\(number)", for: ada.id, clock: 2_000_000_000, db)
+            for number in 0...DataStore.maxLinks {
+                try DataStore.insertLink("\(number)", for: ada.id, clock: 2_000_000_000, db)
             }
         }
         #expect(try store.person(withLink: token) == ada)
@@ -81,7 +81,7 @@ final class MigrationTests {
 
     @Test("A released backup that is restored under an open store is migrated", arguments: [true, false])
     func restored(inPlace: Bool) throws {
-        let store = try ProgressStore(folder: folder)
+        let store = try DataStore(folder: folder)
         #expect(try store.learners().isEmpty)
         try released("0.2.0").write(to: file, options: inPlace ? [] : .atomic)
         // A file that keeps its inode is only noticed when a query fails.

@@ -9,9 +9,9 @@ import Testing
 
 @Suite("A line is stored in the attempt that it was typed for, or not at all")
 struct SameAttemptTests {
-    private let changed = ProgressError.changedElsewhere(lab: "scale-out/overview")
+    private let changed = StoreError.changedElsewhere(lab: "scale-out/overview")
 
-    private func begin(_ learner: String, in store: ProgressStore) throws -> SavedAttempt {
+    private func begin(_ learner: String, in store: DataStore) throws -> SavedAttempt {
         try store.begin(Samples.header(learner: learner), texts: Samples.texts, clock: 1)
     }
 
@@ -42,8 +42,8 @@ struct SameAttemptTests {
     @Test("A backup that is restored during a run is not written to", arguments: [true, false])
     func restored(inPlace: Bool) throws {
         let folder = try temporaryFolder()
-        let store = try ProgressStore(folder: folder)
-        let file = folder.appendingPathComponent(ProgressStore.fileName)
+        let store = try DataStore(folder: folder)
+        let file = folder.appendingPathComponent(DataStore.fileName)
         let ann = try begin("ann", in: store)
         let copy = try Data(contentsOf: file)
         try store.append(Samples.line(1), after: nil, to: ann)
@@ -51,7 +51,7 @@ struct SameAttemptTests {
         #expect(throws: changed) {
             try store.append(Samples.line(2), after: Samples.line(1), to: ann)
         }
-        #expect(try ProgressStore(folder: folder).lines(of: ann) == [])
+        #expect(try DataStore(folder: folder).lines(of: ann) == [])
     }
 
     @Test("A learner cannot be deleted while a run has locked their attempt")
@@ -60,7 +60,7 @@ struct SameAttemptTests {
         let store = try TestStore.open(folder: folder)
         let header = Samples.header()
         let (ann, lock) = try store.lockedAttempt(header, texts: Samples.texts, clock: 1)
-        let busy = #expect(throws: ProgressError.self) { try store.forget(learner: "ann") }
+        let busy = #expect(throws: StoreError.self) { try store.forget(learner: "ann") }
         guard case .learnerBusy("ann", lab: "scale-out/overview", _) = busy else {
             Issue.record("forgot a learner with an open attempt: \(String(describing: busy))")
             return

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Links and sessions")
 struct SignInTests {
-    private let store: ProgressStore
+    private let store: DataStore
     private let ann: Person
 
     init() throws {
@@ -33,18 +33,18 @@ struct SignInTests {
     func linkLimit() throws {
         let opened = try store.addLink(for: ann.id, clock: 0)
         _ = try store.person(withLink: opened)
-        let links = try (1...ProgressStore.maxLinks).map { try store.addLink(for: ann.id, clock: Int64($0)) }
-        #expect(try count("link") == ProgressStore.maxLinks)
+        let links = try (1...DataStore.maxLinks).map { try store.addLink(for: ann.id, clock: Int64($0)) }
+        #expect(try count("link") == DataStore.maxLinks)
         #expect(try [opened, links[0], links[1]].map(store.person(withLink:)) == [ann, nil, ann])
     }
 
     @Test("Sessions expire, and beyond the limit the oldest ends")
     func sessionLimit() throws {
-        let tokens = try (0...ProgressStore.maxSessions).map { try store.startSession(for: ann.id, clock: Int64($0)) }
-        #expect(try count("session") == ProgressStore.maxSessions)
+        let tokens = try (0...DataStore.maxSessions).map { try store.startSession(for: ann.id, clock: Int64($0)) }
+        #expect(try count("session") == DataStore.maxSessions)
         #expect(try tokens.prefix(2).map { try store.person(withCookie: $0, clock: 500) } == [nil, ann])
-        #expect(try store.person(withCookie: tokens[1], clock: 1 + ProgressStore.sessionSeconds) == nil)
-        _ = try store.startSession(for: ann.id, clock: 2 * ProgressStore.sessionSeconds)
+        #expect(try store.person(withCookie: tokens[1], clock: 1 + DataStore.sessionSeconds) == nil)
+        _ = try store.startSession(for: ann.id, clock: 2 * DataStore.sessionSeconds)
         #expect(try count("session") == 1)
     }
 }

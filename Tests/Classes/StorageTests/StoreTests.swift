@@ -15,7 +15,7 @@ struct StoreTests {
         let first = Samples.line(1, input: .command("sh.status()"))
         try store.append(first, after: nil, to: attempt)
         try store.append(Samples.line(2), after: first, to: attempt)
-        let refused = ProgressError.changedElsewhere(lab: "scale-out/overview")
+        let refused = StoreError.changedElsewhere(lab: "scale-out/overview")
         #expect(throws: refused) { try store.append(Samples.line(5), after: Samples.line(2), to: attempt) }
         #expect(throws: refused) { try store.append(Samples.line(2), after: first, to: attempt) }
         #expect(throws: refused) { try store.append(Samples.line(3), after: Samples.line(2, points: 1), to: attempt) }
@@ -85,7 +85,7 @@ struct StoreTests {
         #expect(try store.lines(of: ann) == [])
         #expect(try store.learners().map(\.id) == ["bob"])
         #expect(try store.lines(of: bob) == [Samples.line(1)])
-        #expect(throws: ProgressError.unknownLearner("ann")) { try store.forget(learner: "ann") }
-        #expect(throws: ProgressError.unknownLearner("ann")) { try store.export(learner: "ann") }
+        #expect(throws: StoreError.unknownLearner("ann")) { try store.forget(learner: "ann") }
+        #expect(throws: StoreError.unknownLearner("ann")) { try store.export(learner: "ann") }
     }
 }

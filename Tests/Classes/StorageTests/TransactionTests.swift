@@ -11,7 +11,7 @@ import Testing
 @Suite("Transactions behave the same in both databases")
 final class TransactionTests: Sendable {
     private let folder: URL
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws {
         folder = try temporaryFolder()
@@ -52,20 +52,20 @@ final class TransactionTests: Sendable {
 
     @Test("A failed statement or a thrown error leaves nothing behind, and the store stays usable")
     func rollback() throws {
-        #expect(throws: ProgressError.self) {
+        #expect(throws: StoreError.self) {
             try store.write { db in for name in ["a", "b", "a"] { try insert(name, db) } }
         }
-        #expect(throws: ProgressError.rejected("No.")) {
+        #expect(throws: StoreError.rejected("No.")) {
             try store.write { db in
                 try insert("c", db)
                 #expect(db.changesCount == 1)
-                throw ProgressError.rejected("No.")
+                throw StoreError.rejected("No.")
             }
         }
-        let error = #expect(throws: ProgressError.self) {
+        let error = #expect(throws: StoreError.self) {
             try store.write { db in
                 for name in ["d", "d"] { try insert(name, db) }
-                if db.changesCount != 1 { throw ProgressError.rejected("It hides the cause.") }
+                if db.changesCount != 1 { throw StoreError.rejected("It hides the cause.") }
             }
         }
         #expect(error != .rejected("It hides the cause."))
@@ -92,12 +92,12 @@ final class TransactionTests: Sendable {
     @Test("Of several processes that append the same line, one succeeds")
     func sameLine() throws {
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
-        let stores: [ProgressStore] = try (0..<4).map { _ in try TestStore.open(folder: folder) }
+        let stores: [DataStore] = try (0..<4).map { _ in try TestStore.open(folder: folder) }
         for n in 1...5 {
             let errors: [String] = Samples.onThreads(stores.count) {
                 try stores[$0].append(Samples.line(n), after: n == 1 ? nil : Samples.line(n - 1), to: attempt)
             }
-            #expect(errors == Array(repeating: "\(ProgressError.changedElsewhere(lab: attempt.header.lab))", count: 3))
+            #expect(errors == Array(repeating: "\(StoreError.changedElsewhere(lab: attempt.header.lab))", count: 3))
         }
     }
 
@@ -106,9 +106,9 @@ final class TransactionTests: Sendable {
         let other = try TestStore.open(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         let lock = try store.lock(attempt)
-        let taken = #expect(throws: ProgressError.self) { try other.lock(attempt) }
+        let taken = #expect(throws: StoreError.self) { try other.lock(attempt) }
         #expect(taken?.description.contains("is already open in another run (process \(getpid())") == true)
-        let busy = #expect(throws: ProgressError.self) { try other.forget(learner: "ann") }
+        let busy = #expect(throws: StoreError.self) { try other.forget(learner: "ann") }
         #expect(busy?.description.hasPrefix("ann has scale-out/overview open in another run") == true)
         try store.append(Samples.line(1), after: nil, to: attempt)
         _ = try other.lock(other.begin(Samples.header(learner: "bob"), texts: Samples.texts, clock: 1))

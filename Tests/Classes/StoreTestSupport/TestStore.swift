@@ -13,27 +13,27 @@ package enum TestStore {
     private static let schemas = Mutex<[String: PostgresURL]>([:])
 
     /// An empty store.
-    package static func open() throws -> ProgressStore {
-        try isPostgres ? ProgressStore(postgres: emptySchema()) : ProgressStore()
+    package static func open() throws -> DataStore {
+        try isPostgres ? DataStore(postgres: emptySchema()) : DataStore()
     }
 
     /// The store of a data folder, which is created if it is missing. Each call opens it as another process would.
-    package static func open(folder: URL) throws -> ProgressStore {
-        guard isPostgres else { return try ProgressStore(folder: folder) }
+    package static func open(folder: URL) throws -> DataStore {
+        guard isPostgres else { return try DataStore(folder: folder) }
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let url: PostgresURL = try schemas.withLock { schemas in
             let url: PostgresURL = try schemas[folder.path] ?? emptySchema()
             schemas[folder.path] = url
             return url
         }
-        var store = try ProgressStore(postgres: url)
+        var store = try DataStore(postgres: url)
         store.historyFolder = folder
         return store
     }
 
     /// The URL of a new schema without tables. It is not dropped, since the database is temporary.
     package static func emptySchema() throws -> PostgresURL {
-        guard let postgres else { throw ProgressError.rejected("SHARDLAB_TEST_POSTGRES is not set.") }
+        guard let postgres else { throw StoreError.rejected("SHARDLAB_TEST_POSTGRES is not set.") }
         let name = "test_\(UInt64.random(in: .min ... .max))"
         try Database(PostgresConnection(postgres)).execute(sql: "CREATE SCHEMA \(name)")
         return postgres.adding("options=-csearch_path%3D\(name)")

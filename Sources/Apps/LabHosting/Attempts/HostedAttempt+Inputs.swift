@@ -79,7 +79,7 @@ extension HostedAttempt {
 
     private func save(
         _ next: LiveAttempt, _ outcome: InputOutcome?, after live: LiveAttempt, to saved: SavedAttempt
-    ) async -> ProgressError? {
+    ) async -> StoreError? {
         guard var line = PendingLine(after: live.session, in: next.session, to: saved) else { return nil }
         (line.holdsLock, line.outcome, line.areSolutionsWithheld) = (false, outcome, !key.limits.allowsSolutions)
         line.hasQuota = !host.addsLearners

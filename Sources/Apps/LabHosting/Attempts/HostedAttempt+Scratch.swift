@@ -29,7 +29,7 @@ extension HostedAttempt {
     }
 
     /// Stores the last input of the shown workspace.
-    func saveScratch(_ live: inout LiveAttempt) async -> ProgressError? {
+    func saveScratch(_ live: inout LiveAttempt) async -> StoreError? {
         guard let line = live.shown.session.journal.lines.last else { return nil }
         if let token = live.stored.trialToken {
             let index: Int = line.n - live.session.journal.lines.count
@@ -101,7 +101,7 @@ extension HostedAttempt {
         return lines.flatMap { try? replay($0, on: workspace) }
     }
 
-    private func save(_ change: Scratch.Change, to scratch: Scratch) async -> ProgressError? {
+    private func save(_ change: Scratch.Change, to scratch: Scratch) async -> StoreError? {
         guard case .library = host.source else { return nil }
         return await host.scratch.save((scratch, change))
     }

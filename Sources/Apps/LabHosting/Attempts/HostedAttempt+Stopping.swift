@@ -19,7 +19,7 @@ extension HostedAttempt {
         let inputs: [PendingInput] = slot.state.withLock { $0.pending }.filter { $0.version.number <= limit }
         let elsewhere: RunningInput? = inputs.isEmpty ? try await compareWithStore().head?.running : nil
         // Store the signal first: an input that is sent after a stopped one has been answered must see it.
-        let failure: ProgressError? = await send(.stop(StopSignal(token: Token.random(), version: limit)))
+        let failure: StoreError? = await send(.stop(StopSignal(token: Token.random(), version: limit)))
         guard inputs.isEmpty else {
             stop(inputs)
             try await acquireLock()
@@ -79,7 +79,7 @@ extension HostedAttempt {
         host.computations.stopRequestedInputs()
     }
 
-    private func send(_ signal: InputSignal) async -> ProgressError? {
+    private func send(_ signal: InputSignal) async -> StoreError? {
         guard case .library = host.source else { return nil }
         return await host.signals.save((key.scratch, signal))
     }

@@ -24,7 +24,7 @@ package final class EditionChecks: Sendable {
     }
 
     /// A blocking replayer. Nil if the caller should replay itself: there is no delegate, or it is in a computation.
-    func replayer(store: ProgressStore, packs: [ClassPacks]) -> CourseRules.Replayer? {
+    func replayer(store: DataStore, packs: [ClassPacks]) -> CourseRules.Replayer? {
         guard StopRequest.current === StopRequest.process, let check = check.withLock({ $0 }) else { return nil }
         return { [self] summary in
             guard let owner = try? store.person(learner: summary.attempt.owner) else { return nil }

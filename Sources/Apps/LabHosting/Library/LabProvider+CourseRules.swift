@@ -9,9 +9,9 @@ extension LabProvider {
     package func progress(
         of learner: String, in courses: [Course]
     ) throws(HostingError) -> (attempts: [AttemptSummary], courses: [CourseProgress]) {
-        do throws(ProgressError) {
+        do throws(StoreError) {
             let attempts = try store.summaries(learner: learner)
-            let progress = try courses.map { course throws(ProgressError) in
+            let progress = try courses.map { course throws(StoreError) in
                 try courseRules.progress(
                     in: course, of: learner, attempts: attempts,
                     replayer: editionChecks.replayer(store: store, packs: packs))

@@ -30,7 +30,7 @@ package final class LabProvider: Sendable {
 
     static let rescanInterval = Duration.seconds(1)
 
-    package let store: ProgressStore
+    package let store: DataStore
     package let editionChecks: EditionChecks
     let packs: [ClassPacks]
     private let state: Mutex<State>
@@ -42,12 +42,12 @@ package final class LabProvider: Sendable {
     package var courseRules: CourseRules { parsed.courseRules }
 
     /// Parses all labs, so that the first learner does not have to wait for that.
-    package convenience init(_ library: LabSearchPath, store: ProgressStore) {
+    package convenience init(_ library: LabSearchPath, store: DataStore) {
         self.init(ParsedLibrary(library, store: store), store: store)
         _ = catalogue()
     }
 
-    private init(_ parsed: ParsedLibrary, store: ProgressStore, server: LabProvider? = nil, packs: [ClassPacks] = []) {
+    private init(_ parsed: ParsedLibrary, store: DataStore, server: LabProvider? = nil, packs: [ClassPacks] = []) {
         (self.store, self.server, self.packs) = (store, server, packs)
         editionChecks = server?.editionChecks ?? EditionChecks()
         state = Mutex(State(parsed: parsed, stamps: Self.stamps(of: parsed.library)))
@@ -59,7 +59,7 @@ package final class LabProvider: Sendable {
         do {
             return LabProvider(try parsed.including(packs), store: store, server: withoutPacks, packs: packs)
         } catch {
-            throw .progress(ProgressError(any: error, path: ProgressStore.fileName))
+            throw .progress(StoreError(any: error, path: DataStore.fileName))
         }
     }
 

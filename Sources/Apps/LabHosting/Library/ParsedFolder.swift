@@ -34,13 +34,13 @@ final class ParsedFolder: Sendable {
     private let source: FolderListing.Source
     /// Used to find enhancements that are in another folder.
     private let library: LabSearchPath
-    private let store: ProgressStore
+    private let store: DataStore
     private let parsed = Mutex<[String: ParsedLab]>([:])
     /// The data files and scripts of each lab, also of one that is not listed because a file is missing.
     private let filePaths = Mutex<[String: [String]]>([:])
     private let scan: Mutex<Scan>
 
-    init(_ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: ProgressStore) {
+    init(_ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: DataStore) {
         (self.folder, self.source, self.library, self.store) = (folder, source, library, store)
         scan = Mutex(Scan(files: FileWatch(Self.paths(in: folder))))
     }

@@ -19,7 +19,7 @@ final class ParsedLibrary: Sendable {
     private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
     private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))
 
-    convenience init(_ library: LabSearchPath, store: ProgressStore) {
+    convenience init(_ library: LabSearchPath, store: DataStore) {
         let folders: [ParsedFolder] = library.folders.map {
             ParsedFolder($0, source: $0.isBundled ? .shipped : .own, in: library, store: store)
         }

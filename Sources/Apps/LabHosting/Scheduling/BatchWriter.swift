@@ -5,11 +5,11 @@ import Synchronization
 /// Stores the inputs of many learners: those that arrive while the disk is busy share the next transaction.
 final class BatchWriter<Item: Sendable>: Sendable {
     /// Writes one transaction, and returns the error, if any, for each item.
-    typealias Transaction = @Sendable ([Item]) -> Result<[ProgressError?], ProgressError>
+    typealias Transaction = @Sendable ([Item]) -> Result<[StoreError?], StoreError>
 
     private struct Waiting {
         let item: Item
-        let continuation: CheckedContinuation<ProgressError?, Never>
+        let continuation: CheckedContinuation<StoreError?, Never>
     }
 
     private struct State {
@@ -26,7 +26,7 @@ final class BatchWriter<Item: Sendable>: Sendable {
     }
 
     /// Returns nil once the item is on disk.
-    func save(_ item: Item) async -> ProgressError? {
+    func save(_ item: Item) async -> StoreError? {
         await withCheckedContinuation { continuation in
             let isFirst = state.withLock { state in
                 state.waiting.append(Waiting(item: item, continuation: continuation))
@@ -52,7 +52,7 @@ final class BatchWriter<Item: Sendable>: Sendable {
 
     /// The error for each item. One learner's damaged record or long line can make the whole transaction fail, so the
     /// items are then retried one by one.
-    private func commit(_ items: [Item]) -> [ProgressError?] {
+    private func commit(_ items: [Item]) -> [StoreError?] {
         switch transaction(items) {
         case .success(let errors): return errors
         case .failure(let error):

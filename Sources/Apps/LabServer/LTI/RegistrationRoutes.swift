@@ -47,7 +47,7 @@ struct RegistrationRoutes: Sendable {
         }
         do {
             return try await services.query { try $0.registerOrUpdate(platform, clock: WallTime.now()).platform }
-        } catch ProgressError.rejected(let reason) {
+        } catch StoreError.rejected(let reason) {
             throw LTIError(reason)
         }
     }

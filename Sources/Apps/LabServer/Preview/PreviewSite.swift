@@ -22,11 +22,11 @@ package struct PreviewSite: Sendable {
     private static let pollTimeoutSeconds = 20.0
 
     /// Reads the lab at `file`, and watches it for as long as the process runs.
-    package init(file: String, library: LabSearchPath) throws(ProgressError) {
+    package init(file: String, library: LabSearchPath) throws(StoreError) {
         let (feed, pool) = (PreviewFeed(), FairPool())
         let practice = PreviewPractice(feed)
         (self.feed, self.file, self.practice, self.library) = (feed, file, practice, library)
-        let store = try ProgressStore()
+        let store = try DataStore()
         try store.remember(name: Self.learner)
         host = LabHost(
             store: store,

@@ -32,6 +32,6 @@ package struct LearnerListing {
     /// The learner's id if the name is ambiguous, and otherwise nil.
     private func id(of learner: SavedLearner, insteadOf name: String) -> String? {
         let isShared = byName[LearnerName.key(name)]?.contains { $0.person != learner.person } ?? false
-        return isShared ? ProgressStore.argument(id: learner.person) : nil
+        return isShared ? DataStore.argument(id: learner.person) : nil
     }
 }

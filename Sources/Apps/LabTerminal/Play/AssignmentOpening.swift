@@ -15,8 +15,7 @@ struct AssignmentOpening {
     private let access: LabAccess
 
     /// - Throws: an error if the lab cannot be opened in this way.
-    init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: ProgressStore) throws
-    {
+    init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: DataStore) throws {
         (self.lab, self.learner, self.className, self.mode, self.isPractice) = (
             lab, learner, className, mode, isPractice
         )

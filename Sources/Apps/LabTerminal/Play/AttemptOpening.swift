@@ -10,13 +10,13 @@ package struct AttemptOpening {
     package let texts: LogicTexts
     let identity: SessionIdentity
     package let mode: Mode
-    package let store: ProgressStore
+    package let store: DataStore
     private let scope: AttemptScope?
     /// Whether the session is interactive, so that the learner can be prompted.
     let canAsk: Bool
 
     package init(
-        edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
+        edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: DataStore,
         scope: AttemptScope? = nil, canAsk: Bool
     ) {
         self.edition = edition

@@ -50,7 +50,7 @@ package struct LabRun {
     package func play(with player: SessionPlayer, driverPort: Int?) throws -> PlayResult {
         let library = player.library
         // An unstored session only reads the store, and works without one.
-        let store = try isStored ? data.store() : (try? data.storeToRead()) ?? ProgressStore()
+        let store = try isStored ? data.store() : (try? data.storeToRead()) ?? DataStore()
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
         func guide(_ course: Course) throws -> CourseGuide {
             try CourseGuide(
@@ -127,7 +127,7 @@ package struct LabRun {
     }
 
     /// The attempt that this command continues or starts.
-    private func openedIdentity(_ requested: SessionIdentity, in scope: AttemptScope?, _ store: ProgressStore) throws
+    private func openedIdentity(_ requested: SessionIdentity, in scope: AttemptScope?, _ store: DataStore) throws
         -> SessionIdentity
     {
         if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }

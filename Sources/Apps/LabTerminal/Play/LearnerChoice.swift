@@ -10,7 +10,7 @@ package struct LearnerChoice {
     package init(_ name: String?) { self.name = name }
 
     /// The `Person.learner` of the named person, or the name of a new learner.
-    package func stored(in store: ProgressStore) throws -> String {
+    package func stored(in store: DataStore) throws -> String {
         guard let name else { return try store.rememberedName() ?? SessionIdentity.unnamed }
         // Earlier versions stored some names that are not valid any more.
         if let stored = try store.person(named: name)?.learner { return stored }
@@ -21,7 +21,7 @@ package struct LearnerChoice {
     }
 
     /// The learner who begins or continues a lab. At a terminal a name is asked for once.
-    func player(in store: ProgressStore, canAsk: Bool) throws -> String {
+    func player(in store: DataStore, canAsk: Bool) throws -> String {
         guard name == nil, canAsk, try store.person(learner: SessionIdentity.unnamed) == nil,
             try store.rememberedName() == nil
         else { return try stored(in: store) }
@@ -32,7 +32,7 @@ package struct LearnerChoice {
     }
 
     /// The learner whose work is submitted. At a terminal, a missing name is asked for.
-    package func submitter(in store: ProgressStore) throws -> String {
+    package func submitter(in store: DataStore) throws -> String {
         let stored = try stored(in: store)
         let facts = TerminalFacts.now()
         guard try store.displayName(of: stored) == SessionIdentity.unnamed, facts.isInputTerminal,

@@ -29,7 +29,7 @@ final class SharedSession: @unchecked Sendable {
                 guard persisted.session.isAffected(by: events) else {
                     return persisted.session.externalResult(after: [])
                 }
-                do throws(ProgressError) {
+                do throws(StoreError) {
                     let effects: [Effect] = try persisted.handle(.external(events))
                     report.update(effects)
                     return persisted.session.externalResult(after: effects)

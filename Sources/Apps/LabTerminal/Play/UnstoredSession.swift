@@ -10,8 +10,8 @@ package enum UnstoredSession {
     /// `shardlab test` tells authors to reproduce a failure with `--learner NAME --step N`. So a learner who is named
     /// explicitly and is unknown to the store keeps the values of that name.
     package static func practice(
-        _ identity: SessionIdentity, isNamed: Bool, in store: ProgressStore
-    ) throws(ProgressError) -> SessionIdentity {
+        _ identity: SessionIdentity, isNamed: Bool, in store: DataStore
+    ) throws(StoreError) -> SessionIdentity {
         var practice = identity
         practice.practiceSeed = identity.seed
         let isKnown = try store.person(learner: identity.learner) != nil

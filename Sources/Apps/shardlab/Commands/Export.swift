@@ -86,7 +86,7 @@ struct Export: ParsableCommand {
     }
 
     /// Without a store, there is no learner, and practice values are used.
-    private func identity(for lab: Lab, course: String, mode: Mode, _ store: ProgressStore?) throws -> SessionIdentity {
+    private func identity(for lab: Lab, course: String, mode: Mode, _ store: DataStore?) throws -> SessionIdentity {
         guard let store else {
             return SessionIdentity(
                 lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? Self.defaultSeed)

@@ -73,7 +73,7 @@ struct Submit: ParsableCommand {
     }
 
     /// Continues after a submission that cannot be written.
-    private func submitAll(in store: ProgressStore) throws {
+    private func submitAll(in store: DataStore) throws {
         let target = SubmissionTarget(output: output, isForCourse: true)
         if case .file(let path) = target { throw PlainError("\(path) is a file. With --all, pass a folder to -o.") }
         let everyone = try EveryonesWork.find(

@@ -21,7 +21,7 @@ struct Version: ParsableCommand {
         let labFormat = Lab.formatVersion
         let submission = Submission.version
         let pack = Pack.formatVersion
-        let progressDatabase = ProgressStore.schemaVersion
+        let progressDatabase = DataStore.schemaVersion
     }
 
     func run() throws {

@@ -36,7 +36,7 @@ struct Worker: ParsableCommand {
     private func work() throws {
         let library = try LabSearchPath(labs: onlyLabs ?? labs, dataPath: dataDir)
         let store = try store.map { try StoreArgument.location($0, option: "--store") }.map {
-            try role == .replay ? ProgressStore(reading: $0) : ProgressStore(existing: $0)
+            try role == .replay ? DataStore(reading: $0) : DataStore(existing: $0)
         }
         switch role {
         case .classes, .singleUser:

@@ -6,8 +6,8 @@ import SystemIO
 
 extension DataFolder {
     /// Creates the store if it is missing.
-    func storeToAdminister() throws -> ProgressStore {
-        let opened: ProgressStore = try store()
+    func storeToAdminister() throws -> DataStore {
+        let opened: DataStore = try store()
         if opened.opening == .created {
             Console.printError(
                 "Created the store \(opened.name). To use a server's store, pass --data-dir or --store, or run shardlab-admin."
@@ -17,7 +17,7 @@ extension DataFolder {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Prints to standard error, because scripts read links and JSON from standard output.
     func reportChange() { Console.printError("Changed the store \(name).") }
 }

@@ -39,7 +39,7 @@ struct OperationOptions: ParsableArguments {
         }
     }
 
-    func drainSeconds(store: ProgressStore) -> Int { drain ?? (store.folder == nil ? Self.defaultDrainSeconds : 0) }
+    func drainSeconds(store: DataStore) -> Int { drain ?? (store.folder == nil ? Self.defaultDrainSeconds : 0) }
 
     func startLog() throws {
         LogSettings(

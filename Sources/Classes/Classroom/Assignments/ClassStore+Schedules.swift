@@ -2,12 +2,12 @@ import SQLDatabase
 package import Storage
 
 extension ClassStore {
-    package func schedule(of labClass: LabClass) throws(ProgressError) -> Schedule {
+    package func schedule(of labClass: LabClass) throws(StoreError) -> Schedule {
         try progress.read { db in try Schedule(labClass, db) }
     }
 
     /// Stores the differences between two versions of a schedule, so that other changes made meanwhile are kept.
-    package func save(_ new: Schedule, replacing old: Schedule) throws(ProgressError) {
+    package func save(_ new: Schedule, replacing old: Schedule) throws(StoreError) {
         let id: ClassID = new.labClass.id
         try progress.write { db in
             if new.labClass != old.labClass, var stored = try Self.labClass(id: id, db) {
@@ -47,9 +47,9 @@ extension ClassStore {
             try saveRows("extension", \.extensions) { ["due": $0] }
             try saveRows("platform_due", \.platformDues) { ["due": $0] }
             try saveRows("exam_time", \.examTimes) { ["extra_minutes": $0.extraMinutes, "ends": $0.ends] }
-            if new.labs != old.labs { try ProgressStore.adoptAttempts(where: "class.id = ?", id, db) }
-            try ProgressStore.recordGradeChange(in: id, db)
-            try ProgressStore.markSchedulesChanged(of: id, db)
+            if new.labs != old.labs { try DataStore.adoptAttempts(where: "class.id = ?", id, db) }
+            try DataStore.recordGradeChange(in: id, db)
+            try DataStore.markSchedulesChanged(of: id, db)
         }
     }
 
@@ -68,7 +68,7 @@ extension ClassStore {
     }
 
     /// Adds assignments for the labs that the class has not chosen yet, unless it has ended.
-    package func assign(_ assignments: [String: Assignment], to labClass: LabClass) throws(ProgressError) {
+    package func assign(_ assignments: [String: Assignment], to labClass: LabClass) throws(StoreError) {
         let old: Schedule = try schedule(of: labClass)
         var new: Schedule = old
         new.assignments.merge(assignments.mapValues(old.applyingDefaults)) { chosen, _ in chosen }

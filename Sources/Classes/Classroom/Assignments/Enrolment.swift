@@ -43,7 +43,7 @@ package struct Enrolment: Sendable, Hashable, Codable {
     }
 
     /// Loads `startedModes` and applies the time limit. Only needed if `isLimited`.
-    package mutating func loadAttempts(of person: Person, lab: String, in store: ProgressStore) throws(ProgressError) {
+    package mutating func loadAttempts(of person: Person, lab: String, in store: DataStore) throws(StoreError) {
         let attempts: [SavedAttempt] = try store.gradedAttempts(of: person.learner, lab: lab, in: scope).filter {
             assignment.allows(modeOf: $0)
         }
@@ -90,7 +90,7 @@ extension [ScheduledClass] {
 
 extension ClassStore {
     /// Oldest class first.
-    package func scheduledClasses(of person: Person) throws(ProgressError) -> [ScheduledClass] {
+    package func scheduledClasses(of person: Person) throws(StoreError) -> [ScheduledClass] {
         var classes: [ScheduledClass] = []
         for membership in try memberships(of: person) {
             classes.append(ScheduledClass(membership: membership, schedule: try schedule(of: membership.labClass)))

@@ -139,8 +139,7 @@ extension ClassStore {
     /// Looks up a learner's access for a command that uses a server's store. An unknown learner is unrestricted.
     ///
     /// - Parameter className: The name or join code of the class; nil for the default one.
-    package func access(of learner: String, to lab: String, className: String? = nil) throws(ProgressError) -> LabAccess
-    {
+    package func access(of learner: String, to lab: String, className: String? = nil) throws(StoreError) -> LabAccess {
         let person: Person? = try progress.person(learner: learner)
         var classes: [ScheduledClass] = []
         if let person { classes = try scheduledClasses(of: person) }

@@ -3,7 +3,7 @@ package import Storage
 
 /// The assignments of a class, and the exceptions for its members. Times are seconds since 1970.
 ///
-/// Servers cache it, so whatever changes it must call `ProgressStore.markSchedulesChanged`. Changing a copy stores
+/// Servers cache it, so whatever changes it must call `DataStore.markSchedulesChanged`. Changing a copy stores
 /// nothing; a preview grades with such a copy.
 package struct Schedule: Sendable, Hashable {
     package var labClass: LabClass

@@ -16,7 +16,7 @@ package struct CourseGuide {
     private var course: Course { progress.course }
 
     package init(
-        _ course: Course, learner: String, library: LabSearchPath, store: ProgressStore?, dataOptions: [String]
+        _ course: Course, learner: String, library: LabSearchPath, store: DataStore?, dataOptions: [String]
     ) throws {
         self.library = library
         self.dataOptions = dataOptions

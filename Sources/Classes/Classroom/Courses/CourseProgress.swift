@@ -63,7 +63,7 @@ package enum CourseRefusal: Sendable, Hashable {
 extension CourseProgress {
     /// `store` is nil if nothing has been stored yet.
     package init(
-        _ course: Course, learner: String, store: ProgressStore?, library: LabSearchPath
+        _ course: Course, learner: String, store: DataStore?, library: LabSearchPath
     ) throws {
         guard let store else {
             self = CourseProgress(course: course, learner: learner, labs: course.labs.map { .init(lab: $0.lab.name) })

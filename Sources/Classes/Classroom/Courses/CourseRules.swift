@@ -21,7 +21,7 @@ package final class CourseRules: Sendable {
         let logic: String?
     }
 
-    private let store: ProgressStore
+    private let store: DataStore
     private let library: LabSearchPath
     private let known: GradingEditions
     /// Caches editions by the hash of their logic.
@@ -29,7 +29,7 @@ package final class CourseRules: Sendable {
     /// Caches, by attempt, whether its journal up to a line gives the same results in a known edition.
     private let replays = Mutex<[Int64: (line: Int, matches: Bool)]>([:])
 
-    package init(store: ProgressStore, library: LabSearchPath) {
+    package init(store: DataStore, library: LabSearchPath) {
         self.store = store
         self.library = library
         known = GradingEditions(library: library)
@@ -38,7 +38,7 @@ package final class CourseRules: Sendable {
     /// Whether an attempt is graded work on a lab of the course, in one of its modes, and not in a modified copy of the lab.
     ///
     /// An attempt that was started in the course was checked then, and counts even if the course has changed since.
-    package func counts(_ summary: AttemptSummary, for course: Course, replayer: Replayer? = nil) throws(ProgressError)
+    package func counts(_ summary: AttemptSummary, for course: Course, replayer: Replayer? = nil) throws(StoreError)
         -> Bool
     {
         let header = summary.attempt.header
@@ -52,7 +52,7 @@ package final class CourseRules: Sendable {
     /// `attempts` are all of the learner's.
     package func progress(
         in course: Course, of learner: String, attempts: [AttemptSummary], replayer: Replayer? = nil
-    ) throws(ProgressError) -> CourseProgress {
+    ) throws(StoreError) -> CourseProgress {
         var labs: [CourseProgress.LabProgress] = []
         for lab in course.labs.map(\.lab.name) {
             var rows: [(summary: AttemptSummary, row: AttemptRow)] = []
@@ -70,7 +70,7 @@ package final class CourseRules: Sendable {
     }
 
     /// The lab as an attempt played it; nil if its text is lost.
-    package func playedLab(_ header: JournalHeader) throws(ProgressError) -> Lab? { try edition(header).lab }
+    package func playedLab(_ header: JournalHeader) throws(StoreError) -> Lab? { try edition(header).lab }
 
     /// The lab as it is now, or its last version if its pack has been removed.
     package func latestLab(_ id: String) -> Lab? { known.editions(of: id).first?.edition.lab }
@@ -81,10 +81,10 @@ package final class CourseRules: Sendable {
     }
 
     /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.
-    package func isKnownEdition(_ header: JournalHeader) throws(ProgressError) -> Bool { try edition(header).isKnown }
+    package func isKnownEdition(_ header: JournalHeader) throws(StoreError) -> Bool { try edition(header).isKnown }
 
     /// Whether an attempt is in the edition with this hash, even if an earlier version computed another hash for it.
-    package func isInEdition(_ logic: String, _ header: JournalHeader) throws(ProgressError) -> Bool {
+    package func isInEdition(_ logic: String, _ header: JournalHeader) throws(StoreError) -> Bool {
         if header.logic == logic { return true }
         return try edition(header).logic == logic
     }
@@ -94,7 +94,7 @@ package final class CourseRules: Sendable {
         editions.withLock { $0[logic] = Edition(lab: lab, isKnown: true, logic: logic) }
     }
 
-    private func edition(_ header: JournalHeader) throws(ProgressError) -> Edition {
+    private func edition(_ header: JournalHeader) throws(StoreError) -> Edition {
         if let cached = editions.withLock({ $0[header.logic] }) { return cached }
         let texts = try store.texts(logic: header.logic, withFiles: false)
         let played = texts?.edition
@@ -111,7 +111,7 @@ package final class CourseRules: Sendable {
         return edition
     }
 
-    package func replaysInKnownEdition(_ summary: AttemptSummary, replayer: Replayer? = nil) throws(ProgressError)
+    package func replaysInKnownEdition(_ summary: AttemptSummary, replayer: Replayer? = nil) throws(StoreError)
         -> Bool
     {
         let attempt = summary.attempt

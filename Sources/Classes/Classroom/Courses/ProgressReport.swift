@@ -13,7 +13,7 @@ package struct ProgressReport {
     private let library: LabSearchPath
 
     /// - Throws: an error if `learner` is not stored.
-    package init(store: ProgressStore, learner: String? = nil, library: LabSearchPath) throws {
+    package init(store: DataStore, learner: String? = nil, library: LabSearchPath) throws {
         let rules = CourseRules(store: store, library: library)
         self.rules = rules
         self.library = library

@@ -29,7 +29,7 @@ extension ClassStore {
     /// Nil stands for all labs, or all people.
     package func answerGrades(
         in classID: ClassID, lab: String?, people: [PersonID]?
-    ) throws(ProgressError) -> [AnswerGrade.Key: AnswerGrade] {
+    ) throws(StoreError) -> [AnswerGrade.Key: AnswerGrade] {
         try progress.read { db in
             let query =
                 "SELECT * FROM answer_grade WHERE class = ? AND \(db.dialect.isAmong("person", people))"
@@ -47,7 +47,7 @@ extension ClassStore {
         }
     }
 
-    package func setGrade(_ grade: AnswerGrade, of key: AnswerGrade.Key, in classID: ClassID) throws(ProgressError) {
+    package func setGrade(_ grade: AnswerGrade, of key: AnswerGrade.Key, in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try Self.replaceRow(
                 in: "answer_grade",
@@ -56,7 +56,7 @@ extension ClassStore {
                     "digest": key.digest,
                 ],
                 with: ["share": grade.share, "comment": grade.comment], db)
-            try ProgressStore.recordGradeChange(of: key.person, in: classID, db)
+            try DataStore.recordGradeChange(of: key.person, in: classID, db)
         }
     }
 }

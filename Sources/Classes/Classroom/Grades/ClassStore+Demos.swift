@@ -3,7 +3,7 @@ package import Storage
 
 /// A demonstration shows the solutions but stores no attempt, so the first time that it is opened is recorded.
 extension ClassStore {
-    package func recordDemo(of lab: String, by person: PersonID, clock: Int64) throws(ProgressError) {
+    package func recordDemo(of lab: String, by person: PersonID, clock: Int64) throws(StoreError) {
         let arguments: StatementArguments = ["person": person, "lab": lab, "clock": clock]
         let query = "SELECT 1 FROM demo_view WHERE person = :person AND lab = :lab"
         guard try progress.read({ try Int.fetchOne($0, sql: query, arguments: arguments) }) == nil else { return }
@@ -18,7 +18,7 @@ extension ClassStore {
     }
 
     /// When each member first opened the demonstration of each lab.
-    package func demoViews(in classID: ClassID, people: [PersonID]?) throws(ProgressError) -> [PersonID: [String:
+    package func demoViews(in classID: ClassID, people: [PersonID]?) throws(StoreError) -> [PersonID: [String:
         Int64]]
     {
         try progress.read { db in

@@ -16,7 +16,7 @@ package struct ExportedGrade: Sendable, Hashable, Codable {
 
 /// Records the last exported grades, to distinguish them from grades that were edited manually on the platform.
 extension ClassStore {
-    package func exportedGrades(in classID: ClassID) throws(ProgressError) -> [ExportedGrade] {
+    package func exportedGrades(in classID: ClassID) throws(StoreError) -> [ExportedGrade] {
         try progress.read { db in
             try Row.fetchAll(db, sql: "SELECT * FROM exported_grade WHERE class = ?", arguments: [classID]).map { row in
                 ExportedGrade(
@@ -27,7 +27,7 @@ extension ClassStore {
     }
 
     /// Call it when the file is downloaded. Skips people who have left the class.
-    package func recordExport(of grades: [ExportedGrade], in classID: ClassID) throws(ProgressError) {
+    package func recordExport(of grades: [ExportedGrade], in classID: ClassID) throws(StoreError) {
         guard !grades.isEmpty else { return }
         try progress.write { db in
             for grade in grades {

@@ -3,15 +3,15 @@ package import Storage
 
 /// The fingerprints that `finishReplay` has stored, by id.
 extension ClassStore {
-    package func fingerprints(ofAttempts ids: [Int64], in classID: ClassID) throws(ProgressError) -> [Int64: String] {
+    package func fingerprints(ofAttempts ids: [Int64], in classID: ClassID) throws(StoreError) -> [Int64: String] {
         try fingerprints(from: "attempt_check", key: "attempt", ids, classID)
     }
 
-    package func fingerprints(ofUploads ids: [Int64], in classID: ClassID) throws(ProgressError) -> [Int64: String] {
+    package func fingerprints(ofUploads ids: [Int64], in classID: ClassID) throws(StoreError) -> [Int64: String] {
         try fingerprints(from: "upload", key: "id", ids, classID)
     }
 
-    private func fingerprints(from table: String, key: String, _ ids: [Int64], _ classID: ClassID) throws(ProgressError)
+    private func fingerprints(from table: String, key: String, _ ids: [Int64], _ classID: ClassID) throws(StoreError)
         -> [Int64: String]
     {
         guard !ids.isEmpty else { return [:] }

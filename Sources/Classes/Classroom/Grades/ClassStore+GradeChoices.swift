@@ -26,7 +26,7 @@ package struct ReplacedGrade: Sendable, Hashable {
 
 extension ClassStore {
     /// By lab.
-    package func columnChoices(of classID: ClassID) throws(ProgressError) -> [String: ColumnChoice] {
+    package func columnChoices(of classID: ClassID) throws(StoreError) -> [String: ColumnChoice] {
         try progress.read { db in
             var choices: [String: ColumnChoice] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT * FROM grade_column WHERE class = ?", arguments: [classID]) {
@@ -39,7 +39,7 @@ extension ClassStore {
 
     /// Keeps the choices for other labs. Revokes these labs' permissions to replace grades, which were given for the
     /// old columns.
-    package func setColumnChoices(_ choices: [String: ColumnChoice], of classID: ClassID) throws(ProgressError) {
+    package func setColumnChoices(_ choices: [String: ColumnChoice], of classID: ClassID) throws(StoreError) {
         try progress.write { db in
             for (lab, choice) in choices {
                 for table in ["grade_column", "replaced_grade"] {
@@ -52,7 +52,7 @@ extension ClassStore {
         }
     }
 
-    package func replacedGrades(in classID: ClassID) throws(ProgressError) -> Set<ReplacedGrade> {
+    package func replacedGrades(in classID: ClassID) throws(StoreError) -> Set<ReplacedGrade> {
         try progress.read { db in
             let rows = try Row.fetchAll(db, sql: "SELECT * FROM replaced_grade WHERE class = ?", arguments: [classID])
             return Set(
@@ -64,7 +64,7 @@ extension ClassStore {
         }
     }
 
-    package func setReplaced(_ isReplaced: Bool, _ grades: [ReplacedGrade], in classID: ClassID) throws(ProgressError) {
+    package func setReplaced(_ isReplaced: Bool, _ grades: [ReplacedGrade], in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             for grade in grades {
                 try db.execute(

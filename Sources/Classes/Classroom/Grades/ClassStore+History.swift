@@ -27,7 +27,7 @@ package struct HistoryEntry: Sendable, Hashable {
 
 extension ClassStore {
     /// Newest first.
-    package func history(of lab: String, for person: PersonID, in classID: ClassID) throws(ProgressError)
+    package func history(of lab: String, for person: PersonID, in classID: ClassID) throws(StoreError)
         -> [HistoryEntry]
     {
         let query = """
@@ -47,7 +47,7 @@ extension ClassStore {
     }
 
     /// Oldest first.
-    package func gradeChanges(of lab: String, reason: String, in classID: ClassID) throws(ProgressError)
+    package func gradeChanges(of lab: String, reason: String, in classID: ClassID) throws(StoreError)
         -> [GradeChange]
     {
         let query = """
@@ -66,7 +66,7 @@ extension ClassStore {
     /// The history is kept until the person or the class is deleted.
     package func addToHistory(
         _ changes: [GradeChange], by author: PersonID?, reason: String, in classID: ClassID, clock: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         guard !changes.isEmpty else { return }
         try progress.write { db in
             for change in changes {

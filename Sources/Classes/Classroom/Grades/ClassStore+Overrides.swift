@@ -20,13 +20,13 @@ extension ClassStore {
     /// Nil lets the learner's work count again.
     package func setOverride(
         _ override: GradeOverride?, of lab: String, for person: PersonID, in classID: ClassID
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         try progress.write { db in
             try Self.replaceRow(
                 in: "grade_override", ["class": classID, "person": person, "lab": lab],
                 with: override.map { ["share": $0.share, "reason": $0.reason] }, db)
-            try ProgressStore.recordGradeChange(of: person, in: classID, db)
-            try ProgressStore.markSchedulesChanged(of: classID, db)
+            try DataStore.recordGradeChange(of: person, in: classID, db)
+            try DataStore.markSchedulesChanged(of: classID, db)
         }
     }
 
@@ -34,7 +34,7 @@ extension ClassStore {
     ///
     /// - Parameter counting: The attempts that still count, with the points that they had at `cutoff`.
     package func endSitting(_ attempts: [Int64], counting: Set<Int64>, at cutoff: Int64, in classID: ClassID)
-        throws(ProgressError)
+        throws(StoreError)
     {
         try progress.write { db in
             for attempt in attempts {
@@ -43,20 +43,20 @@ extension ClassStore {
                         "UPDATE class_attempt SET origin = ?, is_accepted = ?, cutoff = ? WHERE class = ? AND attempt = ?",
                     arguments: [AttemptOrigin.regular.rawValue, counting.contains(attempt), cutoff, classID, attempt])
             }
-            try ProgressStore.recordGradeChange(in: classID, db)
+            try DataStore.recordGradeChange(in: classID, db)
         }
     }
 
     /// Lets other attempts earn all points again, although steps were given up in these.
-    package func liftCaps(of attempts: [Int64], in classID: ClassID) throws(ProgressError) {
+    package func liftCaps(of attempts: [Int64], in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE attempt SET capped_steps = 0 WHERE \(db.dialect.isOneOf("id", attempts))")
-            try ProgressStore.recordGradeChange(in: classID, db)
+            try DataStore.recordGradeChange(in: classID, db)
         }
     }
 
     /// Sets whether an attempt counts even though it belongs to another class or breaks a rule.
-    package func setAccepted(_ isAccepted: Bool, _ work: MemberAttempt, in classID: ClassID) throws(ProgressError) {
+    package func setAccepted(_ isAccepted: Bool, _ work: MemberAttempt, in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -64,7 +64,7 @@ extension ClassStore {
                     ON CONFLICT (attempt, class) DO UPDATE SET is_accepted = excluded.is_accepted
                     """,
                 arguments: [classID, work.attempt.id, AttemptOrigin.other.rawValue, isAccepted])
-            try ProgressStore.recordGradeChange(of: work.person, in: classID, db)
+            try DataStore.recordGradeChange(of: work.person, in: classID, db)
         }
     }
 }

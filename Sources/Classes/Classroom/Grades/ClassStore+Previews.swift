@@ -31,7 +31,7 @@ extension ClassStore {
     }
 
     /// Nil if the preview has expired, or personal data has been deleted since it was stored.
-    package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(ProgressError) -> (
+    package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(StoreError) -> (
         text: String, grades: [ExportedGrade]
     )? {
         guard digest.utf8.allSatisfy({ $0 > 32 && $0 < 127 }) else { return nil }

@@ -31,30 +31,29 @@ package struct RegradeEntry: Sendable {
 
 /// The replays of a regrade and their results are in the store, so that it continues after a restart.
 extension ClassStore {
-    package func regradeEntries(of lab: String, in classID: ClassID) throws(ProgressError) -> [RegradeEntry] {
+    package func regradeEntries(of lab: String, in classID: ClassID) throws(StoreError) -> [RegradeEntry] {
         let rows: [Row] = try progress.read { db in
             try Row.fetchAll(
                 db, sql: "SELECT attempt, logic, state, problem, result FROM regrade WHERE class = ? AND lab = ?",
                 arguments: [classID, lab])
         }
-        do { return try rows.map(RegradeEntry.init) } catch { throw ProgressError(any: error, path: progress.name) }
+        do { return try rows.map(RegradeEntry.init) } catch { throw StoreError(any: error, path: progress.name) }
     }
 
     /// A replayed attempt's `RegradedJournal` with its lines, as JSON.
-    package func fullJournal(ofAttempt attempt: Int64, in classID: ClassID) throws(ProgressError) -> String? {
+    package func fullJournal(ofAttempt attempt: Int64, in classID: ClassID) throws(StoreError) -> String? {
         let query = "SELECT journal FROM regrade WHERE attempt = ? AND class = ? AND journal IS NOT NULL"
         return try progress.read { try String.fetchOne($0, sql: query, arguments: [attempt, classID]) }
     }
 
     /// The attempts that a confirmed regrade to this edition did not move.
-    package func stayedAttempts(of lab: String, logic: String, in classID: ClassID) throws(ProgressError) -> Set<Int64>
-    {
+    package func stayedAttempts(of lab: String, logic: String, in classID: ClassID) throws(StoreError) -> Set<Int64> {
         let query = "SELECT attempt FROM regrade WHERE class = ? AND lab = ? AND logic = ? AND state = 'stayed'"
         return try progress.read { try Int64.fetchSet($0, sql: query, arguments: [classID, lab, logic]) }
     }
 
     /// The attempts of a class that also count in another one.
-    package func sharedAttempts(in classID: ClassID) throws(ProgressError) -> Set<Int64> {
+    package func sharedAttempts(in classID: ClassID) throws(StoreError) -> Set<Int64> {
         let query = """
             SELECT own.attempt FROM class_attempt AS own
             JOIN class_attempt AS other ON other.attempt = own.attempt AND other.class <> own.class
@@ -69,7 +68,7 @@ extension ClassStore {
 
     /// Also discards the entries for other editions.
     package func queueRegrade(of attempts: [Int64], lab: String, logic: String, in classID: ClassID)
-        throws(ProgressError)
+        throws(StoreError)
     {
         try progress.write { db in
             try db.execute(
@@ -84,14 +83,14 @@ extension ClassStore {
         }
     }
 
-    package func pendingRegrades() throws(ProgressError) -> [(classID: ClassID, lab: String)] {
+    package func pendingRegrades() throws(StoreError) -> [(classID: ClassID, lab: String)] {
         try progress.read { db in
             try Row.fetchAll(db, sql: "SELECT DISTINCT class, lab FROM regrade WHERE state = 'pending'")
                 .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }
         }
     }
 
-    package func regradeProgress(of lab: String, in classID: ClassID) throws(ProgressError) -> ReplayProgress {
+    package func regradeProgress(of lab: String, in classID: ClassID) throws(StoreError) -> ReplayProgress {
         let query = "SELECT state FROM regrade WHERE class = ? AND lab = ? AND state IN ('pending', 'replayed')"
         let states: [String] = try progress.read { try String.fetchAll($0, sql: query, arguments: [classID, lab]) }
         return ReplayProgress(
@@ -104,7 +103,7 @@ extension ClassStore {
         ofAttempt attempt: Int64, logic: String, in classID: ClassID, to state: RegradeEntry.State,
         problem: String? = nil,
         journal: RegradedJournal? = nil, fullJournal: String? = nil
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         try progress.write(.concurrent) { db in
             try db.execute(
                 sql:

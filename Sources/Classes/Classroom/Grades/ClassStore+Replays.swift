@@ -29,7 +29,7 @@ package struct ReplayProgress: Sendable, Hashable {
 /// The queue of replays is in the store, so that a run continues after a restart.
 extension ClassStore {
     /// By the attempt's id.
-    package func checks(in classID: ClassID, attempts: [Int64]? = nil) throws(ProgressError) -> [Int64: AttemptCheck] {
+    package func checks(in classID: ClassID, attempts: [Int64]? = nil) throws(StoreError) -> [Int64: AttemptCheck] {
         try progress.read { db in
             var checks: [Int64: AttemptCheck] = [:]
             let query =
@@ -45,7 +45,7 @@ extension ClassStore {
     }
 
     /// Queues these attempts and all uploads, unless the class is being verified already.
-    package func queueVerification(of attempts: [Int64], in classID: ClassID, clock: Int64) throws(ProgressError) {
+    package func queueVerification(of attempts: [Int64], in classID: ClassID, clock: Int64) throws(StoreError) {
         try progress.write { db in
             guard try Self.pendingAttempts(in: classID, db).isEmpty else { return }
             try Self.queueReplays(in: classID, db) {
@@ -63,7 +63,7 @@ extension ClassStore {
     /// Nil takes the attempt off the queue without a result.
     package func finishReplay(
         ofAttempt id: Int64, in classID: ClassID, check: AttemptCheck?, fingerprint: String? = nil
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -71,15 +71,15 @@ extension ClassStore {
                     WHERE class = ? AND attempt = ?
                     """,
                 arguments: [check?.inputs, check?.points, check?.problem, fingerprint, classID, id])
-            try ProgressStore.recordGradeChange(in: classID, db)
+            try DataStore.recordGradeChange(in: classID, db)
         }
     }
 
-    package func pendingAttempts(in classID: ClassID) throws(ProgressError) -> Set<Int64> {
+    package func pendingAttempts(in classID: ClassID) throws(StoreError) -> Set<Int64> {
         try progress.read { db in try Self.pendingAttempts(in: classID, db) }
     }
 
-    package func classesWithPendingReplays() throws(ProgressError) -> [ClassID] {
+    package func classesWithPendingReplays() throws(StoreError) -> [ClassID] {
         try progress.read { db in
             try ClassID.fetchAll(
                 db,
@@ -90,7 +90,7 @@ extension ClassStore {
         }
     }
 
-    package func replayProgress(in classID: ClassID) throws(ProgressError) -> ReplayProgress {
+    package func replayProgress(in classID: ClassID) throws(StoreError) -> ReplayProgress {
         try progress.read { db in
             let run = try Row.fetchOne(db, sql: "SELECT * FROM replay_run WHERE class = ?", arguments: [classID])
             let pending = try Self.pendingReplays(in: classID, db)

@@ -23,7 +23,7 @@ package struct NewUpload: Sendable {
 
 extension ClassStore {
     /// Oldest first.
-    package func uploads(in classID: ClassID, people: [PersonID]? = nil) throws(ProgressError) -> [Upload] {
+    package func uploads(in classID: ClassID, people: [PersonID]? = nil) throws(StoreError) -> [Upload] {
         let rows = try progress.read { db in
             let owners: String = db.dialect.isAmong("person", people)
             let query = "SELECT \(Upload.columns) FROM upload WHERE class = ? AND \(owners) ORDER BY id"
@@ -33,11 +33,11 @@ extension ClassStore {
         do {
             return try rows.map(Upload.init)
         } catch {
-            throw ProgressError(any: error, path: progress.name)
+            throw StoreError(any: error, path: progress.name)
         }
     }
 
-    package func upload(_ id: Int64, in classID: ClassID) throws(ProgressError) -> Upload? {
+    package func upload(_ id: Int64, in classID: ClassID) throws(StoreError) -> Upload? {
         try progress.read { db in
             try Row.fetchOne(
                 db, sql: "SELECT \(Upload.columns) FROM upload WHERE class = ? AND id = ?", arguments: [classID, id]
@@ -46,14 +46,14 @@ extension ClassStore {
     }
 
     /// Nil if it has been deleted.
-    package func content(of upload: Upload) throws(ProgressError) -> Data? {
+    package func content(of upload: Upload) throws(StoreError) -> Data? {
         try progress.read { db in
             try Data.fetchOne(db, sql: "SELECT content FROM upload WHERE id = ?", arguments: [upload.id])
         }
     }
 
     /// Stores files and queues their replays. Returns how many of them the class did not have yet.
-    package func add(_ files: [NewUpload], to classID: ClassID, clock: Int64) throws(ProgressError) -> Int {
+    package func add(_ files: [NewUpload], to classID: ClassID, clock: Int64) throws(StoreError) -> Int {
         try progress.write { db in
             try Self.queueReplays(in: classID, db) {
                 for file in files {
@@ -71,7 +71,7 @@ extension ClassStore {
 
     /// Stores the result of a replay. `person` is only used if the upload has none yet, and if they are still a member.
     package func finishReplay(of upload: Upload, result: UploadResult, person: PersonID?, fingerprint: String? = nil)
-        throws(ProgressError)
+        throws(StoreError)
     {
         try progress.write { db in
             try db.execute(
@@ -86,7 +86,7 @@ extension ClassStore {
     }
 
     /// Assigns the uploads to a person. The person must be a member of their class.
-    package func assign(_ uploads: [Upload], to person: PersonID) throws(ProgressError) {
+    package func assign(_ uploads: [Upload], to person: PersonID) throws(StoreError) {
         try progress.write { db in
             for upload in uploads {
                 try db.execute(sql: "UPDATE upload SET person = ? WHERE id = ?", arguments: [person, upload.id])
@@ -96,14 +96,14 @@ extension ClassStore {
     }
 
     /// Sets whether an upload counts. With nil, the class's setting decides.
-    package func setDecision(_ counts: Bool?, of upload: Upload) throws(ProgressError) {
+    package func setDecision(_ counts: Bool?, of upload: Upload) throws(StoreError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE upload SET counts = ? WHERE id = ?", arguments: [counts, upload.id])
             try Self.recordGradeChange(by: upload, db)
         }
     }
 
-    package func delete(_ uploads: [Upload]) throws(ProgressError) {
+    package func delete(_ uploads: [Upload]) throws(StoreError) {
         try progress.erase { db in
             for upload in uploads {
                 try Self.recordGradeChange(by: upload, db)
@@ -114,6 +114,6 @@ extension ClassStore {
     }
 
     private static func recordGradeChange(by upload: Upload, _ db: Database) throws {
-        try ProgressStore.recordGradeChange(inClasses: "SELECT class FROM upload WHERE id = ?", of: upload.id, db)
+        try DataStore.recordGradeChange(inClasses: "SELECT class FROM upload WHERE id = ?", of: upload.id, db)
     }
 }

@@ -5,16 +5,16 @@ package import Storage
 /// The queue of checks is in the store, so that it continues after a restart.
 extension ClassStore {
     /// The oldest pending pack across all classes.
-    package func nextPendingPack() throws(ProgressError) -> UploadedPack? {
+    package func nextPendingPack() throws(StoreError) -> UploadedPack? {
         try progress.read { db in try Self.packs(where: "state = 'pending'", [], db).first }
     }
 
-    package func isPending(pack id: Int64) throws(ProgressError) -> Bool {
+    package func isPending(pack id: Int64) throws(StoreError) -> Bool {
         try progress.read { db in try !Self.packs(where: "id = ? AND state = 'pending'", [id], db).isEmpty }
     }
 
     /// False if the check has been cancelled.
-    package func setProgress(_ state: PackProgress, ofPack id: Int64) throws(ProgressError) -> Bool {
+    package func setProgress(_ state: PackProgress, ofPack id: Int64) throws(StoreError) -> Bool {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE pack SET progress = ? WHERE id = ? AND state = 'pending'",
@@ -24,7 +24,7 @@ extension ClassStore {
     }
 
     /// Makes a pack the class's current version, unless it has errors or ids that are taken.
-    package func finishCheck(ofPack id: Int64, report: PackReport, clock: Int64) throws(ProgressError) {
+    package func finishCheck(ofPack id: Int64, report: PackReport, clock: Int64) throws(StoreError) {
         try progress.write { db in
             guard let pack = try Self.packs(where: "id = ? AND state = 'pending'", [id], db).first else { return }
             var report = report
@@ -43,7 +43,7 @@ extension ClassStore {
             guard state == .current else { return }
             try Self.makeRoom(in: pack.classID, db)
             // Its labs are now excluded from the other classes.
-            try ProgressStore.markSchedulesChanged(db)
+            try DataStore.markSchedulesChanged(db)
         }
     }
 

@@ -5,7 +5,7 @@ package import Storage
 /// The labs of classes' packs as part of a search path.
 extension ClassStore {
     /// Nil if the version has been deleted.
-    package func pack(contentsOf id: Int64) throws(ProgressError) -> Pack? {
+    package func pack(contentsOf id: Int64) throws(StoreError) -> Pack? {
         let found = try progress.read { db in try Self.packs(where: "id = ?", [id], db).first }
         guard let found else { return nil }
         let bytes = try content(ofPack: id)
@@ -18,7 +18,7 @@ extension ClassStore {
     /// editions to labs that the search path already has.
     package func library(
         _ server: LabSearchPath, withPacksOf classID: ClassID? = nil
-    ) throws(ProgressError) -> LabSearchPath {
+    ) throws(StoreError) -> LabSearchPath {
         var (all, folders) = ([ClassPacks](), [LabsFolder]())
         let hidden: Set<String> = isTrusted(by: server) ? [] : Set(server.ids())
         for id in try classes().reversed().map(\.id) where classID == nil || id == classID {
@@ -59,7 +59,7 @@ extension ClassStore {
     }
 
     /// One version for each edition of a lab that no current version has, newest first.
-    private func retiredPacks(with lab: String, in classIDs: [ClassID]) throws(ProgressError) -> [Int64] {
+    private func retiredPacks(with lab: String, in classIDs: [ClassID]) throws(StoreError) -> [Int64] {
         try progress.read { db in
             try Int64.fetchAll(
                 db,

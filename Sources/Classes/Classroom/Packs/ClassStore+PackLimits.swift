@@ -8,14 +8,14 @@ extension ClassStore {
     /// - Parameter known: All versions that the class has.
     static func checkLimits(adding bytes: Int, named name: String, to known: [UploadedPack], _ db: Database) throws {
         if let pending = known.first(where: { $0.state == .pending }) {
-            throw ProgressError.rejected("\(pending.fileName) is still being checked. Wait for it, or cancel it.")
+            throw StoreError.rejected("\(pending.fileName) is still being checked. Wait for it, or cancel it.")
         }
         guard known.count(where: { $0.state == .current && $0.name != name }) < maxPacks else {
-            throw ProgressError.rejected("A class can have at most \(maxPacks) packs. Remove one first.")
+            throw StoreError.rejected("A class can have at most \(maxPacks) packs. Remove one first.")
         }
         let kept = try known.filter { try !isUnused($0, db) }
         guard kept.reduce(bytes, { $0 + $1.sizeBytes }) <= maxPackStorageBytes else {
-            throw ProgressError.rejected(
+            throw StoreError.rejected(
                 "A class's packs are limited to \(maxPackStorageBytes >> 20) MiB unpacked, including old versions that "
                     + "learners have worked on. Remove a pack, or make this one smaller.")
         }
@@ -54,7 +54,7 @@ extension ClassStore {
     /// - Parameter labs: The labs of the version that replaces it.
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
-        try ProgressStore.recordGradeChange(in: pack.classID, db)
+        try DataStore.recordGradeChange(in: pack.classID, db)
         let schedule: Schedule? = try labClass(id: pack.classID, db).map { try Schedule($0, db) }
         for lab in pack.report?.labs ?? [] where !labs.contains(lab) {
             if try !hasWork(on: lab, in: pack.classID, db) {

@@ -18,23 +18,23 @@ extension ClassStore {
     static let isAccepted = "state IN ('current', 'retired')"
 
     /// All versions, oldest first.
-    package func packs(in classID: ClassID) throws(ProgressError) -> [UploadedPack] {
+    package func packs(in classID: ClassID) throws(StoreError) -> [UploadedPack] {
         try progress.read { db in try Self.packs(where: "class = ? AND state <> 'receiving'", [classID], db) }
     }
 
-    package func pack(_ id: Int64, in classID: ClassID) throws(ProgressError) -> UploadedPack? {
+    package func pack(_ id: Int64, in classID: ClassID) throws(StoreError) -> UploadedPack? {
         try progress.read { db in
             try Self.packs(where: "id = ? AND class = ? AND state <> 'receiving'", [id, classID], db).first
         }
     }
 
     /// Nil if the class has never had a pack.
-    package func classPacks(of classID: ClassID) throws(ProgressError) -> ClassPacks? {
+    package func classPacks(of classID: ClassID) throws(StoreError) -> ClassPacks? {
         try progress.read { db in try ClassPacks(of: classID, db) }
     }
 
     /// Empty for a version that was rejected or deleted.
-    package func content(ofPack id: Int64) throws(ProgressError) -> [UInt8] {
+    package func content(ofPack id: Int64) throws(StoreError) -> [UInt8] {
         var bytes: [UInt8] = []
         for number in 0... {
             let part = try progress.read { db in
@@ -53,7 +53,7 @@ extension ClassStore {
     ///   - taught: The classes that the uploader is an instructor of.
     ///   - hidesLabs: Whether the labs that are new to the class stay hidden until they are assigned.
     /// - Returns: Its id, or that of the current version if that has the same bytes.
-    /// - Throws: `PlainError` if it is not a pack, and `ProgressError.rejected` at one of the class's limits.
+    /// - Throws: `PlainError` if it is not a pack, and `StoreError.rejected` at one of the class's limits.
     package func addPack(
         _ bytes: [UInt8], fileName: String, to classID: ClassID, taught: [ClassID], hidesLabs: Bool = false,
         clock: Int64
@@ -88,7 +88,7 @@ extension ClassStore {
         return id
     }
 
-    private func addParts(_ bytes: [UInt8], to id: Int64) throws(ProgressError) {
+    private func addParts(_ bytes: [UInt8], to id: Int64) throws(StoreError) {
         for (number, start) in stride(from: 0, to: bytes.count, by: Self.partBytes).enumerated() {
             let end = min(start + Self.partBytes, bytes.count)
             try progress.write { db in
@@ -96,7 +96,7 @@ extension ClassStore {
                     sql: "INSERT INTO pack_part (pack, n, bytes) SELECT id, ?, ? FROM pack WHERE id = ?",
                     arguments: [number, Data(bytes[start..<end]), id])
                 guard db.changesCount == 1 else {
-                    throw ProgressError.rejected("Another pack was uploaded at the same time. Upload yours again.")
+                    throw StoreError.rejected("Another pack was uploaded at the same time. Upload yours again.")
                 }
                 guard end == bytes.count else { return }
                 try db.execute(sql: "UPDATE pack SET state = 'pending' WHERE id = ?", arguments: [id])
@@ -105,12 +105,12 @@ extension ClassStore {
     }
 
     /// Takes a current version's labs away from the class, or deletes an upload that was not accepted.
-    package func removePack(_ id: Int64, clock: Int64) throws(ProgressError) {
+    package func removePack(_ id: Int64, clock: Int64) throws(StoreError) {
         try progress.write { db in
             try db.execute(sql: "DELETE FROM pack WHERE id = ? AND NOT \(Self.isAccepted)", arguments: [id])
             for pack in try Self.packs(where: "id = ? AND state = 'current'", [id], db) {
                 try Self.retire(pack, keeping: [], clock: clock, db)
-                try ProgressStore.markSchedulesChanged(of: pack.classID, db)
+                try DataStore.markSchedulesChanged(of: pack.classID, db)
             }
         }
     }

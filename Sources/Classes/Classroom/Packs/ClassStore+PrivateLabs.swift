@@ -4,25 +4,25 @@ package import Storage
 /// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.
 extension ClassStore {
     /// Makes labs available to all classes again, because the server itself now has labs with these ids.
-    package func publish(_ labs: some Sequence<String>) throws(ProgressError) {
+    package func publish(_ labs: some Sequence<String>) throws(StoreError) {
         let known = try progress.read { db in try String.fetchSet(db, sql: "SELECT lab FROM private_lab") }
         for lab in known.intersection(labs) {
             try progress.write { db in
                 try db.execute(sql: "DELETE FROM private_lab WHERE lab = ?", arguments: [lab])
-                try ProgressStore.markSchedulesChanged(db)
+                try DataStore.markSchedulesChanged(db)
             }
         }
     }
 
     /// Whether a lab was uploaded to a class, and the server does not have it itself.
-    package func isPrivate(lab: String) throws(ProgressError) -> Bool {
+    package func isPrivate(lab: String) throws(StoreError) -> Bool {
         try progress.read { db in
             try Int.fetchOne(db, sql: "SELECT 1 FROM private_lab WHERE lab = ?", arguments: [lab]) != nil
         }
     }
 
     /// Whether another class has a pack with the lab, and does not hide it or treat it as an exam.
-    package func isOpenElsewhere(lab: String, than classID: ClassID) throws(ProgressError) -> Bool {
+    package func isOpenElsewhere(lab: String, than classID: ClassID) throws(StoreError) -> Bool {
         let query = """
             SELECT class.* FROM pack JOIN pack_item ON pack = pack.id JOIN class ON class.id = pack.class
             WHERE kind = 'lab' AND item = ? AND state = 'current' AND pack.class <> ?

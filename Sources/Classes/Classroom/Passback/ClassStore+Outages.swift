@@ -29,7 +29,7 @@ package struct DueWork: Sendable {
 
 extension ClassStore {
     /// Reads only the first entries of indexes, so it can be called every second.
-    package func dueWork(now: Int64) throws(ProgressError) -> DueWork {
+    package func dueWork(now: Int64) throws(StoreError) -> DueWork {
         try progress.read { db in
             let available = "NOT IN (SELECT platform FROM platform_outage WHERE platform_outage.due > ?1)"
             let regrades = """
@@ -51,7 +51,7 @@ extension ClassStore {
     }
 
     /// Pauses all requests to a platform. Returns whether the outage or its cause is new.
-    package func recordOutage(of platform: Int64, _ error: ServiceError, now: Int64) throws(ProgressError) -> Bool {
+    package func recordOutage(of platform: Int64, _ error: ServiceError, now: Int64) throws(StoreError) -> Bool {
         try progress.write(.concurrent) { db in
             let query = "SELECT * FROM platform_outage WHERE platform = ?"
             let known: Row? = try Row.fetchOne(db, sql: query, arguments: [platform])
@@ -70,7 +70,7 @@ extension ClassStore {
     }
 
     /// Call it when the platform has answered. A pause that another request has just started is kept.
-    package func endOutage(of platform: Int64, now: Int64) throws(ProgressError) {
+    package func endOutage(of platform: Int64, now: Int64) throws(StoreError) {
         try progress.write(.concurrent) { db in
             try db.execute(
                 sql: "DELETE FROM platform_outage WHERE platform = ? AND due <= ?", arguments: [platform, now])

@@ -7,7 +7,7 @@ extension ClassStore {
     private static let membersPerTransaction = 25
 
     /// Adds the platform's active members with their names and roles. Returns those whose role maps to one of ours.
-    package func addToRoster(_ members: [PlatformMember], of classID: ClassID, now: Int64) throws(ProgressError)
+    package func addToRoster(_ members: [PlatformMember], of classID: ClassID, now: Int64) throws(StoreError)
         -> [PersonID]
     {
         var listed: [PersonID] = []
@@ -38,7 +38,7 @@ extension ClassStore {
     /// - Parameter inactive: The subjects of the inactive members.
     package func finishRoster(
         of classID: ClassID, active: Set<PersonID>, inactive: Set<String>, started: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         let left: [PersonID] = try progress.read { db in
             let query = """
                 SELECT person, subject, has_left FROM platform_member LEFT JOIN roster_entry USING (class, person)
@@ -58,7 +58,7 @@ extension ClassStore {
                 }
             }
         }
-        try progress.write(.concurrent) { db in try ProgressStore.recordGradeChange(in: classID, db) }
+        try progress.write(.concurrent) { db in try DataStore.recordGradeChange(in: classID, db) }
     }
 
     private static func recordDeparture(of person: PersonID, from classID: ClassID, _ db: Database) throws {

@@ -33,7 +33,7 @@ extension ClassStore {
     private static let reconcileSeconds: Int64 = 600
 
     /// Read the grades after this, and pass them to `queue`.
-    package func regrades(now: Int64) throws(ProgressError) -> [Regrade] {
+    package func regrades(now: Int64) throws(StoreError) -> [Regrade] {
         try progress.read { db in
             let classes = "SELECT class FROM grade_change UNION SELECT class FROM platform_service WHERE due <= ?"
             let query = "SELECT * FROM platform_service WHERE class IN (\(classes)) ORDER BY class"
@@ -65,7 +65,7 @@ extension ClassStore {
     package func queue(
         _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, nextChange: Int64?,
         now: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         var updates: ArraySlice<ScoreUpdate> = try progress.read { db in
             try ScoreUpdate.all(for: grades, regrade: regrade, schedule: schedule, db)[...]
         }
@@ -84,7 +84,7 @@ extension ClassStore {
                 guard let nextChange else { return nil }
                 try db.execute(
                     sql: "UPDATE platform_service SET due = ?1 WHERE class = ?2 AND (due IS NULL OR due > ?1)",
-                    arguments: [max(nextChange, now + Int64(ProgressStore.regradePauseSeconds) + 1), regrade.classID])
+                    arguments: [max(nextChange, now + Int64(DataStore.regradePauseSeconds) + 1), regrade.classID])
                 return nil
             }
         }
@@ -101,7 +101,7 @@ extension ClassStore {
                 """,
             arguments: [
                 "class": regrade.classID, "now": now, "changes": regrade.changes,
-                "soon": now + Int64(ProgressStore.regradePauseSeconds),
+                "soon": now + Int64(DataStore.regradePauseSeconds),
                 "next": regrade.isInUse ? now + reconcileSeconds : nil,
             ])
     }

@@ -9,7 +9,7 @@ extension ClassStore {
     private static let maxRefusals = 12
 
     /// New scores are due at time 0, so they come before retries and repeated checks.
-    package func dueScores(for platform: Int64, now: Int64, limit: Int) throws(ProgressError) -> [QueuedScore] {
+    package func dueScores(for platform: Int64, now: Int64, limit: Int) throws(StoreError) -> [QueuedScore] {
         try progress.read { db in
             try Row.fetchAll(
                 db, sql: "\(QueuedScore.query) AND platform = ? AND score.due <= ? ORDER BY score.due LIMIT ?",
@@ -19,7 +19,7 @@ extension ClassStore {
     }
 
     /// Stores and logs the outcome. If a newer score was queued in the meantime, that one stays waiting.
-    package func record(_ outcome: ScoreOutcome, of score: QueuedScore, now: Int64) throws(ProgressError) {
+    package func record(_ outcome: ScoreOutcome, of score: QueuedScore, now: Int64) throws(StoreError) {
         var (state, problem, delay): (ScoreState, String?, Int64?) = (.waiting, nil, nil)
         var (stamp, shown): (Int64, String?) = (score.stamp, nil)
         switch outcome {
@@ -72,7 +72,7 @@ extension ClassStore {
     }
 
     /// Records that the platform accepted a score. It stays `waiting` until it is read back, after any new scores.
-    private func recordAcceptance(of score: QueuedScore, previous: Score?, now: Int64) throws(ProgressError) {
+    private func recordAcceptance(of score: QueuedScore, previous: Score?, now: Int64) throws(StoreError) {
         let row = "line_item = :item AND subject = :subject"
         try progress.write(.concurrent) { db in
             try db.execute(
@@ -92,7 +92,7 @@ extension ClassStore {
 
     private static func text(_ grade: Score) -> String { "\(grade.given)/\(grade.maximum)" }
 
-    package func trimScoreLog(of classID: ClassID) throws(ProgressError) {
+    package func trimScoreLog(of classID: ClassID) throws(StoreError) {
         try progress.write(.concurrent) { db in
             try db.execute(
                 sql: """
@@ -105,7 +105,7 @@ extension ClassStore {
 
     /// Compares all scores of a class with the platform again, without waiting for a retry. It replaces no grade that
     /// was given there.
-    package func sendAgain(in classID: ClassID, now: Int64) throws(ProgressError) {
+    package func sendAgain(in classID: ClassID, now: Int64) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -114,7 +114,7 @@ extension ClassStore {
                     WHERE class = ?1 AND state <> 'suspended'
                     """,
                 arguments: [classID, now])
-            try ProgressStore.recordGradeChange(in: classID, db)
+            try DataStore.recordGradeChange(in: classID, db)
             try Self.request(.columns, of: classID, db)
             try Self.endPause(for: classID, db)
         }
@@ -125,7 +125,7 @@ extension ClassStore {
     /// - Parameter only: One learner's score in one column; nil for all.
     package func replaceKeptGrades(
         in classID: ClassID, only: (lineItem: Int64, person: PersonID)?, now: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         try progress.write { db in
             try db.execute(
                 sql: """

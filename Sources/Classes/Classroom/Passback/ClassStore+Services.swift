@@ -4,7 +4,7 @@ package import Storage
 
 extension ClassStore {
     /// The database's clock, which is the same for all servers.
-    package func clock() throws(ProgressError) -> Int64 {
+    package func clock() throws(StoreError) -> Int64 {
         try progress.read { db in try Int64.fetchOne(db, sql: "SELECT \(db.dialect.now)") ?? 0 }
     }
 
@@ -13,7 +13,7 @@ extension ClassStore {
     /// - Parameter lab: The lab that the launched link opens.
     package func recordServices(
         of launch: Launch, lab: String?, person: PersonID, role: Role, in classID: ClassID, clock: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         let claims = ServiceClaims(launch)
         try progress.write { db in
             let member: StatementArguments = ["class": classID, "person": person, "now": clock]
@@ -25,7 +25,7 @@ extension ClassStore {
                     UPDATE score SET due = 0 WHERE class = :class AND person = :person AND state = 'refused'
                     """,
                 arguments: member)
-            try ProgressStore.recordGradeChange(of: person, in: classID, db)
+            try DataStore.recordGradeChange(of: person, in: classID, db)
             if let scopes = claims.scopes { try Self.setScopes(scopes, of: classID, db) }
             if let url = claims.lineItemURL, let lab { try Self.setLineItem(url, lab: lab, in: classID, db) }
             for (kind, url) in [(PlatformList.Kind.columns, claims.lineItemsURL), (.roster, claims.membersURL)] {
@@ -54,11 +54,11 @@ extension ClassStore {
                 WHERE line_item.lab <> excluded.lab OR line_item.is_deleted
                 """,
             arguments: [classID, url, lab])
-        if db.changesCount > 0 { try ProgressStore.recordGradeChange(in: classID, db) }
+        if db.changesCount > 0 { try DataStore.recordGradeChange(in: classID, db) }
     }
 
     /// The lab of each of the platform's columns, by its address.
-    package func lineItemLabs(in classID: ClassID) throws(ProgressError) -> [String: String] {
+    package func lineItemLabs(in classID: ClassID) throws(StoreError) -> [String: String] {
         try progress.read { db in
             let rows = try Row.fetchAll(db, sql: "SELECT url, lab FROM line_item WHERE class = ?", arguments: [classID])
             return Dictionary(
@@ -69,7 +69,7 @@ extension ClassStore {
     /// Stores the line items that a platform has listed. Those that it no longer lists get no scores.
     ///
     /// - Parameter labs: The resource ids that name a lab.
-    package func setLineItems(_ items: [LineItem], from list: PlatformList, labs: Set<String>) throws(ProgressError) {
+    package func setLineItems(_ items: [LineItem], from list: PlatformList, labs: Set<String>) throws(StoreError) {
         try progress.write(.concurrent) { db in
             let lock = "SELECT class FROM platform_service WHERE class = ? \(db.dialect.forUpdate)"
             guard try Int64.fetchOne(db, sql: lock, arguments: [list.classID]) != nil else { return }
@@ -91,7 +91,7 @@ extension ClassStore {
                     arguments: values)
             }
             if try String.fetchSet(db, sql: query, arguments: [list.classID]) != before {
-                try ProgressStore.recordGradeChange(in: list.classID, db)
+                try DataStore.recordGradeChange(in: list.classID, db)
             }
         }
     }

@@ -12,7 +12,7 @@ package struct PassbackMetrics: Sendable, Hashable {
 }
 
 extension ClassStore {
-    package func passbackMetrics(now: Int64) throws(ProgressError) -> PassbackMetrics {
+    package func passbackMetrics(now: Int64) throws(StoreError) -> PassbackMetrics {
         try progress.read { db in
             var (counts, oldest): ([ScoreState?: Int], Int64) = ([:], now)
             let query = "SELECT state, COUNT(*), MIN(stamp) FROM score WHERE state <> 'sent' GROUP BY state"

@@ -36,7 +36,7 @@ package struct PassbackReport: Sendable {
     fileprivate init(of classID: ClassID, _ db: Database) throws {
         let rows: (String) throws -> [Row] = { try Row.fetchAll(db, sql: $0, arguments: [classID]) }
         let service = """
-            SELECT scopes, COALESCE(due <= regraded + \(ProgressStore.regradePauseSeconds), FALSE)
+            SELECT scopes, COALESCE(due <= regraded + \(DataStore.regradePauseSeconds), FALSE)
                 OR EXISTS (SELECT 1 FROM grade_change WHERE class = ?1)
             FROM platform_service WHERE class = ?1
             """
@@ -92,12 +92,12 @@ package struct ScoreLogEntry: Sendable {
 }
 
 extension ClassStore {
-    package func passbackReport(of classID: ClassID) throws(ProgressError) -> PassbackReport {
+    package func passbackReport(of classID: ClassID) throws(StoreError) -> PassbackReport {
         try progress.read { db in try PassbackReport(of: classID, db) }
     }
 
     /// A learner's scores for a lab: one for each of the platform's columns for it.
-    package func scores(of lab: String, for person: PersonID, in classID: ClassID) throws(ProgressError)
+    package func scores(of lab: String, for person: PersonID, in classID: ClassID) throws(StoreError)
         -> [QueuedScore]
     {
         try progress.read { db in
@@ -109,7 +109,7 @@ extension ClassStore {
     }
 
     /// Newest first. `before` is the id of an entry.
-    package func scoreLog(of classID: ClassID, before: Int64?, limit: Int) throws(ProgressError) -> [ScoreLogEntry] {
+    package func scoreLog(of classID: ClassID, before: Int64?, limit: Int) throws(StoreError) -> [ScoreLogEntry] {
         try progress.read { db in
             try Row.fetchAll(
                 db, sql: "SELECT * FROM score_log WHERE class = ? AND id < ? ORDER BY id DESC LIMIT ?",

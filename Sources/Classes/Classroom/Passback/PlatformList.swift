@@ -47,7 +47,7 @@ extension ClassStore {
     private static let fetchSeconds: Int64 = 120
 
     /// Schedules an immediate fetch of the list.
-    package func request(_ kind: PlatformList.Kind, of classID: ClassID) throws(ProgressError) {
+    package func request(_ kind: PlatformList.Kind, of classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try Self.request(kind, of: classID, db)
             try Self.endPause(for: classID, db)
@@ -88,7 +88,7 @@ extension ClassStore {
     }
 
     /// Claims the platform's most overdue list. Pass it to `finishFetch` afterwards.
-    package func startFetch(from platform: Int64, now: Int64) throws(ProgressError) -> PlatformList? {
+    package func startFetch(from platform: Int64, now: Int64) throws(StoreError) -> PlatformList? {
         try progress.write(.concurrent) { db in
             let query = """
                 SELECT class, kind FROM platform_list JOIN platform_context USING (class)
@@ -108,7 +108,7 @@ extension ClassStore {
 
     /// Schedules the next fetch, unless one was requested in the meantime. A success has the number of entries.
     package func finishFetch(of list: PlatformList, _ result: Result<Int, ServiceError>, now: Int64)
-        throws(ProgressError)
+        throws(StoreError)
     {
         try progress.write(.concurrent) { db in
             let query = "SELECT used FROM platform_service WHERE class = ?"

@@ -28,7 +28,7 @@ extension ClassStore {
     }
 
     /// Lets learners into a class that awaits its rules, and asks its platform for the labs' columns and due dates.
-    package func stopAwaitingRules(in classID: ClassID) throws(ProgressError) {
+    package func stopAwaitingRules(in classID: ClassID) throws(StoreError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE class SET awaits_rules = FALSE WHERE id = ?", arguments: [classID])
             try Self.request(.columns, of: classID, db)

@@ -8,13 +8,13 @@ extension ClassStore {
     private static let placeholderName = "Participant"
 
     /// Adds each person to the class with the platform's role. Returns nil for those without a role or a valid subject.
-    package func enrol(_ members: [PlatformMember], in classID: ClassID, clock: Int64) throws(ProgressError)
+    package func enrol(_ members: [PlatformMember], in classID: ClassID, clock: Int64) throws(StoreError)
         -> [Person?]
     {
         try progress.write { db in
             let query = "SELECT platform FROM platform_context WHERE class = ?"
             guard let platform = try Int64.fetchOne(db, sql: query, arguments: [classID]) else {
-                throw ProgressError.rejected("The class does not belong to a platform.")
+                throw StoreError.rejected("The class does not belong to a platform.")
             }
             return try members.map { member -> Person? in
                 guard member.hasValidSubject, let role = Role(platformRoles: member.roles) else { return nil }
@@ -24,7 +24,7 @@ extension ClassStore {
         }
     }
 
-    package func hasPlatformAccount(_ person: Person) throws(ProgressError) -> Bool {
+    package func hasPlatformAccount(_ person: Person) throws(StoreError) -> Bool {
         try progress.read { db in
             try Int.fetchOne(db, sql: "SELECT 1 FROM platform_user WHERE person = ?", arguments: [person.id]) != nil
         }
@@ -70,7 +70,7 @@ extension ClassStore {
             WHERE platform = ? AND subject = ?
             """
         guard let row = try Row.fetchOne(db, sql: query, arguments: [platform, member.subject]) else {
-            var person: Person = try ProgressStore.addPerson(named: name ?? placeholderName, clock: clock, db)
+            var person: Person = try DataStore.addPerson(named: name ?? placeholderName, clock: clock, db)
             if name == nil, person.learner != person.name { try rename(&person, to: person.learner, db) }
             try db.execute(
                 sql: "INSERT INTO platform_user (platform, subject, person, name) VALUES (?, ?, ?, ?)",
@@ -114,7 +114,7 @@ extension ClassStore {
 
     private static func rename(_ person: inout Person, to name: String, _ db: Database) throws {
         guard name != person.name else { return }
-        try ProgressStore.setName(name, of: person, db)
+        try DataStore.setName(name, of: person, db)
         person.name = name
     }
 

@@ -26,26 +26,26 @@ package struct RegisteredPlatform: Sendable, Hashable {
 
 extension ClassStore {
     /// Oldest first.
-    package func platforms() throws(ProgressError) -> [RegisteredPlatform] {
+    package func platforms() throws(StoreError) -> [RegisteredPlatform] {
         try progress.read { db in
             try Row.fetchAll(db, sql: "SELECT * FROM platform ORDER BY id").map(RegisteredPlatform.init)
         }
     }
 
     /// The platform that the class came from; nil if the class was created locally.
-    package func platform(of classID: ClassID) throws(ProgressError) -> RegisteredPlatform? {
+    package func platform(of classID: ClassID) throws(StoreError) -> RegisteredPlatform? {
         try progress.read { db in
             let query = "SELECT platform.* FROM platform JOIN platform_context ON platform = id WHERE class = ?"
             return try Row.fetchOne(db, sql: query, arguments: [classID]).map(RegisteredPlatform.init)
         }
     }
 
-    package func platform(id: Int64) throws(ProgressError) -> RegisteredPlatform? {
+    package func platform(id: Int64) throws(StoreError) -> RegisteredPlatform? {
         try progress.read { db in try Self.platform(id: id, db) }
     }
 
     /// The number of classes that came from each platform, by its id.
-    package func platformClassCounts() throws(ProgressError) -> [Int64: Int] {
+    package func platformClassCounts() throws(StoreError) -> [Int64: Int] {
         try progress.read { db in
             var counts: [Int64: Int] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT platform, COUNT(*) FROM platform_context GROUP BY platform") {
@@ -55,16 +55,16 @@ extension ClassStore {
         }
     }
 
-    /// - Throws: `ProgressError.rejected` if a setting is not valid, or the issuer and client id are registered
+    /// - Throws: `StoreError.rejected` if a setting is not valid, or the issuer and client id are registered
     ///   already.
     @discardableResult
-    package func register(_ platform: LearningPlatform, clock: Int64) throws(ProgressError) -> RegisteredPlatform {
+    package func register(_ platform: LearningPlatform, clock: Int64) throws(StoreError) -> RegisteredPlatform {
         let platform: LearningPlatform = try Self.validated(platform)
         return try progress.write { db in
             let key: StatementArguments = [platform.issuer, platform.clientID]
             let existing = "SELECT id FROM platform WHERE issuer = ? AND client_id = ?"
             if let id = try Int64.fetchOne(db, sql: existing, arguments: key) {
-                throw ProgressError.rejected("This issuer and client ID are already registered as platform \(id).")
+                throw StoreError.rejected("This issuer and client ID are already registered as platform \(id).")
             }
             let rows: [Row] = try Row.fetchAll(
                 db,
@@ -85,7 +85,7 @@ extension ClassStore {
 
     /// Stores the result of a dynamic registration. A platform may repeat it, as Moodle's Update button does, but only
     /// from its registered addresses: anybody with a registration link could claim its issuer and client id.
-    package func registerOrUpdate(_ platform: LearningPlatform, clock: Int64) throws(ProgressError)
+    package func registerOrUpdate(_ platform: LearningPlatform, clock: Int64) throws(StoreError)
         -> RegisteredPlatform
     {
         let identity: (LearningPlatform) -> [String] = {
@@ -101,7 +101,7 @@ extension ClassStore {
     @discardableResult
     package func changePlatform(
         _ id: Int64, _ change: (inout LearningPlatform) -> Void
-    ) throws(ProgressError) -> RegisteredPlatform {
+    ) throws(StoreError) -> RegisteredPlatform {
         try progress.write { db in
             guard var stored = try Self.platform(id: id, db) else { throw Self.unknownPlatform(id) }
             change(&stored.platform)
@@ -124,7 +124,7 @@ extension ClassStore {
 
     /// Its classes and people stay, but are no longer linked to it.
     @discardableResult
-    package func removePlatform(_ id: Int64) throws(ProgressError) -> RegisteredPlatform {
+    package func removePlatform(_ id: Int64) throws(StoreError) -> RegisteredPlatform {
         try progress.write { db in
             guard let stored = try Self.platform(id: id, db) else { throw Self.unknownPlatform(id) }
             try db.execute(
@@ -137,13 +137,13 @@ extension ClassStore {
         }
     }
 
-    package static func unknownPlatform(_ id: Int64) -> ProgressError { .rejected("There is no platform \(id).") }
+    package static func unknownPlatform(_ id: Int64) -> StoreError { .rejected("There is no platform \(id).") }
 
     private static func platform(id: Int64, _ db: Database) throws -> RegisteredPlatform? {
         try Row.fetchOne(db, sql: "SELECT * FROM platform WHERE id = ?", arguments: [id]).map(RegisteredPlatform.init)
     }
 
-    private static func validated(_ platform: LearningPlatform) throws(ProgressError) -> LearningPlatform {
+    private static func validated(_ platform: LearningPlatform) throws(StoreError) -> LearningPlatform {
         do {
             return try platform.validated()
         } catch {

@@ -13,7 +13,7 @@ struct StoredContext: Sendable {
     private var asking: Set<Key> = []
     private let now = WallTime.now()
 
-    init(_ store: ProgressStore, requests: [HelpRequest] = []) throws {
+    init(_ store: DataStore, requests: [HelpRequest] = []) throws {
         for summary in try store.summaries() {
             attempts[Key(owner: summary.attempt.owner, lab: summary.attempt.header.lab), default: []].append(summary)
         }

@@ -86,7 +86,7 @@ extension ClassGrader {
         on lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID, reason: String, now: Int64,
         _ change: () throws -> Void
     ) throws {
-        func text() throws(ProgressError) -> String {
+        func text() throws(StoreError) -> String {
             try grade(of: person, lab: lab, in: classes.schedule(of: labClass), now: now)?.text ?? LabGrade.noGrade
         }
         try classes.progress.transaction {

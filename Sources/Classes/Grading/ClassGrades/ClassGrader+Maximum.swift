@@ -9,7 +9,7 @@ extension ClassGrader {
     /// lab changes no grade.
     ///
     /// If there is work by then, it is the largest maximum of the attempts that count, as in releases that stored none.
-    package func maximum(of id: String, in schedule: Schedule, now: Int64) throws(ProgressError) -> Double {
+    package func maximum(of id: String, in schedule: Schedule, now: Int64) throws(StoreError) -> Double {
         let assignment: Assignment = schedule.assignments[id] ?? Assignment()
         if let stored = assignment.maxPoints { return stored }
         let work = try StoredWork(of: schedule.labClass.id, in: classes, lab: id)

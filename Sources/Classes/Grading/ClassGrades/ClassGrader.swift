@@ -30,7 +30,7 @@ package struct ClassGrader: Sendable {
     /// worked nor been given a grade.
     package func grades(
         for work: StoredWork, in schedule: Schedule, now: Int64
-    ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
+    ) throws(StoreError) -> [PersonID: [String: LabGrade]] {
         var grades: [PersonID: [String: LabGrade]] = try unscaledGrades(for: work, in: schedule, now: now)
         var maxima: [String: Double] = [:]
         for index in grades.indices {
@@ -45,7 +45,7 @@ package struct ClassGrader: Sendable {
     /// Like `grades(for:in:now:)`, but without setting each grade's `maximum`.
     func unscaledGrades(
         for work: StoredWork, in schedule: Schedule, now: Int64
-    ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
+    ) throws(StoreError) -> [PersonID: [String: LabGrade]] {
         var parts: [PersonID: [String: StoredWork.Part]] = work.parts
         for (person, overrides) in schedule.overrides where work.people?.contains(person) != false {
             for lab in overrides.keys where lab == work.lab ?? lab && parts[person]?[lab] == nil {
@@ -71,7 +71,7 @@ package struct ClassGrader: Sendable {
     /// One learner's grade; nil if they have neither worked nor been given one.
     package func grade(
         of person: PersonID, lab: String, in schedule: Schedule, now: Int64
-    ) throws(ProgressError) -> LabGrade? {
+    ) throws(StoreError) -> LabGrade? {
         let work = try StoredWork(of: schedule.labClass.id, in: classes, people: [person], lab: lab)
         return try grades(for: work, in: schedule, now: now)[person]?[lab]
     }
@@ -79,7 +79,7 @@ package struct ClassGrader: Sendable {
     private func add(
         _ part: StoredWork.Part, to grade: inout LabGrade, _ assignment: Assignment, in schedule: Schedule,
         from stored: StoredWork, now: Int64
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
         let untimed: Cutoffs = grade.cutoffs
         // Giving up in an earlier term does not limit a learner who repeats the course.
@@ -154,7 +154,7 @@ package struct ClassGrader: Sendable {
     }
 
     /// Nil for work in a modified copy of the lab, unless a replay has shown that the changes do not matter.
-    private func candidate(_ work: MemberAttempt, check: AttemptCheck?) throws(ProgressError) -> GradeCandidate? {
+    private func candidate(_ work: MemberAttempt, check: AttemptCheck?) throws(StoreError) -> GradeCandidate? {
         let (header, status): (JournalHeader, AttemptStatus) = (work.attempt.header, work.status)
         let state = VerificationState(status, check: check)
         guard try rules.isKnownEdition(header) || state == .verified else { return nil }

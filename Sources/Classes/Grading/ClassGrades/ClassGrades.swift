@@ -57,7 +57,7 @@ package struct ClassGrades: Sendable {
             })
     }
 
-    init(_ work: StoredWork, in schedule: Schedule, by grader: ClassGrader, now: Int64) throws(ProgressError) {
+    init(_ work: StoredWork, in schedule: Schedule, by grader: ClassGrader, now: Int64) throws(StoreError) {
         let grades: [PersonID: [String: LabGrade]] = try grader.grades(for: work, in: schedule, now: now)
         (self.schedule, uploads, differingAttempts) = (schedule, work.uploads, work.differingCount(in: schedule))
         attempts = work.attempts
@@ -95,7 +95,7 @@ extension ClassGrader {
     /// - Parameter people: Limits the result to these learners.
     package func grades(
         of labClass: LabClass, people: [PersonID]? = nil, now: Int64 = WallTime.now()
-    ) throws(ProgressError) -> ClassGrades {
+    ) throws(StoreError) -> ClassGrades {
         let schedule: Schedule = try classes.schedule(of: labClass)
         return try ClassGrades(
             StoredWork(of: labClass.id, in: classes, people: people), in: schedule, by: self, now: now)

@@ -28,7 +28,7 @@ package struct ClassImport: Sendable {
     package let importChoices: ImportChoices
 
     package init(_ grades: ClassGrades, roster: Roster, of classID: ClassID, in classes: ClassStore)
-        throws(ProgressError)
+        throws(StoreError)
     {
         let matches = RosterMatching(roster, members: grades.rows.map(\.member)).matches
         var gradebook = grades.gradebook

@@ -9,7 +9,7 @@ package enum ReplayItem: Sendable {
     case upload(Upload)
 
     /// The graded attempts of the class's learners on its labs, and all of its uploads.
-    package static func all(of labClass: LabClass, in classes: ClassStore) throws(ProgressError) -> [ReplayItem] {
+    package static func all(of labClass: LabClass, in classes: ClassStore) throws(StoreError) -> [ReplayItem] {
         let schedule = try classes.schedule(of: labClass)
         let names = Dictionary(uniqueKeysWithValues: try classes.members(of: labClass.id).map { ($0.person.id, $0) })
         let attempts = try classes.attempts(in: labClass.id).filter {
@@ -51,7 +51,7 @@ package enum ReplayItem: Sendable {
 }
 
 extension SubmittedFile {
-    init(_ attempt: SavedAttempt, named name: String, in store: ProgressStore) {
+    init(_ attempt: SavedAttempt, named name: String, in store: DataStore) {
         let header = attempt.header
         self.init(
             name: name,

@@ -13,7 +13,7 @@ struct StepCaps {
     private var shares: [Int: Double] = [:]
 
     /// - Parameter attempts: Those of one learner on one lab, oldest first.
-    init(_ attempts: [MemberAttempt], rules: CourseRules) throws(ProgressError) {
+    init(_ attempts: [MemberAttempt], rules: CourseRules) throws(StoreError) {
         self.rules = rules
         for source in attempts where source.capsOthers {
             for (index, step) in source.status.steps.dropLast().prefix(source.cappedSteps).enumerated() {
@@ -30,7 +30,7 @@ struct StepCaps {
     }
 
     /// The attempt with the caps applied to its point histories.
-    func applied(to work: MemberAttempt) throws(ProgressError) -> MemberAttempt {
+    func applied(to work: MemberAttempt) throws(StoreError) -> MemberAttempt {
         guard !shares.isEmpty else { return work }
         let limits: [Int] = try steps(of: work).map { Int((Double($0.points) * (shares[$0.position] ?? 1)).rounded()) }
         let cap = { (entry: Activity.Reached) -> Activity.Reached in
@@ -44,7 +44,7 @@ struct StepCaps {
         return capped
     }
 
-    private func bestShares(in attempts: [MemberAttempt], at time: Int64) throws(ProgressError) -> [Int: Double] {
+    private func bestShares(in attempts: [MemberAttempt], at time: Int64) throws(StoreError) -> [Int: Double] {
         var best: [Int: Double] = [:]
         for work in attempts {
             let entries: [Activity.Reached] = work.status.history + work.status.uncheckedHistory
@@ -56,7 +56,7 @@ struct StepCaps {
         return best
     }
 
-    private func steps(of work: MemberAttempt) throws(ProgressError) -> [(position: Int, points: Int)] {
+    private func steps(of work: MemberAttempt) throws(StoreError) -> [(position: Int, points: Int)] {
         guard let lab = try rules.playedLab(work.attempt.header), let mode = Mode(rawValue: work.attempt.header.mode)
         else { return [] }
         return lab.steps.enumerated().filter { $1.isPlayed(in: mode) }.map { ($0, $1.points) }

@@ -26,7 +26,7 @@ package struct StoredWork: Sendable {
     ///   - people: Nil for all learners.
     ///   - lab: Nil for all labs.
     package init(of classID: ClassID, in classes: ClassStore, people: [PersonID]? = nil, lab: String? = nil)
-        throws(ProgressError)
+        throws(StoreError)
     {
         (self.people, self.lab) = (people, lab)
         attempts = try classes.attempts(in: classID, lab: lab, people: people)

@@ -4,14 +4,14 @@ import Storage
 
 /// The work in a store without classes, which was used only from a terminal or by an earlier version.
 struct StoredAttempts: WorkSource {
-    private let store: ProgressStore
+    private let store: DataStore
     private let location: StoreLocation
     private let attempts: [SavedAttempt]
     /// Current names, by `SavedAttempt.owner`.
     private let names: [String: String]
     private let context: StoredContext
 
-    init(in store: ProgressStore, at location: StoreLocation) throws {
+    init(in store: DataStore, at location: StoreLocation) throws {
         (self.store, self.location) = (store, location)
         attempts = try store.summaries().filter { $0.attempt.header.isGraded && $0.inputs > 0 }.map(\.attempt)
         var names = Dictionary(uniqueKeysWithValues: try store.learners().map { ($0.id, $0.name) })

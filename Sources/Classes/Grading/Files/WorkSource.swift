@@ -70,7 +70,7 @@ package enum WorkSources {
         -> any WorkSource
     {
         guard try location.hasStore() else { throw PlainError(location.missingStoreMessage) }
-        let store = ClassStore(try ProgressStore(reading: location))
+        let store = ClassStore(try DataStore(reading: location))
         let all = try store.classes()
         if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, at: location) }
         var found = all.filter { labClass in
@@ -83,13 +83,13 @@ package enum WorkSources {
 
     private static func dataFolder(at path: String) -> String? {
         if FileFacts(progressFile(in: path))?.kind == .file { return path }
-        guard (path as NSString).lastPathComponent == ProgressStore.fileName, FileFacts(path) != nil else { return nil }
+        guard (path as NSString).lastPathComponent == DataStore.fileName, FileFacts(path) != nil else { return nil }
         let folder = (path as NSString).deletingLastPathComponent
         return folder.isEmpty ? "." : folder
     }
 
     static func progressFile(in folder: String) -> String {
-        (folder as NSString).appendingPathComponent(ProgressStore.fileName)
+        (folder as NSString).appendingPathComponent(DataStore.fileName)
     }
 
     /// SQLite's journal is needed to repair the progress file after a crash.

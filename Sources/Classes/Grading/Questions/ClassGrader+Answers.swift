@@ -8,8 +8,7 @@ package import Storage
 /// Reading and grading written answers.
 extension ClassGrader {
     /// The answers that can earn points, in no particular order.
-    package func answers(in work: StoredWork, _ schedule: Schedule, now: Int64) throws(ProgressError) -> [WrittenAnswer]
-    {
+    package func answers(in work: StoredWork, _ schedule: Schedule, now: Int64) throws(StoreError) -> [WrittenAnswer] {
         let all = try unscaledGrades(for: work, in: schedule, now: now).values.flatMap(\.values).flatMap(
             \.answers.values)
         let learners = Set(
@@ -18,7 +17,7 @@ extension ClassGrader {
         return all.filter { $0.creditPercent > 0 && schedule.isGraded($0.key.lab) && learners.contains($0.key.person) }
     }
 
-    package func text(of answer: WrittenAnswer) throws(ProgressError) -> String {
+    package func text(of answer: WrittenAnswer) throws(StoreError) -> String {
         switch answer.source {
         case .attempt(let id, _, let line): try classes.progress.writtenAnswer(inLine: line, ofAttempt: id) ?? ""
         case .upload(let text, _, _): text
@@ -26,7 +25,7 @@ extension ClassGrader {
     }
 
     /// The question as its learner saw it, apart from corrections to its text. Nil if that edition is lost.
-    package func question(of answer: WrittenAnswer) throws(ProgressError) -> (
+    package func question(of answer: WrittenAnswer) throws(StoreError) -> (
         block: WrittenBlock, values: Substitution
     )? {
         let (logic, seed, edition): (String, Hex64, Lab?)

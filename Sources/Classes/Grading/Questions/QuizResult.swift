@@ -28,7 +28,7 @@ extension ClassGrader {
     /// In file order. Nothing is replayed.
     ///
     /// - Parameter attempts: Those on this lab, oldest first.
-    package func quizResults(of lab: Lab, attempts: [MemberAttempt]) throws(ProgressError) -> [QuizResult] {
+    package func quizResults(of lab: Lab, attempts: [MemberAttempt]) throws(StoreError) -> [QuizResult] {
         var results: [QuestionID: QuizResult] = [:]
         for (position, step) in zip(1..., lab.steps) {
             for (number, quiz) in zip(1..., step.quizzes) {

@@ -129,7 +129,7 @@ package struct LabRegrade {
         var bytes = 0
         for (attempt, _) in moving {
             guard let json = try classes.fullJournal(ofAttempt: attempt.id, in: classID) else {
-                throw ProgressError.changedElsewhere(lab: lab)
+                throw StoreError.changedElsewhere(lab: lab)
             }
             batch.append((attempt, try JSONLine.decode(RegradedJournal.self, from: json)))
             bytes += json.utf8.count

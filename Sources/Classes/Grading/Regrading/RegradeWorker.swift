@@ -13,7 +13,7 @@ package enum RegradeWorker {
         /// The hash of the new edition.
         let logic: String
 
-        func reply(in editions: GradingEditions, _ store: ProgressStore) -> Reply {
+        func reply(in editions: GradingEditions, _ store: DataStore) -> Reply {
             guard let target = editions.editions(of: lab).first(where: { $0.logic == logic }) else {
                 return Reply(problem: "The lab changed again during the regrade.")
             }
@@ -25,7 +25,7 @@ package enum RegradeWorker {
                 return Reply(journal: journal.withoutLines, fullJournal: try JSONLine.encode(journal))
             } catch let obstacle as RegradedJournal.Obstacle {
                 return Reply(problem: obstacle.reason)
-            } catch ProgressError.damaged {
+            } catch StoreError.damaged {
                 return Reply(problem: "Its journal is damaged.")
             } catch {
                 return Reply(storeFailure: "\(error)")
@@ -41,7 +41,7 @@ package enum RegradeWorker {
         var storeFailure: String?
     }
 
-    package static func run(editions: GradingEditions, store: ProgressStore) throws {
+    package static func run(editions: GradingEditions, store: DataStore) throws {
         while let line = readLine() {
             ResourceLimits.applyForNextFile()
             try Console.print(JSONLine.encode(JSONLine.decode(Request.self, from: line).reply(in: editions, store)))

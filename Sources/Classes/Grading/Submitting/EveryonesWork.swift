@@ -10,7 +10,7 @@ package enum EveryonesWork {
     ///
     /// - Parameter lab: Only this lab; nil for all.
     package static func find(
-        in store: ProgressStore, library: LabSearchPath, lab: String?, course: String, mode: Mode?
+        in store: DataStore, library: LabSearchPath, lab: String?, course: String, mode: Mode?
     ) throws -> [(work: LearnerWork, labs: [String])] {
         // A name that is not a course's would select all work.
         if try library.course(played: course) == nil, !course.isEmpty {

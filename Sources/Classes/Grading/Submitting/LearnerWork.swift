@@ -24,7 +24,7 @@ package struct LearnerWork {
     let argument: String
     private let owner: String
     let library: LabSearchPath
-    let store: ProgressStore
+    let store: DataStore
     private let courseName: String
     /// Nil without a course, and for a name that is only a group's label.
     private let course: Course?
@@ -37,7 +37,7 @@ package struct LearnerWork {
     ///   - course: Only attempts that meet this course's rules count.
     ///   - mode: Only attempts in this mode count.
     package init(
-        of owner: String, store: ProgressStore, library: LabSearchPath, course: String = "", mode: Mode? = nil,
+        of owner: String, store: DataStore, library: LabSearchPath, course: String = "", mode: Mode? = nil,
         unnamed: UnnamedWork = .ifClaimed
     ) throws {
         (self.owner, self.store, self.library, courseName, self.mode) = (owner, store, library, course, mode)
@@ -47,7 +47,7 @@ package struct LearnerWork {
         includesUnnamed = try Self.owns(unnamed, owner, store)
     }
 
-    private static func owns(_ unnamed: UnnamedWork, _ learner: String, _ store: ProgressStore) throws -> Bool {
+    private static func owns(_ unnamed: UnnamedWork, _ learner: String, _ store: DataStore) throws -> Bool {
         guard learner != SessionIdentity.unnamed, try hasUnnamedWork(store) else { return false }
         switch unnamed {
         case .ifAlone where try store.learners().count == 1: return true
@@ -63,7 +63,7 @@ package struct LearnerWork {
     }
 
     /// A rename gives the work a name, and nobody else can claim it then.
-    private static func hasUnnamedWork(_ store: ProgressStore) throws -> Bool {
+    private static func hasUnnamedWork(_ store: DataStore) throws -> Bool {
         try store.person(learner: SessionIdentity.unnamed)?.name == SessionIdentity.unnamed
     }
 

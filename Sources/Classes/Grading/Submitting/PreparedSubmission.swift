@@ -122,7 +122,7 @@ private struct ReplayedAttempt {
     let isOtherEdition: Bool
 
     init(
-        _ attempt: RecordedAttempt, _ store: ProgressStore, _ editions: GradingEditions,
+        _ attempt: RecordedAttempt, _ store: DataStore, _ editions: GradingEditions,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws {
         let (header, lines) = (attempt.header, attempt.lines)

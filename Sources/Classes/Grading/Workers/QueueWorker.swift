@@ -67,7 +67,7 @@ package final class QueueWorker {
 
     /// Repeats a read that failed. Damaged work is refused, but an outage must leave it queued.
     private func checkStore(_ read: () throws -> Void) throws {
-        do { try read() } catch ProgressError.damaged { return }
+        do { try read() } catch StoreError.damaged { return }
     }
 
     private func grade(_ file: SubmittedFile) -> VerifiedFile { VerifiedFile(file, SubmittedFileReader(), editions) }

@@ -31,7 +31,7 @@ package enum UnpackWorker {
             reply = .added(try store(Array(zip(request.names, contents)), in: request.classID, classes))
         } catch let error as PlainError {
             reply = .refused(error.message)
-        } catch let error as ProgressError {
+        } catch let error as StoreError {
             reply = .storeFailed(error.message, isDiskFull: StoreFault(error) == .diskFull)
         }
         try Console.print(JSONLine.encode(reply))
@@ -87,7 +87,7 @@ extension Grader {
             case .answered(.refused(let reason)): throw PlainError(reason)
             case .answered(.storeFailed(let reason, let isDiskFull)):
                 if isDiskFull { classes.progress.noteFullDisk() }
-                throw ProgressError.databaseFailed(store: classes.progress.name, detail: reason)
+                throw StoreError.databaseFailed(store: classes.progress.name, detail: reason)
             case .notStarted, .ended(.exited):
                 throw PlainError("The server could not start unpacking. Try again later.")
             case .ended: throw PlainError("Unpacking took too much time or memory. Upload the files in several parts.")

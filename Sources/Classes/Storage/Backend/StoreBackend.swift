@@ -1,6 +1,6 @@
 import SQLDatabase
 
-/// What a `ProgressStore` needs from a database. Its queries are the same for all of them.
+/// What a `DataStore` needs from a database. Its queries are the same for all of them.
 protocol StoreBackend: Sendable {
     /// For messages: a path, or a URL without its password.
     var name: String { get }
@@ -12,19 +12,19 @@ protocol StoreBackend: Sendable {
 
     var fullDisk: FullDiskRecord { get }
 
-    /// See `ProgressStore.revision`.
+    /// See `DataStore.revision`.
     var revision: Int32? { get }
 
     /// Commits when `body` returns, and rolls back when it throws. `savesInput` selects the error messages for an
     /// input.
     func transaction<T>(
         _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
-    ) throws(ProgressError) -> T
+    ) throws(StoreError) -> T
 
     /// Nil if no other process can use the store.
     ///
-    /// - Throws: `ProgressError.attemptTaken` if the attempt is locked already.
-    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)?
+    /// - Throws: `StoreError.attemptTaken` if the attempt is locked already.
+    func lock(_ attempt: SavedAttempt) throws(StoreError) -> (any StoreLock)?
 
     /// An SQL condition on a row of `attempt`. If it is true, `holder` would be nil, so that query can be skipped.
     var isUnlocked: String { get }
@@ -35,8 +35,8 @@ protocol StoreBackend: Sendable {
     /// Removes what deleted rows leave behind, such as lock files and data in free pages.
     func cleanUp(afterDeleting attempts: [SavedAttempt])
 
-    /// See `ProgressStore.checkWritable`.
-    func checkWritable(waits: Bool) throws(ProgressError)
+    /// See `DataStore.checkWritable`.
+    func checkWritable(waits: Bool) throws(StoreError)
 
     /// `report` gets a line for the log when the database is lost or opened again. It must not use the store.
     func onReopening(_ report: @escaping @Sendable (String) -> Void)

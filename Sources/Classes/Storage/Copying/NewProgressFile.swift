@@ -13,7 +13,7 @@ final class NewProgressFile {
     private let descriptor: Int32
 
     /// Creates the folder if it is missing, and deletes what interrupted copies have left in it.
-    init(in folderPath: String) throws(ProgressError) {
+    init(in folderPath: String) throws(StoreError) {
         let folder: URL = StoreLocation.url(ofFolder: folderPath)
         let path: String = StoreLocation.file(inFolder: folderPath)
         try Self.checkIsFree(path)
@@ -37,7 +37,7 @@ final class NewProgressFile {
     }
 
     /// `fill` gets the empty tables.
-    func create<T>(_ fill: (SQLDatabase.Database) throws -> T) throws(ProgressError) -> T {
+    func create<T>(_ fill: (SQLDatabase.Database) throws -> T) throws(StoreError) -> T {
         do {
             var configuration = Configuration()
             // An interrupted file is discarded, so it needs no journal on disk.
@@ -64,7 +64,7 @@ final class NewProgressFile {
         }
     }
 
-    private static func checkIsFree(_ path: String) throws(ProgressError) {
+    private static func checkIsFree(_ path: String) throws(StoreError) {
         guard (try? FileManager.default.attributesOfItem(atPath: path)) != nil else { return }
         throw .rejected("\(path) already exists. Choose a new folder for the copy, or move that file away.")
     }

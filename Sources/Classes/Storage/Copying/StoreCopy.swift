@@ -14,7 +14,7 @@ package struct StoreCopy: Sendable, Encodable {
     static let transientTables: Set<String> = ["lease", "rate_limit", "running_input", "stop_signal"]
 
     /// The copy is atomic.
-    package static func run(from source: StoreLocation, to destination: StoreLocation) throws(ProgressError)
+    package static func run(from source: StoreLocation, to destination: StoreLocation) throws(StoreError)
         -> StoreCopy
     {
         guard resolved(source) != resolved(destination) else {
@@ -22,7 +22,7 @@ package struct StoreCopy: Sendable, Encodable {
         }
         guard try source.hasStore() else { throw .rejected(source.missingStoreMessage) }
         // The tables of this version. Others may have been added to a schema in PostgreSQL.
-        let all: [Table] = try ProgressStore().read { try $0.tables() }
+        let all: [Table] = try DataStore().read { try $0.tables() }
         let tables: [Table] = copiedTables(of: all)
         let counts: [String: Int]
         switch destination {
@@ -33,16 +33,16 @@ package struct StoreCopy: Sendable, Encodable {
         case .postgres(let url):
             let snapshot = try StoreSnapshot(source)
             // A transaction reports its failed statement, not the explanation that was thrown for it.
-            var explained: ProgressError?
-            do throws(ProgressError) {
-                counts = try ProgressStore(postgres: url).write { db -> [String: Int] in
+            var explained: StoreError?
+            do throws(StoreError) {
+                counts = try DataStore(postgres: url).write { db -> [String: Int] in
                     try db.removeTimeLimits()
                     do {
                         let counts: [String: Int] = try copy(tables, from: snapshot, to: db, at: destination)
                         // Otherwise the first queries are planned for empty tables.
                         try db.execute(sql: "ANALYZE " + tables.map(\.name).joined(separator: ", "))
                         return counts
-                    } catch let error as ProgressError {
+                    } catch let error as StoreError {
                         explained = error
                         throw error
                     }
@@ -63,7 +63,7 @@ package struct StoreCopy: Sendable, Encodable {
         _ tables: [Table], from snapshot: StoreSnapshot, to db: Database, at destination: StoreLocation
     ) throws -> [String: Int] {
         for table in tables where try Int.fetchOne(db, sql: "SELECT 1 FROM \(table.name) LIMIT 1") != nil {
-            throw ProgressError.rejected("\(destination) is not empty. Create a new database for the copy.")
+            throw StoreError.rejected("\(destination) is not empty. Create a new database for the copy.")
         }
         var counts: [String: Int] = [:]
         for table in tables {
@@ -73,7 +73,7 @@ package struct StoreCopy: Sendable, Encodable {
             let expected: Int = try snapshot.read { try Int.fetchOne($0, sql: query) } ?? 0
             let copied: Int = try Int.fetchOne(db, sql: query) ?? 0
             guard copied == expected else {
-                throw ProgressError.rejected(
+                throw StoreError.rejected(
                     "The table \(table.name) has \(expected) rows, but its copy has \(copied). The copy was discarded.")
             }
             counts[table.name] = copied

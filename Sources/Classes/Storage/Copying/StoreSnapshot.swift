@@ -14,16 +14,16 @@ struct StoreSnapshot {
     private let location: StoreLocation
     private let source: Source
 
-    init(_ location: StoreLocation) throws(ProgressError) {
+    init(_ location: StoreLocation) throws(StoreError) {
         self.location = location
         do {
             switch location {
             case .folder(let path): source = .sqlite(try Self.temporaryCopy(of: path))
             case .postgres(let url):
                 let (connection, version): (PostgresConnection, Int) = try Self.transaction(in: url)
-                guard version == ProgressStore.schemaVersion else {
-                    let age: String = version > ProgressStore.schemaVersion ? "a newer" : "an older"
-                    throw ProgressError.rejected(
+                guard version == DataStore.schemaVersion else {
+                    let age: String = version > DataStore.schemaVersion ? "a newer" : "an older"
+                    throw StoreError.rejected(
                         "\(url) was written by \(age) version of shardlab. Copy it with that version.")
                 }
                 source = .postgres(connection)
@@ -38,7 +38,7 @@ struct StoreSnapshot {
     }
 
     /// Nil unless the store is of an earlier version.
-    static func migratedCopy(ifOutdated location: StoreLocation) throws(ProgressError) -> (any StoreBackend)? {
+    static func migratedCopy(ifOutdated location: StoreLocation) throws(StoreError) -> (any StoreBackend)? {
         do {
             switch location {
             case .folder(let folder):
@@ -47,7 +47,7 @@ struct StoreSnapshot {
                 return SQLiteBackend(temporary: try temporaryCopy(of: folder), name: path, copyOf: location)
             case .postgres(let url):
                 let (connection, version): (PostgresConnection, Int) = try transaction(in: url)
-                guard (Schema.baselineVersion..<ProgressStore.schemaVersion).contains(version) else { return nil }
+                guard (Schema.baselineVersion..<DataStore.schemaVersion).contains(version) else { return nil }
                 let copy: DatabaseQueue = try StoreSnapshot(location, .postgres(connection)).migrated(from: version)
                 return SQLiteBackend(temporary: copy, name: url.description, copyOf: location)
             }
@@ -56,7 +56,7 @@ struct StoreSnapshot {
         }
     }
 
-    func read<T>(_ body: (SQLDatabase.Database) throws -> T) throws(ProgressError) -> T {
+    func read<T>(_ body: (SQLDatabase.Database) throws -> T) throws(StoreError) -> T {
         do {
             switch source {
             case .sqlite(let queue):
@@ -104,7 +104,7 @@ struct StoreSnapshot {
         } catch let error as DatabaseError
             where error.resultCode == .SQLITE_FULL || error.extendedResultCode == .SQLITE_IOERR_WRITE
         {
-            throw ProgressError.rejected(
+            throw StoreError.rejected(
                 "There is not enough space for a temporary copy of \(path). Set TMPDIR to a folder with more space.")
         }
         return copy

@@ -23,7 +23,7 @@ struct TableWriter {
             // Statements are only sent when a result is needed.
             _ = try Int.fetchOne(db, sql: "SELECT 1")
         } catch PostgresError.statement(_, let message) {
-            throw ProgressError.rejected("Nothing was copied (\(message)). \(problem)")
+            throw StoreError.rejected("Nothing was copied (\(message)). \(problem)")
         }
     }
 
@@ -50,7 +50,7 @@ struct TableWriter {
             var owner: String = "its owner"
             if case .text(let name)? = values["learner"] { owner = "the learner \(name)" }
             if case .integer(let id)? = values["person"] {
-                owner = "the learner \(ProgressStore.argument(id: PersonID(number: id)))"
+                owner = "the learner \(DataStore.argument(id: PersonID(number: id)))"
             }
             return """
                 The key "\(text.abridged(maxBytes: 40))" in \(table.name).\(column) has \(text.utf8.count) bytes. \

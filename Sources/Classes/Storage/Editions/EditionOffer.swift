@@ -26,7 +26,7 @@ package struct EditionOffer: Sendable, CustomStringConvertible {
     }
 
     /// The attempt must be opened again afterwards.
-    package func accept(in store: ProgressStore) throws(ProgressError) {
+    package func accept(in store: DataStore) throws(StoreError) {
         try store.move([(attempt, journal)], to: texts, logic: present.logic, text: present.text)
     }
 }

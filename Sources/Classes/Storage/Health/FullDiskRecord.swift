@@ -8,14 +8,14 @@ final class FullDiskRecord: Sendable {
 
     var isRecent: Bool { lastFailure.withLock { $0 }.map { ContinuousClock.now - $0 < Self.lifetime } ?? false }
 
-    func note(_ error: ProgressError) {
+    func note(_ error: StoreError) {
         if StoreFault(error) == .diskFull { noteFailure() }
     }
 
     func noteFailure() { lastFailure.withLock { $0 = ContinuousClock.now } }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Whether a write of this process has failed for lack of space in the last minute.
     package var wasDiskFull: Bool { backend.fullDisk.isRecent }
 

@@ -22,7 +22,7 @@ package enum StoreFault: String, Sendable, CaseIterable {
     }
 
     /// Classifies the error of a write.
-    package init(_ error: ProgressError) {
+    package init(_ error: StoreError) {
         switch error {
         case .unwritable(_, let fault, _): self = fault
         case .full, .unwritten, .noRoom: self = .diskFull

@@ -40,31 +40,31 @@ extension DataOptions {
     }
 
     /// Nil if nothing has been stored yet; no folder and no tables are created then.
-    package func existingStore() throws -> ProgressStore? {
+    package func existingStore() throws -> DataStore? {
         let location = try location()
-        return try location.hasStore() ? prepared(ProgressStore(existing: location)) : nil
+        return try location.hasStore() ? prepared(DataStore(existing: location)) : nil
     }
 
     /// For a command that changes nothing: it migrates no store, and gets an empty one if nothing has been stored yet.
-    package func storeToRead() throws -> ProgressStore {
+    package func storeToRead() throws -> DataStore {
         let location: StoreLocation = try location()
-        return try location.hasStore() ? prepared(ProgressStore(reading: location)) : ProgressStore()
+        return try location.hasStore() ? prepared(DataStore(reading: location)) : DataStore()
     }
 
     /// For a command that changes existing rows. It gets an empty store in memory if nothing has been stored yet.
-    package func storeToChange() throws -> ProgressStore { try existingStore() ?? ProgressStore() }
+    package func storeToChange() throws -> DataStore { try existingStore() ?? DataStore() }
 
     /// Creates the store if it is missing. `report` replaces standard error for the notice of a migration.
-    package func store(report: ((String) -> Void)? = nil) throws -> ProgressStore {
+    package func store(report: ((String) -> Void)? = nil) throws -> DataStore {
         guard case .postgres(let database) = try location() else {
-            return prepared(try ProgressStore(folder: url), report: report)
+            return prepared(try DataStore(folder: url), report: report)
         }
-        return prepared(try ProgressStore(postgres: database), report: report)
+        return prepared(try DataStore(postgres: database), report: report)
     }
 
     private var ignoresVariable: Bool { database == nil && path != nil && StoreArgument.isInEnvironment }
 
-    private func prepared(_ store: ProgressStore, report: ((String) -> Void)? = nil) -> ProgressStore {
+    private func prepared(_ store: DataStore, report: ((String) -> Void)? = nil) -> DataStore {
         if store.opening == .migrated {
             let notice: String = "Migrated the store \(store.name). Earlier versions of shardlab can no longer open it."
             if let report { report(notice) } else { Console.printError(notice) }

@@ -51,7 +51,7 @@ package enum StoreArgument {
     package static func copyLocation(_ text: String, role: String) throws(PlainError) -> StoreLocation {
         let location: StoreLocation = try Self.location(text, option: role)
         guard case .folder = location else { return location }
-        if (text as NSString).lastPathComponent == ProgressStore.fileName {
+        if (text as NSString).lastPathComponent == DataStore.fileName {
             let folder: String = (text as NSString).deletingLastPathComponent
             return .folder(folder.isEmpty ? "." : folder)
         }
@@ -90,7 +90,7 @@ package enum StoreArgument {
     private static func askingForPassword(_ url: PostgresURL) -> PostgresURL {
         guard url.textWithoutPassword == url.textWithPassword, isatty(STDIN_FILENO) == 1, isatty(STDERR_FILENO) == 1
         else { return url }
-        do throws(ProgressError) {
+        do throws(StoreError) {
             _ = try StoreLocation.postgres(url).hasStore()
             return url
         } catch {

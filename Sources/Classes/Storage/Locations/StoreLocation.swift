@@ -34,7 +34,7 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
     }
 
     /// Whether it has a progress file or ShardLab's tables. Nothing is created.
-    package func hasStore() throws(ProgressError) -> Bool {
+    package func hasStore() throws(StoreError) -> Bool {
         switch self {
         case .folder(let path):
             return FileManager.default.fileExists(atPath: Self.file(inFolder: path))
@@ -51,27 +51,27 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
     package var missingStoreMessage: String {
         switch self {
         case .folder: "\(self) has no progress file."
-        case .postgres: ProgressError.uninitialized(store: description).description
+        case .postgres: StoreError.uninitialized(store: description).description
         }
     }
 
     static func url(ofFolder path: String) -> URL { URL(filePath: path, directoryHint: .isDirectory) }
 
     static func file(inFolder path: String) -> String {
-        url(ofFolder: path).appending(path: ProgressStore.fileName).path
+        url(ofFolder: path).appending(path: DataStore.fileName).path
     }
 
-    /// Translates an error from a connection that is not part of a `ProgressStore`.
-    func translated(_ error: any Error) -> ProgressError {
-        if case .folder(let path) = self { return ProgressError(sqlite: error, path: Self.file(inFolder: path)) }
-        guard let error = error as? PostgresError else { return ProgressError(any: error, path: description) }
-        return ProgressError(error, store: description)
+    /// Translates an error from a connection that is not part of a `DataStore`.
+    func translated(_ error: any Error) -> StoreError {
+        if case .folder(let path) = self { return StoreError(sqlite: error, path: Self.file(inFolder: path)) }
+        guard let error = error as? PostgresError else { return StoreError(any: error, path: description) }
+        return StoreError(error, store: description)
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Opens a store that `StoreLocation.hasStore` has found, or that a parent process has open.
-    package init(existing location: StoreLocation) throws(ProgressError) {
+    package init(existing location: StoreLocation) throws(StoreError) {
         switch location {
         case .folder(let path): try self.init(existing: StoreLocation.url(ofFolder: path))
         case .postgres(let url): try self.init(postgres: url, creates: false)
@@ -79,7 +79,7 @@ extension ProgressStore {
     }
 
     /// Like `init(existing:)`, but a store of an earlier version is not migrated: a temporary copy is read instead.
-    package init(reading location: StoreLocation) throws(ProgressError) {
+    package init(reading location: StoreLocation) throws(StoreError) {
         if let copy = try StoreSnapshot.migratedCopy(ifOutdated: location) {
             self.init(copy)
         } else {

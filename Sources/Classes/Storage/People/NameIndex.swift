@@ -28,7 +28,7 @@ package enum NameIndex {
     /// Call it after a rename or merge.
     static func update(_ person: Person, _ db: Database) throws {
         try db.execute(sql: "DELETE FROM name_key WHERE person = ?", arguments: [person.id])
-        try add(person, formerNames: ProgressStore.formerNames(of: "?1", person.id, db)[person.id] ?? [], db)
+        try add(person, formerNames: DataStore.formerNames(of: "?1", person.id, db)[person.id] ?? [], db)
     }
 
     static func add(_ person: Person, formerNames: [String] = [], _ db: Database) throws {

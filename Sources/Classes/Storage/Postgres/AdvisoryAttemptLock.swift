@@ -10,14 +10,14 @@ final class AdvisoryAttemptLock: StoreLock {
     /// Owns the connection that holds the lock. Nil once it is released.
     private let session: Mutex<PostgresPool?>
 
-    /// - Throws: `ProgressError.attemptTaken` if the attempt is locked already.
-    init(_ attempt: SavedAttempt, url: PostgresURL, timeouts: PostgresTimeouts) throws(ProgressError) {
+    /// - Throws: `StoreError.attemptTaken` if the attempt is locked already.
+    init(_ attempt: SavedAttempt, url: PostgresURL, timeouts: PostgresTimeouts) throws(StoreError) {
         let pool = PostgresPool(url, size: 1, timeouts: timeouts)
         session = Mutex(pool)
         do {
             try pool.transaction(start: ["BEGIN"], isReadOnly: false) { try Self.lock(attempt, $0) }
         } catch {
-            throw ProgressError(postgres: error, store: url.description)
+            throw StoreError(postgres: error, store: url.description)
         }
     }
 
@@ -35,7 +35,7 @@ final class AdvisoryAttemptLock: StoreLock {
     private static func lock(_ attempt: SavedAttempt, _ db: Database) throws {
         try db.execute(sql: "SELECT pg_advisory_xact_lock(hashtextextended('run', ?))", arguments: [attempt.id])
         if let holder = try holder(of: attempt, db) {
-            throw ProgressError.attemptTaken(lab: attempt.header.lab, holder: holder)
+            throw StoreError.attemptTaken(lab: attempt.header.lab, holder: holder)
         }
         let name = "process \(getpid()) on \(ProcessInfo.processInfo.hostName)"
         try db.execute(sql: "SELECT set_config('application_name', ?, FALSE)", arguments: [name])

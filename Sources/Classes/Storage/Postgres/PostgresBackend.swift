@@ -20,7 +20,7 @@ final class PostgresBackend: StoreBackend {
     var location: StoreLocation? { .postgres(url) }
 
     /// Connects, and migrates the tables. With `creates`, they are created if they are missing.
-    init(_ url: PostgresURL, creates: Bool, timeouts: PostgresTimeouts) throws(ProgressError) {
+    init(_ url: PostgresURL, creates: Bool, timeouts: PostgresTimeouts) throws(StoreError) {
         (self.url, name, self.timeouts) = (url, url.description, timeouts)
         pool = PostgresPool(url, size: Self.poolSize, timeouts: timeouts)
         writeLock = WriteLock(timeouts: timeouts)
@@ -30,7 +30,7 @@ final class PostgresBackend: StoreBackend {
 
     private static func prepareTables(
         in pool: PostgresPool, _ lock: WriteLock, name: String, creates: Bool
-    ) throws(ProgressError) -> StoreOpening {
+    ) throws(StoreError) -> StoreOpening {
         do {
             let isCurrent: Bool = try pool.transaction(start: starts(lock)[.reading] ?? [], isReadOnly: true) {
                 try PostgresSchema.isCurrent($0, name: name, creates: creates)
@@ -39,7 +39,7 @@ final class PostgresBackend: StoreBackend {
         } catch PostgresError.refused(let detail) {
             throw .databaseFailed(store: name, detail: detail)
         } catch {
-            throw ProgressError(postgres: error, store: name)
+            throw StoreError(postgres: error, store: name)
         }
     }
 
@@ -55,7 +55,7 @@ final class PostgresBackend: StoreBackend {
 
     func transaction<T>(
         _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
-    ) throws(ProgressError) -> T {
+    ) throws(StoreError) -> T {
         do {
             // Only concurrent transactions can deadlock: an exclusive one runs alone, and a reading one locks no rows.
             for _ in 1..<Self.maxRunsAfterDeadlock where kind == .concurrent {
@@ -70,7 +70,7 @@ final class PostgresBackend: StoreBackend {
             if case PostgresError.statement(.lockNotAvailable, _) = error {
                 try? run(.reading, writeLock.terminateStalledHolders)
             }
-            throw ProgressError(postgres: error, store: name, savesInput: savesInput)
+            throw StoreError(postgres: error, store: name, savesInput: savesInput)
         }
     }
 
@@ -88,7 +88,7 @@ final class PostgresBackend: StoreBackend {
         ]
     }
 
-    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+    func lock(_ attempt: SavedAttempt) throws(StoreError) -> (any StoreLock)? {
         try AdvisoryAttemptLock(attempt, url: url, timeouts: timeouts)
     }
 
@@ -102,7 +102,7 @@ final class PostgresBackend: StoreBackend {
     func cleanUp(afterDeleting attempts: [SavedAttempt]) {}
 
     /// Only a transaction that has written a row waits for the disk, and for a synchronous standby.
-    func checkWritable(waits: Bool) throws(ProgressError) {
+    func checkWritable(waits: Bool) throws(StoreError) {
         try transaction(.concurrent, savesInput: false) { db in
             try db.execute(
                 sql: "INSERT INTO lease (name, holder, expires) VALUES (?1, '', 0); DELETE FROM lease WHERE name = ?1",
@@ -113,7 +113,7 @@ final class PostgresBackend: StoreBackend {
     func onReopening(_ report: @escaping @Sendable (String) -> Void) {
         pool.observeOutages { [name] outage in
             guard let outage else { return report("The database \(name) is back.") }
-            if case .readOnly = outage { return report(ProgressError(outage, store: name).description) }
+            if case .readOnly = outage { return report(StoreError(outage, store: name).description) }
             report("Lost the database \(name) (\(outage.detail)).")
         }
     }

@@ -10,7 +10,7 @@ enum PostgresSchema {
     /// is checked, it needs no round trip of its own.
     static let versionGuard: String = """
         SELECT CAST('\(newerMarker) ' || version AS BIGINT) FROM \(versionTable)
-        WHERE version > \(ProgressStore.schemaVersion)
+        WHERE version > \(DataStore.schemaVersion)
         """
 
     static func exists(in db: Database) throws -> Bool {
@@ -21,17 +21,17 @@ enum PostgresSchema {
     /// Only reads, so that opening a store neither waits for writers nor needs the right to create tables.
     static func isCurrent(_ db: Database, name: String, creates: Bool) throws -> Bool {
         let stored: Int? = try storedVersion(db, name: name)
-        guard stored != nil || creates else { throw ProgressError.uninitialized(store: name) }
-        return stored == ProgressStore.schemaVersion
+        guard stored != nil || creates else { throw StoreError.uninitialized(store: name) }
+        return stored == DataStore.schemaVersion
     }
 
     /// Nil if there are no tables.
     private static func storedVersion(_ db: Database, name: String) throws -> Int? {
         guard try exists(in: db) else { return nil }
         let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(versionTable)") ?? 0
-        guard version <= ProgressStore.schemaVersion else { throw ProgressError.newer(path: name) }
+        guard version <= DataStore.schemaVersion else { throw StoreError.newer(path: name) }
         guard version >= Schema.baselineVersion else {
-            throw ProgressError.damaged(path: name, detail: "\(versionTable) has no valid version")
+            throw StoreError.damaged(path: name, detail: "\(versionTable) has no valid version")
         }
         return version
     }
@@ -39,10 +39,10 @@ enum PostgresSchema {
     /// Merge, export and copy treat all tables of the schema as ours, so it must have no others.
     private static func createVersionTable(_ db: Database, name: String) throws {
         guard try String.fetchOne(db, sql: "SELECT current_schema()") != nil else {
-            throw ProgressError.databaseFailed(store: name, detail: "search_path has no schema that this role may use")
+            throw StoreError.databaseFailed(store: name, detail: "search_path has no schema that this role may use")
         }
         if let other = try db.tables().first {
-            throw ProgressError.databaseFailed(
+            throw StoreError.databaseFailed(
                 store: name, detail: "it has other tables, such as \(other.name); use an empty database or schema")
         }
         try db.execute(sql: "CREATE TABLE \(versionTable) (version BIGINT PRIMARY KEY)")
@@ -52,14 +52,14 @@ enum PostgresSchema {
     static func migrate(_ db: Database, name: String) throws -> StoreOpening {
         let stored: Int? = try storedVersion(db, name: name)
         let version: Int = stored ?? Schema.baselineVersion
-        guard stored != ProgressStore.schemaVersion else { return .unchanged }
+        guard stored != DataStore.schemaVersion else { return .unchanged }
         if stored == nil { try createVersionTable(db, name: name) }
         if stored == nil { try db.execute(sql: translated(baseline)) }
         for migration in Schema.migrations.dropFirst(version - Schema.baselineVersion) {
             try db.execute(sql: translated(migration.sql) + "\n" + migration.triggers(.postgres))
             try migration.backfill(db)
         }
-        try db.execute(sql: "INSERT INTO \(versionTable) VALUES (?)", arguments: [ProgressStore.schemaVersion])
+        try db.execute(sql: "INSERT INTO \(versionTable) VALUES (?)", arguments: [DataStore.schemaVersion])
         return stored == nil ? .created : .migrated
     }
 

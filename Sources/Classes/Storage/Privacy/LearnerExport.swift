@@ -25,8 +25,8 @@ package struct LearnerExport: Sendable, Hashable, Encodable {
     package var history: [String]?
 }
 
-extension ProgressStore {
-    package func export(learner id: String) throws(ProgressError) -> LearnerExport {
+extension DataStore {
+    package func export(learner id: String) throws(StoreError) -> LearnerExport {
         guard let person = try person(learner: id) else { throw .unknownLearner(id) }
         return try export(person: person.id)
     }
@@ -35,10 +35,10 @@ extension ProgressStore {
     ///   left out.
     package func export(
         person id: PersonID, classes: LearnerExport.Classes = .all, labs: Set<String>? = nil
-    ) throws(ProgressError) -> LearnerExport {
+    ) throws(StoreError) -> LearnerExport {
         let (learner, saved, records) = try read { db -> (SavedLearner, [SavedAttempt], StoredRows) in
             guard let row = try Row.fetchOne(db, sql: "\(SavedLearner.query) WHERE person = ?", arguments: [id]) else {
-                throw ProgressError.unknownLearner(Self.argument(id: id))
+                throw StoreError.unknownLearner(Self.argument(id: id))
             }
             var learner = try SavedLearner(row)
             let attempts = try Self.summaries(learner: learner.id, lab: nil, db).map(\.attempt)

@@ -6,7 +6,7 @@ package final class AttemptLock: StoreLock {
     private let descriptor: Int32
 
     /// - Throws: an error that names the other process if the attempt is locked already.
-    package init(attempt: SavedAttempt, folder: URL) throws(ProgressError) {
+    package init(attempt: SavedAttempt, folder: URL) throws(StoreError) {
         let path = Self.path(attempt, in: folder)
         let descriptor = FileAccess(folder: folder).openOrCreate(path)
         guard descriptor >= 0 else {

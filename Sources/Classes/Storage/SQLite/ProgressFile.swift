@@ -5,16 +5,16 @@ import GRDB
 enum ProgressFile {
     /// Opens the file at `path`, which with `creates` is created with its tables if it is missing.
     ///
-    /// - Throws: `ProgressError.damaged` for an empty file, or one without the tables, and SQLite's errors.
+    /// - Throws: `StoreError.damaged` for an empty file, or one without the tables, and SQLite's errors.
     static func open(_ path: String, in folder: URL, creates: Bool) throws -> (DatabaseQueue, StoreOpening) {
         try FolderLock.during(.writing, in: folder) {
             let isNew: Bool = !FileManager.default.fileExists(atPath: path)
             if isNew {
-                guard creates else { throw ProgressError.missing(path: path) }
+                guard creates else { throw StoreError.missing(path: path) }
                 try create(path, in: folder)
             }
             guard size(of: path) != 0 else {
-                throw ProgressError.damaged(path: path, detail: "it is empty")
+                throw StoreError.damaged(path: path, detail: "it is empty")
             }
             setPermissions(path, in: folder)
             let database: DatabaseQueue = try connect(to: path)
@@ -59,7 +59,7 @@ enum ProgressFile {
         let database = try DatabaseQueue(path: path, configuration: configuration)
         guard wasInterrupted || size(of: marker) != nil else { return database }
         guard try database.read({ try String.fetchOne($0, sql: "PRAGMA integrity_check(1)") }) == "ok" else {
-            throw ProgressError.damaged(path: path, detail: "it does not match its journal")
+            throw StoreError.damaged(path: path, detail: "it does not match its journal")
         }
         unlink(marker)
         return database
@@ -72,7 +72,7 @@ enum ProgressFile {
         // The journal of a file that was moved away would be rolled back into the new one.
         for leftover in [new, journal(new), journal(path)] { try? FileManager.default.removeItem(atPath: leftover) }
         let created = FileAccess(folder: folder).openOrCreate(new)
-        guard created >= 0 else { throw ProgressError.unusable(path: path, detail: String(cString: strerror(errno))) }
+        guard created >= 0 else { throw StoreError.unusable(path: path, detail: String(cString: strerror(errno))) }
         close(created)
         let database = try DatabaseQueue(path: new)
         try SQLiteSchema.migrator.migrate(database)
@@ -111,8 +111,8 @@ enum ProgressFile {
                 try migrator.hasCompletedMigrations(db)
             )
         }
-        guard !applied.isEmpty else { throw ProgressError.damaged(path: path, detail: "its tables are missing") }
-        if isSuperseded { throw ProgressError.newer(path: path) }
+        guard !applied.isEmpty else { throw StoreError.damaged(path: path, detail: "its tables are missing") }
+        if isSuperseded { throw StoreError.newer(path: path) }
         return !isComplete
     }
 

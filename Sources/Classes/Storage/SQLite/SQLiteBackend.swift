@@ -28,22 +28,22 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     var isUnlocked: String { "FALSE" }
 
     /// Opens the file in `folder`, and migrates its tables.
-    static func open(in folder: URL, creates: Bool) throws(ProgressError) -> SQLiteBackend {
-        let path: String = folder.appendingPathComponent(ProgressStore.fileName).path
+    static func open(in folder: URL, creates: Bool) throws(StoreError) -> SQLiteBackend {
+        let path: String = folder.appendingPathComponent(DataStore.fileName).path
         do {
             return try SQLiteBackend(path: path, in: folder, creates: creates)
         } catch {
-            throw ProgressError(sqlite: error, path: path)
+            throw StoreError(sqlite: error, path: path)
         }
     }
 
-    static func inMemory() throws(ProgressError) -> SQLiteBackend {
+    static func inMemory() throws(StoreError) -> SQLiteBackend {
         do {
             let database = try DatabaseQueue()
             try SQLiteSchema.migrator.migrate(database)
             return SQLiteBackend(temporary: database, name: "memory", copyOf: nil)
         } catch {
-            throw ProgressError(sqlite: error, path: "memory")
+            throw StoreError(sqlite: error, path: "memory")
         }
     }
 
@@ -67,13 +67,13 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
 
     func transaction<T>(
         _ kind: TransactionKind, savesInput: Bool, _ body: (SQLDatabase.Database) throws -> T
-    ) throws(ProgressError) -> T {
+    ) throws(StoreError) -> T {
         do {
             return try use(for: kind == .reading ? .reading : .writing) { db in
                 try kind == .reading ? Self.read(db, body) : write(db, isExclusive: kind == .exclusive, body)
             }
         } catch {
-            throw ProgressError(sqlite: error, path: path, savesInput: savesInput)
+            throw StoreError(sqlite: error, path: path, savesInput: savesInput)
         }
     }
 
@@ -91,7 +91,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         defer { if db.isInsideTransaction { try? db.cachedStatement(sql: "ROLLBACK").execute() } }
         // A later version may have migrated the file since it was opened.
         let version: Int = try Int.fetchOne(db.cachedStatement(sql: "SELECT COUNT(*) FROM grdb_migrations")) ?? 0
-        guard version <= ProgressStore.schemaVersion else { throw ProgressError.newer(path: path) }
+        guard version <= DataStore.schemaVersion else { throw StoreError.newer(path: path) }
         let changes: Int = db.totalChangesCount
         let result: T = try body(SQLDatabase.Database(SQLiteConnection(db)))
         if isExclusive, db.totalChangesCount != changes { try FileRevision.change(db) }
@@ -99,7 +99,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         return result
     }
 
-    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+    func lock(_ attempt: SavedAttempt) throws(StoreError) -> (any StoreLock)? {
         guard let folder else { return nil }
         return try AttemptLock(attempt: attempt, folder: folder)
     }
@@ -115,7 +115,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         try? use(for: .writing) { ProgressFile.compact($0) }
     }
 
-    func checkWritable(waits: Bool) throws(ProgressError) {
+    func checkWritable(waits: Bool) throws(StoreError) {
         do {
             try use(for: .writing, waits: waits) { connection in
                 try write(connection, isExclusive: false) { (db: SQLDatabase.Database) in
@@ -124,7 +124,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
                 }
             }
         } catch {
-            throw ProgressError(sqlite: error, path: path)
+            throw StoreError(sqlite: error, path: path)
         }
     }
 
@@ -160,7 +160,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// For tests, which damage the file on purpose. Nil for a store in PostgreSQL.
     var sqlite: DatabaseQueue? { (backend as? SQLiteBackend)?.database }
 }

@@ -90,7 +90,7 @@ enum SQLiteSchema {
         migrator.registerMigration("people and classes") { db in
             try db.execute(sql: classTables)
             try hashLinks(db)
-            try ProgressStore.addMissingStatuses(SQLDatabase.Database(SQLiteConnection(db)))
+            try DataStore.addMissingStatuses(SQLDatabase.Database(SQLiteConnection(db)))
         }
         migrator.registerMigration("files and packs of labs") { db in
             try db.execute(

@@ -25,11 +25,11 @@ enum Schema {
         Migration(
             name: "assignments",
             sql: [assignments, quotas, platformCourses, fingerprints, writtenAnswers].joined(separator: "\n"),
-            backfill: ProgressStore.addMissingChoices),
+            backfill: DataStore.addMissingChoices),
     ]
 }
 
-extension ProgressStore {
+extension DataStore {
     /// The number of migrations that a current store has been through.
     package static var schemaVersion: Int { Schema.baselineVersion + Schema.migrations.count }
 }

@@ -10,8 +10,8 @@ enum CrashLimit {
 
     /// Call it before taking the lease: one that expired without being released is the sign of a crash.
     ///
-    /// - Throws: `ProgressError.rejected` when a pause begins. The lease is then taken until it ends.
-    static func check(job name: String, holder: String, in store: ProgressStore) throws {
+    /// - Throws: `StoreError.rejected` when a pause begins. The lease is then taken until it ends.
+    static func check(job name: String, holder: String, in store: DataStore) throws {
         let hasCrashed: Bool = try store.write(.concurrent) { db in
             try db.execute(
                 sql: "DELETE FROM lease WHERE name = ? AND holder NOT IN (?, ?) AND expires <= \(db.dialect.now)",
@@ -28,7 +28,7 @@ enum CrashLimit {
             return expiry - nowMs > Int64(maxCrashes - 1) * pauseMs
         }
         guard isOverLimit, try store.acquireLease(name, holder: pauseHolder, seconds: pauseMinutes * 60) else { return }
-        throw ProgressError.rejected(
+        throw StoreError.rejected(
             "The job is paused for \(pauseMinutes) minutes, because a server crashed \(maxCrashes) times while running it."
         )
     }

@@ -40,9 +40,9 @@ package enum InputSignal: Sendable {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Signals for a learner who is not stored are dropped.
-    package func send(_ signals: [(Scratch, InputSignal)]) throws(ProgressError) {
+    package func send(_ signals: [(Scratch, InputSignal)]) throws(StoreError) {
         try write(.concurrent) { db in
             try Self.lockLearners(signals.map(\.0.learner), db)
             for (work, signal) in signals { try send(signal, for: work, db) }

@@ -42,13 +42,13 @@ package final class JobRunner: Sendable {
 
     /// Leases are taken, renewed and released in order, so that a late renewal cannot undo a release.
     let queue = DispatchQueue(label: "jobs")
-    private let store: ProgressStore
+    private let store: DataStore
     private let report: @Sendable (_ job: String, _ error: String) -> Void
     private let holder = Token.random()
     private let state = Mutex(State())
     private let running = DispatchGroup()
 
-    package init(store: ProgressStore, report: @escaping @Sendable (_ job: String, _ error: String) -> Void) {
+    package init(store: DataStore, report: @escaping @Sendable (_ job: String, _ error: String) -> Void) {
         self.store = store
         self.report = report
         schedule(after: Lease.intervalSeconds, every: Lease.intervalSeconds) { $0.renewLeases() }

@@ -23,9 +23,9 @@ extension AttemptStatus {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Nil if that line is not a written answer.
-    package func writtenAnswer(inLine number: Int, ofAttempt id: Int64) throws(ProgressError) -> String? {
+    package func writtenAnswer(inLine number: Int, ofAttempt id: Int64) throws(StoreError) -> String? {
         try read { db -> String? in
             let query = "SELECT json FROM line WHERE attempt = ? AND n = ?"
             guard let json = try String.fetchOne(db, sql: query, arguments: [id, number]),

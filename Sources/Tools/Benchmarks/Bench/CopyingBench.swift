@@ -13,7 +13,7 @@ extension Benchmark {
         let (count, lab, learnersPerCopy) = (1_000, "scale-out/overview", 50)
         let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
         defer { try? FileManager.default.removeItem(at: folder) }
-        let classes = ClassStore(try ProgressStore(folder: folder))
+        let classes = ClassStore(try DataStore(folder: folder))
         let labClass = try classes.addClass(named: "Bench", clock: 0)
         try addSolvedAttempts(count, at: library.texts(of: lab), to: labClass, classes) { learner in
             let author = learner % learnersPerCopy == 1 ? learner - 1 : learner

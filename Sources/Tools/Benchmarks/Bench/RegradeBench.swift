@@ -13,7 +13,7 @@ extension Benchmark {
         let (count, lab) = (1_000, "scale-out/overview")
         let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
         defer { try? FileManager.default.removeItem(at: folder) }
-        let classes = ClassStore(try ProgressStore(folder: folder))
+        let classes = ClassStore(try DataStore(folder: folder))
         let (author, labClass) = (try classes.setUp(clock: 0).id, try classes.classes()[0])
         let texts: LogicTexts = try library.texts(of: lab)
         let edition: LabEdition = try PlayableLab.edition(texts)
@@ -61,7 +61,7 @@ extension Benchmark {
         firstInputs: (Int) -> [Input] = { _ in [] }
     ) throws {
         let lab: Lab = try PlayableLab.edition(texts).lab
-        let store: ProgressStore = classes.progress
+        let store: DataStore = classes.progress
         try store.transaction {
             for number in 0..<count {
                 guard let person = try classes.addMember(named: "learner \(number)", to: labClass.id, clock: 0) else {

@@ -139,13 +139,13 @@ struct FuzzCase {
         func open() throws -> Attempt {
             try Attempt(
                 edition, texts: labs[0], identity: identity, mode: edition.lab.modes[0],
-                store: try ProgressStore(folder: folder), clock: 1)
+                store: try DataStore(folder: folder), clock: 1)
         }
         do {
             var kept = PersistedSession(try open())
             for _ in 0..<10 { _ = try kept.handle(.hint) }
         }
-        let file = folder.appending(path: ProgressStore.fileName)
+        let file = folder.appending(path: DataStore.fileName)
         var bytes = Array(try Data(contentsOf: file))
         var changes: [String] = []
         for _ in 0...input.count(to: 6) {
@@ -157,9 +157,9 @@ struct FuzzCase {
         }
         try Data(bytes).write(to: file)
         // A damaged file must either cause an error or be harmless.
-        _ = try? ProgressStore(folder: folder).learners()
-        _ = try? ProgressStore(folder: folder).summaries()
-        _ = try? ProgressStore(folder: folder).export(learner: "me")
+        _ = try? DataStore(folder: folder).learners()
+        _ = try? DataStore(folder: folder).summaries()
+        _ = try? DataStore(folder: folder).export(learner: "me")
         if var kept = (try? open()).map({ PersistedSession($0) }) { _ = try? kept.handle(.hint) }
         return (changes.joined(separator: ", "), nil)
     }

@@ -97,7 +97,7 @@ final class ModelledPlatform {
                     INSERT INTO platform_member (class, person, subject)
                     SELECT class, person, CAST(person AS TEXT) FROM member WHERE class = ? ON CONFLICT DO NOTHING
                     """, arguments: [classID])
-            if db.changesCount > 0 { try ProgressStore.recordGradeChange(in: classID, db) }
+            if db.changesCount > 0 { try DataStore.recordGradeChange(in: classID, db) }
             // Person ids are random, so sorting by them would make the same seed pick different people.
             let query = """
                 SELECT person, subject FROM platform_member JOIN learner USING (person)

@@ -40,10 +40,10 @@ struct QuizResultTests {
         let store = site.classes.progress
         for var work in try site.classes.attempts(in: site.classID) {
             work.status.choices = []
-            try store.write { try ProgressStore.store(work.status, of: work.attempt.id, $0) }
+            try store.write { try DataStore.store(work.status, of: work.attempt.id, $0) }
         }
         #expect(try await site.get(path).body.contains("No answers yet"))
-        try store.write { try ProgressStore.addMissingChoices($0) }
+        try store.write { try DataStore.addMissingChoices($0) }
         #expect(try await site.get(path).body == page.body)
     }
 }

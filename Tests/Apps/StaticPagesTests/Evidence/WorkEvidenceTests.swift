@@ -16,11 +16,11 @@ final class WorkEvidenceTests {
 
     private let folder: String
     private let editions = GradingEditions(library: .bundled)
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws {
         folder = try temporaryFolder().path
-        store = try ProgressStore()
+        store = try DataStore()
     }
 
     @discardableResult

@@ -56,7 +56,7 @@ final class PlatformCourse: Sendable {
         try self.init(on: SimulatedPlatform(product))
     }
 
-    init(on platform: SimulatedPlatform, store: ProgressStore? = nil) throws {
+    init(on platform: SimulatedPlatform, store: DataStore? = nil) throws {
         root = try temporaryFolder()
         (self.platform, classes) = (platform, ClassStore(try store ?? Self.newStore()))
         let head = "---\ntitle: Base\ndifficulty: beginner\nminutes: 4\nmodes: [lab]\nsandbox: { shards: 1 }\n---\n\n"
@@ -66,8 +66,8 @@ final class PlatformCourse: Sendable {
         platformID = try platform.register(in: classes)
     }
 
-    private static func newStore() throws -> ProgressStore {
-        let (store, key): (ProgressStore, SigningKey) = (try TestStore.open(), try key.get())
+    private static func newStore() throws -> DataStore {
+        let (store, key): (DataStore, SigningKey) = (try TestStore.open(), try key.get())
         try store.write { db in
             try db.execute(
                 sql: "INSERT INTO tool_key (id, private_key, created) VALUES (?, ?, 0)", arguments: [key.id, key.der])

@@ -10,19 +10,19 @@ import Testing
 @Suite("Connections to PostgreSQL fail and recover", .needsPostgres)
 final class PostgresOutageTests: Sendable {
     private let url: PostgresURL
-    private let direct: ProgressStore
+    private let direct: DataStore
     private let proxy: FaultyProxy
-    private let store: ProgressStore
+    private let store: DataStore
     private let log = Mutex<[String]>([])
 
     init() throws {
         let url: PostgresURL = try TestStore.emptySchema()
-        (self.url, direct) = (url, try ProgressStore(postgres: url))
+        (self.url, direct) = (url, try DataStore(postgres: url))
         let port: Int? = try direct.read { try Int.fetchOne($0, sql: "SELECT inet_server_port()") }
         proxy = try FaultyProxy(to: UInt16(#require(port)))
         var timeouts = PostgresTimeouts()
         timeouts.silence = 1
-        store = try ProgressStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
+        store = try DataStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
         store.onReopening { [weak self] line in self?.log.withLock { $0.append(String(line.prefix(17))) } }
     }
 
@@ -30,7 +30,7 @@ final class PostgresOutageTests: Sendable {
 
     private func insert(_ db: Database) throws { try db.execute(sql: "INSERT INTO lease VALUES ('a', '', 1)") }
 
-    private func count(in store: ProgressStore) throws -> Int? {
+    private func count(in store: DataStore) throws -> Int? {
         try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") }
     }
 
@@ -53,7 +53,7 @@ final class PostgresOutageTests: Sendable {
     func outage(mode: FaultyProxy.Mode) throws {
         proxy.mode = mode
         for _ in 1...3 {
-            let error = #expect(throws: ProgressError.self) { try store.write(.concurrent, savesInput: true, insert) }
+            let error = #expect(throws: StoreError.self) { try store.write(.concurrent, savesInput: true, insert) }
             guard case .unreachable(_, _, .inputNotSaved) = error else { throw try #require(error) }
         }
         #expect(store.statistics?.isReachable == false)
@@ -65,17 +65,17 @@ final class PostgresOutageTests: Sendable {
     func stalledInTransit() throws {
         var timeouts = PostgresTimeouts()
         (timeouts.lock, timeouts.idleWriting) = (1, 1)
-        let other = try ProgressStore(postgres: url, timeouts: timeouts)
+        let other = try DataStore(postgres: url, timeouts: timeouts)
         // It waits for its answer as a stalled process would, without giving up.
         (timeouts.silence, timeouts.idleWriting) = (60, 60)
-        let stalling = try ProgressStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
+        let stalling = try DataStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
         proxy.mode = .freezingAtMarker
         Thread.detachNewThread {
             try? stalling.write { try $0.execute(sql: "SELECT CAST(? AS TEXT)", arguments: [FaultyProxy.marker]) }
         }
         let query = "SELECT COUNT(*) FROM pg_locks WHERE objid = CAST(hashtext(current_schema()) AS oid)"
         try eventually("the write lock") { try direct.read { try Int.fetchOne($0, sql: query) } == 1 }
-        #expect(throws: ProgressError.self) { try other.write(insert) }
+        #expect(throws: StoreError.self) { try other.write(insert) }
         #expect((1...10).contains { _ in (try? other.write(insert)) != nil })
     }
 
@@ -85,7 +85,7 @@ final class PostgresOutageTests: Sendable {
         let hosts = "host=127.0.0.1,127.0.0.1&port=\(proxy.port),\(port)&sslmode=disable"
         var timeouts = PostgresTimeouts()
         timeouts.silence = 1
-        let several = try ProgressStore(postgres: url.adding(hosts), timeouts: timeouts)
+        let several = try DataStore(postgres: url.adding(hosts), timeouts: timeouts)
         proxy.mode = .frozen
         // Without time limits, only the check of the host ends the wait.
         Thread.detachNewThread { try? several.read { try $0.removeTimeLimits() } }
@@ -99,9 +99,9 @@ final class PostgresOutageTests: Sendable {
 
     @Test("A transaction that loses its connection is not repeated, and says whether it may be saved")
     func lost() throws {
-        func failure(readsAfterwards: Bool) -> ProgressError? {
+        func failure(readsAfterwards: Bool) -> StoreError? {
             defer { proxy.mode = .relaying }
-            return #expect(throws: ProgressError.self) {
+            return #expect(throws: StoreError.self) {
                 try store.write(.concurrent, savesInput: true) { db in
                     _ = try Int.fetchOne(db, sql: "SELECT 1")
                     proxy.mode = .losingAnswers
@@ -112,7 +112,7 @@ final class PostgresOutageTests: Sendable {
         }
         #expect(failure(readsAfterwards: true)?.description.contains("input was not saved") == true)
         #expect(try count(in: store) == 0)
-        let error: ProgressError? = failure(readsAfterwards: false)
+        let error: StoreError? = failure(readsAfterwards: false)
         #expect(error?.mayHaveCommitted == true && error?.description.contains("may or may not") == true)
         #expect(try direct.write { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") } == 1)
     }

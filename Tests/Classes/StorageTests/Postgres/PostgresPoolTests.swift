@@ -11,11 +11,11 @@ import Testing
 @Suite("Sharing PostgreSQL", .needsPostgres)
 struct PostgresPoolTests {
     private let url: PostgresURL
-    private let store: ProgressStore
+    private let store: DataStore
 
     init() throws {
         url = try TestStore.emptySchema()
-        store = try ProgressStore(postgres: url)
+        store = try DataStore(postgres: url)
         try store.write { try $0.execute(sql: "INSERT INTO lease VALUES ('a', '', 0), ('b', '', 0)") }
     }
 
@@ -106,8 +106,8 @@ struct PostgresPoolTests {
     func stalled() throws {
         var timeouts = PostgresTimeouts()
         timeouts.idleWriting = 1
-        let stalling = try ProgressStore(postgres: url, timeouts: timeouts)
-        #expect(throws: ProgressError.self) {
+        let stalling = try DataStore(postgres: url, timeouts: timeouts)
+        #expect(throws: StoreError.self) {
             try stalling.write { db in
                 try increment("a", db)
                 _ = try total(db)

@@ -23,7 +23,7 @@ struct PostgresSchemaTests {
     }
 
     private func message(opening url: PostgresURL) -> String {
-        #expect(throws: ProgressError.self) { try ProgressStore(postgres: url) }?.description ?? ""
+        #expect(throws: StoreError.self) { try DataStore(postgres: url) }?.description ?? ""
     }
 
     /// `TestStore` puts the parameter `options` last.
@@ -33,8 +33,8 @@ struct PostgresSchemaTests {
 
     @Test("It has the tables, columns, keys and indexes of SQLite")
     func sameSchema() throws {
-        let sqlite: Set<String> = try ProgressStore().read(Self.facts)
-        let postgres: Set<String> = try ProgressStore(postgres: url).read(Self.facts)
+        let sqlite: Set<String> = try DataStore().read(Self.facts)
+        let postgres: Set<String> = try DataStore(postgres: url).read(Self.facts)
         #expect(sqlite.count > 200)
         #expect(sqlite.symmetricDifference(postgres).sorted() == [])
     }
@@ -80,24 +80,24 @@ struct PostgresSchemaTests {
             try db.execute(
                 sql: "CREATE TABLE shardlab_version (version BIGINT); INSERT INTO shardlab_version VALUES (6)")
         }
-        let errors: [String] = Samples.onThreads(6) { [url] _ in _ = try ProgressStore(postgres: url).learners() }
+        let errors: [String] = Samples.onThreads(6) { [url] _ in _ = try DataStore(postgres: url).learners() }
         #expect(errors == [])
         let versions: [Int] = try Int.fetchAll(db, sql: "SELECT version FROM shardlab_version WHERE version > 6")
-        #expect(versions == [ProgressStore.schemaVersion])
+        #expect(versions == [DataStore.schemaVersion])
     }
 
     @Test("A current store opens while another server writes")
     func noLock() throws {
-        try ProgressStore(postgres: url).write { db in
+        try DataStore(postgres: url).write { db in
             _ = try Int.fetchOne(db, sql: "SELECT 1")
-            _ = try ProgressStore(postgres: url).learners()
+            _ = try DataStore(postgres: url).learners()
         }
     }
 
     @Test("A newer store, a schema without tables, and one with foreign tables stay as they are")
     func refused() throws {
-        let uninitialized = ProgressError.uninitialized(store: url.description)
-        #expect(throws: uninitialized) { try ProgressStore(postgres: url, creates: false) }
+        let uninitialized = StoreError.uninitialized(store: url.description)
+        #expect(throws: uninitialized) { try DataStore(postgres: url, creates: false) }
         try db.execute(sql: "CREATE TABLE recipe (name TEXT)")
         #expect(message(opening: url).contains("it has other tables, such as recipe"))
         #expect(try !PostgresSchema.exists(in: db))
@@ -114,9 +114,9 @@ struct PostgresSchemaTests {
         #expect(message(opening: limited).contains("search_path has no schema that this role may use"))
         try db.execute(sql: "GRANT USAGE ON SCHEMA \(name) TO \(name)")
         #expect(message(opening: limited).contains("permission denied for schema \(name); make this role the owner"))
-        _ = try ProgressStore(postgres: url)
+        _ = try DataStore(postgres: url)
         try db.execute(sql: "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA \(name) TO \(name)")
-        let store = try ProgressStore(postgres: limited)
+        let store = try DataStore(postgres: limited)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         _ = try store.lock(attempt)
         try store.rename(person: store.existingPerson(named: "ann").id, to: "Ann Lee")

@@ -24,7 +24,7 @@ struct PostgresURLTests {
     ])
     func malformed(rest: String) throws {
         let url = try #require(PostgresURL("postgres://" + rest))
-        let message = #expect(throws: ProgressError.self) { try ProgressStore(postgres: url) }?.description ?? ""
+        let message = #expect(throws: StoreError.self) { try DataStore(postgres: url) }?.description ?? ""
         #expect(message.contains("the URL is malformed") && !message.contains("SEC") && !message.contains("RET"))
     }
 }

@@ -78,7 +78,7 @@ final class Authenticator: Sendable {
         if LinkCookie.matches(token) { return try LinkCookie.account(with: token, in: classes) }
         let clock = WallTime.now()
         guard let session = try classes.progress.session(withCookie: token, clock: clock) else { return nil }
-        if let expires = session.expires, expires + renewalSeconds < clock + ProgressStore.sessionSeconds {
+        if let expires = session.expires, expires + renewalSeconds < clock + DataStore.sessionSeconds {
             // A full disk must not keep anybody from reading their pages. The next request tries again.
             try? classes.progress.renewSession(token, clock: clock)
         }
@@ -86,7 +86,7 @@ final class Authenticator: Sendable {
         return Account(person: person, memberships: try classes.memberships(of: person), link: session.link)
     }
 
-    private static func owner(in store: ProgressStore) throws -> Account? {
+    private static func owner(in store: DataStore) throws -> Account? {
         guard let name = try store.rememberedName() else {
             return try store.person(learner: SessionIdentity.unnamed).map { Account(person: $0) }
         }

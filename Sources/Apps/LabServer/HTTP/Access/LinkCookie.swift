@@ -13,7 +13,7 @@ enum LinkCookie {
     static func matches(_ cookie: String) -> Bool { cookie.hasPrefix(prefix) }
 
     static func account(with cookie: String, in classes: ClassStore) throws -> Account? {
-        let store: ProgressStore = classes.progress
+        let store: DataStore = classes.progress
         guard let person = try store.person(withLink: String(cookie.dropFirst(prefix.count))) else { return nil }
         let memberships: [Membership] = try classes.memberships(of: person)
         guard person.isAdministrator || memberships.contains(where: { $0.role > .learner }) else { return nil }

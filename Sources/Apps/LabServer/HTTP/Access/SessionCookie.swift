@@ -34,7 +34,7 @@ extension SiteURL {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Starts a session that can show a new personal link, and returns the token for the cookie.
     func startSessionWithLink(for person: PersonID) throws -> String {
         let clock = WallTime.now()

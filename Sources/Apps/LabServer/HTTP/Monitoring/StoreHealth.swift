@@ -4,18 +4,18 @@ import Synchronization
 
 /// Tests whether the store can be read and written, and logs each change with its cause.
 final class StoreHealth: Sendable {
-    private let reading: Probe<Result<Void, ProgressError>>
-    private let writing: Probe<Result<Void, ProgressError>>
+    private let reading: Probe<Result<Void, StoreError>>
+    private let writing: Probe<Result<Void, StoreError>>
     private let wasDiskFull: @Sendable () -> Bool
     private let wasReadable = Atomic(true)
     private let lastFault = Mutex<StoreFault?>(nil)
 
-    init(_ store: ProgressStore, workers: WorkerPool?) {
+    init(_ store: DataStore, workers: WorkerPool?) {
         reading = Probe(lifetime: .milliseconds(500)) {
-            Result { () throws(ProgressError) in _ = try store.serverAddress() }
+            Result { () throws(StoreError) in _ = try store.serverAddress() }
         }
         writing = Probe(lifetime: .seconds(1), timeoutMs: 5_000) {
-            Result { () throws(ProgressError) in try store.checkWritable(waits: false) }
+            Result { () throws(StoreError) in try store.checkWritable(waits: false) }
         }
         wasDiskFull = { store.wasDiskFull || (workers?.metrics.values[.fullDiskProcesses] ?? 0) > 0 }
     }

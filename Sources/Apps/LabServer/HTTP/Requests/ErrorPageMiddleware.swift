@@ -51,7 +51,7 @@ struct ErrorPageMiddleware: RouterMiddleware {
         switch error {
         case let error as SiteError: error
         case let error as HostingError: SiteError(error)
-        case let error as ProgressError: SiteError(.progress(error) as HostingError)
+        case let error as StoreError: SiteError(.progress(error) as HostingError)
         case let error as any HTTPResponseError:
             SiteError(error.status, error.status == .notFound ? "Page not found." : "The request is not valid.")
         case is CancellationError: SiteError(.serviceUnavailable, "The server is shutting down. Try again shortly.")

@@ -60,7 +60,7 @@ struct SiteError: Error {
         }
     }
 
-    private init(_ error: ProgressError) {
+    private init(_ error: StoreError) {
         switch error {
         case .attemptTaken(let lab, let holder):
             self.init(.conflict, "\(lab) is open in a terminal (\(holder)). Type :quit there, then reload this page.")

@@ -24,7 +24,7 @@ package struct ServerAddress: Sendable {
     }
 
     /// What to print once the server is listening. For a class, this stores the address and adds the printed links.
-    package func greeting(port: Int, store: ProgressStore, drivers: String? = nil) -> [String] {
+    package func greeting(port: Int, store: DataStore, drivers: String? = nil) -> [String] {
         let own = ownURLs(port: port)
         var storage: [String] = []
         if case .postgres = store.location { storage = ["Work is stored in \(store.name)"] }
@@ -46,7 +46,7 @@ package struct ServerAddress: Sendable {
         return lines + storage + [warning + "Press Ctrl-C to stop."]
     }
 
-    private func personalLinks(at url: SiteURL, store: ProgressStore) throws -> [String] {
+    private func personalLinks(at url: SiteURL, store: DataStore) throws -> [String] {
         let clock = WallTime.now()
         func link(_ person: Person) throws -> String {
             Self.personalLink(token: try store.addLink(for: person.id, clock: clock), at: url.description)

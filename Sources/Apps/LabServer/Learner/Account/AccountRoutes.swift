@@ -111,7 +111,7 @@ struct AccountRoutes: Sendable {
         do {
             try await services.query { try $0.changeOwnName(of: person, to: name) }
             return .seeOther(Self.path, notice: Outcome.renamed)
-        } catch ProgressError.rejected {
+        } catch StoreError.rejected {
             // The store's message is meant for the staff.
             let isValid = LearnerName.normalized(name) != nil
             let problem =

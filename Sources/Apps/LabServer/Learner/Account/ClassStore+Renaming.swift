@@ -16,7 +16,7 @@ extension ClassStore {
             let new: RosterMatch = index.nameMatcher.match(.init(name: LearnerName.normalized(name) ?? ""))
             let named: [Roster.Entry] = if case .ambiguous(let all) = new { all } else { new.entry.map { [$0] } ?? [] }
             if !named.isEmpty, own.entry.map({ !named.contains($0) }) ?? (own == .excluded) {
-                throw ProgressError.rejected("The roster has somebody else with this name.")
+                throw StoreError.rejected("The roster has somebody else with this name.")
             }
             if own.entry?.key != key { matchedByName[classID] = own.entry }
         }

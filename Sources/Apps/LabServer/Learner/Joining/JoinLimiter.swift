@@ -31,10 +31,10 @@ final class JoinLimiter: Sendable {
         init(_ name: String, _ count: Int) { (self.name, stepMs) = (name, refillMs / Int64(count)) }
     }
 
-    private let store: ProgressStore
+    private let store: DataStore
     private let expected = BoundedCache<String, Void>(lifetime: .milliseconds(renewalMs))
 
-    init(_ store: ProgressStore) {
+    init(_ store: DataStore) {
         self.store = store
     }
 

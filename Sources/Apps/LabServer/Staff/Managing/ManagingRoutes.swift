@@ -122,7 +122,7 @@ struct ManagingRoutes: Sendable {
                 fresh.fields = FormFields("")
                 return .page(try page(fresh, StaleForm.notice), status: .conflict)
             } catch {
-                let stored: SiteError? = (error as? ProgressError).map { SiteError(HostingError.progress($0)) }
+                let stored: SiteError? = (error as? StoreError).map { SiteError(HostingError.progress($0)) }
                 guard let refusal = error as? SiteError ?? stored, refusal.status.kind == .clientError else {
                     throw error
                 }

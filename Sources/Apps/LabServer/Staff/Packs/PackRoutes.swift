@@ -96,7 +96,7 @@ struct PackRoutes: Sendable {
                 hidesLabs: form.fields[PackForm.hideField] != nil, clock: request.now)
         } catch let error as PlainError {
             throw SiteError(.badRequest, error.message)
-        } catch ProgressError.rejected(let message) {
+        } catch StoreError.rejected(let message) {
             throw SiteError(.conflict, message)
         }
     }

@@ -30,7 +30,7 @@ struct LTIOptions: ParsableArguments {
     }
 
     /// Nil if the server's address is not known.
-    func urls(in store: ProgressStore) throws -> ToolURLs? {
+    func urls(in store: DataStore) throws -> ToolURLs? {
         try (publicURL ?? store.serverAddress()).flatMap(SiteURL.init).map { ToolURLs(base: $0.description) }
     }
 

@@ -31,13 +31,13 @@ struct LinkLearner: ParsableCommand {
     }
 
     func run() throws {
-        let existing: ProgressStore? = try data.existingStore()
+        let existing: DataStore? = try data.existingStore()
         if instructor, existing == nil {
             let location: StoreLocation = try data.location()
             if case .postgres = location { throw PlainError(location.missingStoreMessage) }
             throw PlainError("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
         }
-        let store = try existing ?? ProgressStore()
+        let store = try existing ?? DataStore()
         let clock = WallTime.now()
         let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
         let token =

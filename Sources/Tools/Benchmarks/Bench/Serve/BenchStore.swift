@@ -32,8 +32,8 @@ struct BenchStore: Sendable {
 
     var location: StoreLocation { schema.map { .postgres($0.url) } ?? .folder(folder.path) }
 
-    func open() throws -> ProgressStore {
-        try schema.map { try ProgressStore(postgres: $0.url) } ?? ProgressStore(folder: folder)
+    func open() throws -> DataStore {
+        try schema.map { try DataStore(postgres: $0.url) } ?? DataStore(folder: folder)
     }
 
     /// The arguments for `serve`. The URL is in the environment, because other users can read a process's arguments.

@@ -31,7 +31,7 @@ enum Campus {
         try LargeClass.addWork(on: labs, for: originals, in: store) { ($0 + 1) * $1 / originals.count }
         try store.write { db in
             try copyWork(of: originals, db)
-            try ProgressStore.adoptAttempts(where: "member.role = ?", Role.learner.rawValue, db)
+            try DataStore.adoptAttempts(where: "member.role = ?", Role.learner.rawValue, db)
         }
         return filled
     }
@@ -39,14 +39,14 @@ enum Campus {
     private static func add(_ name: String, as role: Role, to id: ClassID, clock: Int64, _ db: Database) throws
         -> Person
     {
-        let person: Person = try ProgressStore.addPerson(named: name, clock: clock, db)
+        let person: Person = try DataStore.addPerson(named: name, clock: clock, db)
         try db.execute(
             sql: """
                 INSERT INTO member (class, person, role, joined) VALUES (?1, ?2, ?3, ?4);
                 INSERT INTO link (hash, person, created) VALUES (?5, ?2, ?4);
                 INSERT INTO session (hash, person, created, expires) VALUES (?5, ?2, ?4, ?6)
                 """,
-            arguments: [id, person.id, role.rawValue, clock, Token.hash(name), clock + ProgressStore.sessionSeconds])
+            arguments: [id, person.id, role.rawValue, clock, Token.hash(name), clock + DataStore.sessionSeconds])
         return person
     }
 

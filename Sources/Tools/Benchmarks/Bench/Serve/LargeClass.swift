@@ -45,7 +45,7 @@ struct LargeClass {
     /// Everybody gets a part of the same solution. The staff's pages replay no journal, so its seed does not matter.
     ///
     /// - Parameter length: The number of inputs, given the position of a person and the length of the solution.
-    static func addWork(on labs: [String], for people: [Person], in store: ProgressStore, length: (Int, Int) -> Int)
+    static func addWork(on labs: [String], for people: [Person], in store: DataStore, length: (Int, Int) -> Int)
         throws
     {
         let clock = WallTime.now()

@@ -44,7 +44,7 @@ final class ServeProcess {
         }
         port = greeting.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { Int($0.1) } ?? 0
         instructorLink = greeting.firstMatch(of: /Instructor: \S+(\/me\/\S+)/).map { String($0.1) }
-        labClass = instructorLink == nil ? nil : try ClassStore(ProgressStore(reading: store.location)).classes().first
+        labClass = instructorLink == nil ? nil : try ClassStore(DataStore(reading: store.location)).classes().first
     }
 
     private static func version(of program: URL) throws -> String {

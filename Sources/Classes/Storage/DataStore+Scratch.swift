@@ -1,11 +1,11 @@
 package import LabEngine
 import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// The inputs after the first `count`, of which `known` is the last; nil if that work is no longer stored.
     package func lines(
         of scratch: Scratch, token: String, after count: Int, known: JournalLine?
-    ) throws(ProgressError) -> [JournalLine]? {
+    ) throws(StoreError) -> [JournalLine]? {
         try read { db in
             guard let row = try Self.row(of: scratch, db), try row.decode(forColumn: "token") == token else {
                 return nil
@@ -18,11 +18,11 @@ extension ProgressStore {
     }
 
     /// Applies changes in one transaction; returns the error, if any, for each change.
-    package func apply(_ changes: [(Scratch, Scratch.Change)], clock: Int64) throws(ProgressError) -> [ProgressError?] {
+    package func apply(_ changes: [(Scratch, Scratch.Change)], clock: Int64) throws(StoreError) -> [StoreError?] {
         let addsLearner: Bool = changes.contains { if case .start(_, _, _, true) = $0.1 { true } else { false } }
         return try write(addsLearner ? .exclusive : .concurrent, savesInput: true) { db in
             try Self.lockLearners(changes.map(\.0.learner), db)
-            return try changes.map { scratch, change -> ProgressError? in
+            return try changes.map { scratch, change -> StoreError? in
                 switch change {
                 case .start(let token, let origin, let firstLine, let addsLearner):
                     if addsLearner { try Self.addedPerson(learner: scratch.learner, clock: clock, db) }
@@ -39,7 +39,7 @@ extension ProgressStore {
     }
 
     /// Deletes scratch work and the other rows that are only kept for a while.
-    package func deleteExpiredScratch(clock: Int64) throws(ProgressError) {
+    package func deleteExpiredScratch(clock: Int64) throws(StoreError) {
         try write { db in
             try db.execute(
                 sql: """
@@ -62,7 +62,7 @@ extension ProgressStore {
 
     private static func start(
         _ scratch: Scratch, token: String, origin: String, clock: Int64, _ db: Database
-    ) throws -> ProgressError? {
+    ) throws -> StoreError? {
         guard try person(learner: scratch.learner, db) != nil else { return .unknownLearner(scratch.learner) }
         if let row = try row(of: scratch, db), try row.decode(forColumn: "origin") == origin {
             return .changedElsewhere(lab: scratch.lab)
@@ -82,7 +82,7 @@ extension ProgressStore {
 
     private static func append(
         _ line: JournalLine, at index: Int, to scratch: Scratch, token: String, clock: Int64, _ db: Database
-    ) throws -> ProgressError? {
+    ) throws -> StoreError? {
         let json: String = try JSONLine.encode(line)
         if let refusal = try Quota.refusal(ofScratchLine: json, by: scratch.learner, db) { return refusal }
         let id = try Int64.fetchOne(

@@ -1,7 +1,7 @@
 import SQLDatabase
 
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
-extension ProgressStore {
+extension DataStore {
     package static let sessionSeconds: Int64 = 30 * 24 * 60 * 60
     /// The limit per person. It excludes links from version 0.2.0, which stay until they are revoked.
     package static let maxLinks = 100
@@ -9,12 +9,12 @@ extension ProgressStore {
     package static let maxSessions = 100
 
     /// Returns the token of an additional link. Beyond `maxLinks` it replaces the oldest, preferably one never opened.
-    package func addLink(for person: PersonID, clock: Int64) throws(ProgressError) -> String {
+    package func addLink(for person: PersonID, clock: Int64) throws(StoreError) -> String {
         try write { db in try Self.addLink(for: person, clock: clock, db) }
     }
 
     /// Revokes all of a person's links, ends all of their sessions, and returns the token of a new link.
-    package func replaceLinks(of person: PersonID, clock: Int64) throws(ProgressError) -> String {
+    package func replaceLinks(of person: PersonID, clock: Int64) throws(StoreError) -> String {
         try write { db in
             try Self.revokeAccess(of: person, db)
             return try Self.addLink(for: person, clock: clock, db)
@@ -40,7 +40,7 @@ extension ProgressStore {
     }
 
     /// Finds the link's owner, and marks the link as opened.
-    package func person(withLink token: String) throws(ProgressError) -> Person? {
+    package func person(withLink token: String) throws(StoreError) -> Person? {
         let hash = Token.hash(token)
         let found = try read { db -> (person: Person, wasOpened: Bool)? in
             try Row.fetchOne(
@@ -56,7 +56,7 @@ extension ProgressStore {
     }
 
     /// Returns the token for the cookie.
-    package func startSession(for person: PersonID, clock: Int64) throws(ProgressError) -> String {
+    package func startSession(for person: PersonID, clock: Int64) throws(StoreError) -> String {
         let token = Token.random()
         try write { db in
             _ = try Self.existingPerson(id: person, db)
@@ -74,12 +74,12 @@ extension ProgressStore {
     }
 
     /// Nil if the session is unknown, has ended or has expired.
-    package func person(withCookie token: String, clock: Int64) throws(ProgressError) -> Person? {
+    package func person(withCookie token: String, clock: Int64) throws(StoreError) -> Person? {
         try session(withCookie: token, clock: clock)?.person
     }
 
     /// A link that served as the cookie still works as a link.
-    package func endSession(_ token: String) throws(ProgressError) {
+    package func endSession(_ token: String) throws(StoreError) {
         try write { db in
             try db.execute(sql: "DELETE FROM session WHERE hash = ?", arguments: [Token.hash(token)])
             try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE hash = ?", arguments: [Token.hash(token)])
@@ -87,7 +87,7 @@ extension ProgressStore {
     }
 
     /// Revokes all of a person's links and ends all of their sessions.
-    package func revokeAccess(of person: PersonID) throws(ProgressError) {
+    package func revokeAccess(of person: PersonID) throws(StoreError) {
         try write { db in try Self.revokeAccess(of: person, db) }
     }
 

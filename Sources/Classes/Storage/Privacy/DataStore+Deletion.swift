@@ -1,15 +1,15 @@
 import LabEngine
 package import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Deletes a person with everything that is stored about them.
     ///
-    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
-    package func delete(person id: PersonID) throws(ProgressError) {
+    /// - Throws: `StoreError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    package func delete(person id: PersonID) throws(StoreError) {
         try erase { db in [try Self.existingPerson(id: id, db)] }
     }
 
-    package func forget(learner id: String) throws(ProgressError) {
+    package func forget(learner id: String) throws(StoreError) {
         guard let person = try person(learner: id) else { throw .unknownLearner(id) }
         try delete(person: person.id)
     }
@@ -18,7 +18,7 @@ extension ProgressStore {
     ///
     /// An SQLite file is then rewritten, which takes time in proportion to its size.
     @discardableResult
-    package func erase(_ body: (Database) throws -> [Person]) throws(ProgressError) -> [Person] {
+    package func erase(_ body: (Database) throws -> [Person]) throws(StoreError) -> [Person] {
         let (people, attempts) = try write { db -> ([Person], [SavedAttempt]) in
             let people = try body(db)
             let attempts = try people.flatMap { try delete($0, db) }
@@ -40,7 +40,7 @@ extension ProgressStore {
         let attempts = try Self.attempts(of: person.learner, db)
         for attempt in attempts {
             if let holder = try backend.holder(of: attempt, db) {
-                throw ProgressError.learnerBusy(person.name, lab: attempt.header.lab, holder: holder)
+                throw StoreError.learnerBusy(person.name, lab: attempt.header.lab, holder: holder)
             }
         }
         try db.execute(sql: "DELETE FROM learner WHERE person = ?", arguments: [person.id])

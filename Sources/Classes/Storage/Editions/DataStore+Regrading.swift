@@ -1,14 +1,14 @@
 package import LabEngine
 import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Moves attempts to the edition with these texts and hashes, and replaces their journals.
     ///
-    /// - Throws: `ProgressError.changedElsewhere` if one of them has changed since it was replayed.
+    /// - Throws: `StoreError.changedElsewhere` if one of them has changed since it was replayed.
     package func move(
         _ attempts: [(attempt: SavedAttempt, journal: RegradedJournal)], to texts: LogicTexts, logic: String,
         text: String
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         guard var header = attempts.first?.attempt.header else { return }
         header.logic = logic
         try write { db in
@@ -33,7 +33,7 @@ extension ProgressStore {
         guard let stored = try attempt(id: saved.id, db), journal.isUpToDate(with: stored, lines: rows.count),
             journal.lines.count == journal.status.lines
         else {
-            throw ProgressError.changedElsewhere(lab: saved.header.lab)
+            throw StoreError.changedElsewhere(lab: saved.header.lab)
         }
         for (row, line) in zip(rows, journal.lines) {
             let old: (String, Int) = (try row.decode(atIndex: 1), try row.decode(atIndex: 2))
@@ -47,7 +47,7 @@ extension ProgressStore {
     }
 
     /// Whether a class grades the attempt, so that only its instructor may regrade it.
-    func countsInClass(_ attempt: SavedAttempt) throws(ProgressError) -> Bool {
+    func countsInClass(_ attempt: SavedAttempt) throws(StoreError) -> Bool {
         let query = """
             SELECT 1 FROM class_attempt WHERE attempt = ?1 AND (origin <> 'other' OR is_accepted) AND class NOT IN (
                 SELECT class FROM member JOIN learner USING (person) WHERE id = ?2 AND role <> 'learner')

@@ -1,12 +1,12 @@
 import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Lets `update` read and change the expiry times of some names, atomically across all servers.
     ///
     /// It may be called twice. If it changes nothing, nothing is written. Times are in milliseconds since 1970.
     package func updateRateLimits<Value>(
         _ names: [String], clockMs: Int64, _ update: (inout [String: Int64]) -> Value
-    ) throws(ProgressError) -> Value {
+    ) throws(StoreError) -> Value {
         let known: [String: Int64] = try read { db in try Self.expiries(of: names, after: clockMs, db) }
         var expiries: [String: Int64] = known
         let value: Value = update(&expiries)

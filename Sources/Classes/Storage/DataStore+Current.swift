@@ -3,7 +3,7 @@ package import LabFormat
 import SQLDatabase
 
 /// A learner has one current attempt for each lab, mode and assignment, whether the lab is opened in a course or not.
-extension ProgressStore {
+extension DataStore {
     /// The identity of the attempt that opening a lab continues, or with `again` of the one that it begins.
     ///
     /// An existing attempt keeps its course, recorded name and salt, and so its seed. New attempts get those of
@@ -12,7 +12,7 @@ extension ProgressStore {
     /// it avoids.
     package func identity(
         opening requested: SessionIdentity, mode: Mode, again: Bool = false, scope: AttemptScope? = nil
-    ) throws(ProgressError) -> SessionIdentity {
+    ) throws(StoreError) -> SessionIdentity {
         var identity = try separatedFromGradedWork(requested)
         let all = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
         let numbers = all.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
@@ -32,7 +32,7 @@ extension ProgressStore {
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.
-    package func attempts(like identity: SessionIdentity, mode: Mode, scope: AttemptScope? = nil) throws(ProgressError)
+    package func attempts(like identity: SessionIdentity, mode: Mode, scope: AttemptScope? = nil) throws(StoreError)
         -> [AttemptSummary]
     {
         let owner = identity.owner ?? identity.learner
@@ -44,7 +44,7 @@ extension ProgressStore {
     }
 
     /// The part of a series that is in an assignment, which has its own current attempt.
-    private func attempts(among series: [AttemptSummary], in scope: AttemptScope?) throws(ProgressError)
+    private func attempts(among series: [AttemptSummary], in scope: AttemptScope?) throws(StoreError)
         -> [AttemptSummary]
     {
         guard let scope, let first = series.first?.attempt else { return series }
@@ -58,7 +58,7 @@ extension ProgressStore {
     /// The numbers of attempts that were recorded under this name and merged into somebody else.
     ///
     /// The placeholder name for unnamed work is reused after a merge, so its new attempts need different numbers.
-    private func mergedNumbers(like identity: SessionIdentity) throws(ProgressError) -> [Int] {
+    private func mergedNumbers(like identity: SessionIdentity) throws(StoreError) -> [Int] {
         try read { db in
             try Int.fetchAll(
                 db, sql: "SELECT number FROM attempt WHERE recorded_as = ? AND lab = ?",
@@ -67,10 +67,10 @@ extension ProgressStore {
     }
 
     /// Makes an earlier attempt the current one again.
-    package func resume(_ attempt: SavedAttempt, in scope: AttemptScope? = nil) throws(ProgressError) {
+    package func resume(_ attempt: SavedAttempt, in scope: AttemptScope? = nil) throws(StoreError) {
         try write { db in
             guard try Self.attempt(id: attempt.id, db) != nil else {
-                throw ProgressError.changedElsewhere(lab: attempt.header.lab)
+                throw StoreError.changedElsewhere(lab: attempt.header.lab)
             }
             try Self.select(attempt, in: scope, db)
         }

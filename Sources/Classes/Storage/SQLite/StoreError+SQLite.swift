@@ -1,7 +1,7 @@
 import Foundation
 import GRDB
 
-extension ProgressError {
+extension StoreError {
     /// Translates an error from opening, reading or writing the file.
     init(sqlite error: any Error, path: String, savesInput: Bool = false) {
         if let error = error as? DatabaseError {

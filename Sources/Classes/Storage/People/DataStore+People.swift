@@ -1,17 +1,17 @@
 package import SQLDatabase
 
-extension ProgressStore {
-    package func person(id: PersonID) throws(ProgressError) -> Person? {
+extension DataStore {
+    package func person(id: PersonID) throws(StoreError) -> Person? {
         try read { db in try Self.person(id: id, db) }
     }
 
     /// The person whose journals are recorded under this name.
-    package func person(learner: String) throws(ProgressError) -> Person? {
+    package func person(learner: String) throws(StoreError) -> Person? {
         try read { db in try Self.person(learner: learner, db) }
     }
 
     /// The person whose journals are recorded under this name, who is added if there is none.
-    package func addedPerson(learner: String, clock: Int64) throws(ProgressError) -> Person {
+    package func addedPerson(learner: String, clock: Int64) throws(StoreError) -> Person {
         try write { db in try Self.addedPerson(learner: learner, clock: clock, db) }
     }
 
@@ -21,7 +21,7 @@ extension ProgressStore {
     }
 
     static func existingPerson(id: PersonID, _ db: Database) throws -> Person {
-        guard let person = try person(id: id, db) else { throw ProgressError.unknownLearner(argument(id: id)) }
+        guard let person = try person(id: id, db) else { throw StoreError.unknownLearner(argument(id: id)) }
         return person
     }
 
@@ -37,7 +37,7 @@ extension ProgressStore {
             sql: "INSERT INTO learner (id, since, person, name) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
             arguments: [learner, clock, Int64.random(in: 1 << 32..<1 << 52), name ?? learner])
         let isNew: Bool = db.changesCount > 0
-        guard let person = try person(learner: learner, db) else { throw ProgressError.unknownLearner(learner) }
+        guard let person = try person(learner: learner, db) else { throw StoreError.unknownLearner(learner) }
         if isNew { try NameIndex.add(person, db) }
         return person
     }

@@ -1,6 +1,6 @@
 package import SQLDatabase
 
-extension ProgressError {
+extension StoreError {
     /// Translates an error from a transaction.
     init(postgres error: any Error, store: String, savesInput: Bool = false) {
         guard let error = error as? PostgresError else {

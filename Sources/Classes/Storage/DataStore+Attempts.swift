@@ -1,23 +1,23 @@
 package import LabEngine
 package import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not started.
-    package func attempt(like header: JournalHeader) throws(ProgressError) -> SavedAttempt? {
+    package func attempt(like header: JournalHeader) throws(StoreError) -> SavedAttempt? {
         try read { db in try Self.attempt(like: header, db) }
     }
 
     /// Stores a new attempt with the texts of its lab and makes it the current one, or returns the one that exists.
     ///
-    /// - Throws: `ProgressError.unknownLearner` if the learner is not stored and `addsLearner` is false, and
-    ///   `ProgressError.rejected` at the limit of `scope`.
+    /// - Throws: `StoreError.unknownLearner` if the learner is not stored and `addsLearner` is false, and
+    ///   `StoreError.rejected` at the limit of `scope`.
     package func begin(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true, scope: AttemptScope? = nil
-    ) throws(ProgressError) -> SavedAttempt {
+    ) throws(StoreError) -> SavedAttempt {
         try write { db in
             if let saved = try Self.attempt(like: header, db) { return saved }
             guard try addsLearner || Self.person(learner: header.learner, db) != nil else {
-                throw ProgressError.unknownLearner(header.learner)
+                throw StoreError.unknownLearner(header.learner)
             }
             try Self.addedPerson(learner: header.learner, clock: clock, db)
             try Self.store(texts, of: header, db)
@@ -44,7 +44,7 @@ extension ProgressStore {
     /// Changes an attempt's edition of the lab to that of `present`.
     func adopt(
         _ present: JournalHeader, texts: LogicTexts, for attempt: SavedAttempt
-    ) throws(ProgressError) -> SavedAttempt {
+    ) throws(StoreError) -> SavedAttempt {
         var adopted = attempt
         (adopted.header.logic, adopted.header.text) = (present.logic, present.text)
         return try write { [adopted] db in
@@ -57,7 +57,7 @@ extension ProgressStore {
     }
 
     /// All attempts, or those of one owner or lab, sorted by owner, lab, course, mode and start.
-    package func summaries(learner: String? = nil, lab: String? = nil) throws(ProgressError) -> [AttemptSummary] {
+    package func summaries(learner: String? = nil, lab: String? = nil) throws(StoreError) -> [AttemptSummary] {
         try read { db in try Self.summaries(learner: learner, lab: lab, db) }
     }
 

@@ -3,7 +3,7 @@ import SQLDatabase
 import SystemIO
 
 /// Why the store cannot be used. Each message says what to do, and stored work is never lost.
-package enum ProgressError: UserError, Hashable {
+package enum StoreError: UserError, Hashable {
     case damaged(path: String, detail: String)
     case newer(path: String)
     /// There is no disk space for an input.
@@ -49,7 +49,7 @@ package enum ProgressError: UserError, Hashable {
         case .unusable(let store, let detail) where PostgresURL(store) != nil:
             "Cannot use the database \(store) (\(detail))."
         case .damaged(let path, let detail):
-            "\(path) is damaged or is not a progress file (\(detail)). Delete \(ProgressFile.journal(ProgressStore.fileName)) and restore a backup, or move both files away to start over."
+            "\(path) is damaged or is not a progress file (\(detail)). Delete \(ProgressFile.journal(DataStore.fileName)) and restore a backup, or move both files away to start over."
         case .newer(let path):
             "\(path) was written by a newer version of shardlab. Use that version, or another --data-dir."
         case .full(let path):
@@ -94,7 +94,7 @@ package enum ProgressError: UserError, Hashable {
     /// Translates an error that is not specific to a database.
     package init(any error: any Error, path: String) {
         switch error {
-        case let error as ProgressError: self = error
+        case let error as StoreError: self = error
         case is Row.DecodingError: self = .damaged(path: path, detail: "a value has the wrong type")
         case is DecodingError: self = .damaged(path: path, detail: "a record cannot be read")
         default: self = .unusable(path: path, detail: error.localizedDescription)

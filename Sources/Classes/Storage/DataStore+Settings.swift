@@ -29,23 +29,23 @@ enum Setting: String {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// The learner who gave their name at a terminal; nil if nobody was asked yet.
-    package func rememberedName() throws(ProgressError) -> String? {
+    package func rememberedName() throws(StoreError) -> String? {
         try read(Setting.learner.value)
     }
 
-    package func remember(name: String) throws(ProgressError) {
+    package func remember(name: String) throws(StoreError) {
         try write { try Setting.learner.set(name, $0) }
     }
 
     /// The learner who has claimed the work that was recorded without a name; nil if nobody has.
-    package func claimant() throws(ProgressError) -> String? {
+    package func claimant() throws(StoreError) -> String? {
         try read(Setting.claimant.value)
     }
 
     /// Assigns the work without a name to a learner, unless it is already claimed. Returns the learner who has it now.
-    package func claimUnnamedWork(for learner: String, clock: Int64) throws(ProgressError) -> String {
+    package func claimUnnamedWork(for learner: String, clock: Int64) throws(StoreError) -> String {
         try write { db in
             if let claimant = try Setting.claimant.value(db) { return claimant }
             try Self.addedPerson(learner: learner, clock: clock, db)
@@ -55,11 +55,11 @@ extension ProgressStore {
     }
 
     /// The address that a class server on this store printed last, such as `https://labs.example.org/`.
-    package func serverAddress() throws(ProgressError) -> String? {
+    package func serverAddress() throws(StoreError) -> String? {
         try read(Setting.serverAddress.value)
     }
 
-    package func setServerAddress(_ url: String) throws(ProgressError) {
+    package func setServerAddress(_ url: String) throws(StoreError) {
         try write { try Setting.serverAddress.set(url, $0) }
     }
 }

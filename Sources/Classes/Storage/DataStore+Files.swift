@@ -5,11 +5,11 @@ import LabFormat
 import SQLDatabase
 
 /// The editions that attempts use. A data file or script is stored once, however many editions have it.
-extension ProgressStore {
+extension DataStore {
     /// The lab's texts that were stored under this hash of its logic.
     ///
     /// - Parameter withFiles: False to read only the hashes of data files and scripts; the lab cannot be played then.
-    package func texts(logic hash: String, withFiles: Bool = true) throws(ProgressError) -> LogicTexts? {
+    package func texts(logic hash: String, withFiles: Bool = true) throws(StoreError) -> LogicTexts? {
         try read { db in
             guard var texts = try Self.texts(logic: hash, db) else { return nil }
             for index in texts.files.indices where withFiles {

@@ -1,11 +1,11 @@
 import SQLDatabase
 
 /// A lease lets one of several servers do a background job. If that server dies, the lease expires.
-extension ProgressStore {
+extension DataStore {
     /// Takes or renews a lease. False if another holder has it.
     ///
     /// - Parameter holder: Unique among all processes, such as a `Token.random()`.
-    package func acquireLease(_ name: String, holder: String, seconds: Int) throws(ProgressError) -> Bool {
+    package func acquireLease(_ name: String, holder: String, seconds: Int) throws(StoreError) -> Bool {
         try write(.concurrent) { db in
             try db.execute(
                 sql: """
@@ -18,7 +18,7 @@ extension ProgressStore {
         }
     }
 
-    package func releaseLease(_ name: String, holder: String) throws(ProgressError) {
+    package func releaseLease(_ name: String, holder: String) throws(StoreError) {
         try write(.concurrent) { db in
             try db.execute(sql: "DELETE FROM lease WHERE name = ? AND holder = ?", arguments: [name, holder])
         }

@@ -1,20 +1,20 @@
 import LabEngine
 import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Gives everything of `source` to `target`, and deletes `source`. The links and sessions of both then sign in as
     /// `target`.
     ///
-    /// - Throws: `ProgressError.rejected` if their highest roles differ, because a merge would then promote one of them.
-    package func merge(person source: PersonID, into target: PersonID) throws(ProgressError) {
+    /// - Throws: `StoreError.rejected` if their highest roles differ, because a merge would then promote one of them.
+    package func merge(person source: PersonID, into target: PersonID) throws(StoreError) {
         let (old, new) = try write { db -> (Person, Person) in
             let (old, new) = (try Self.existingPerson(id: source, db), try Self.existingPerson(id: target, db))
-            guard source != target else { throw ProgressError.rejected("Choose two different people to merge.") }
+            guard source != target else { throw StoreError.rejected("Choose two different people to merge.") }
             guard new.name != SessionIdentity.unnamed else {
-                throw ProgressError.rejected("Cannot merge a person into the work without a name.")
+                throw StoreError.rejected("Cannot merge a person into the work without a name.")
             }
             guard try Self.highestRole(of: old, db) == Self.highestRole(of: new, db) else {
-                throw ProgressError.rejected(
+                throw StoreError.rejected(
                     "\(old.name) and \(new.name) have different roles. Give them the same role first.")
             }
             try Self.moveAttempts(from: old.learner, to: new.learner, db)

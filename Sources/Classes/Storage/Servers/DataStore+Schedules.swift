@@ -1,6 +1,6 @@
 package import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Makes all servers read the `Schedule` of a class again; by default of all classes.
     ///
     /// The revision is random, because a counter would repeat its values after a backup was restored.

@@ -2,7 +2,7 @@ package import SQLDatabase
 
 /// Records that grades may have to be sent to a platform. Each record is written in the transaction that changes the
 /// grade, so that a crash cannot separate the two. Classes without a platform get none.
-extension ProgressStore {
+extension DataStore {
     /// The minimum interval between regrades of a class during a burst of changes, such as a verification.
     package static let regradePauseSeconds = 3
 

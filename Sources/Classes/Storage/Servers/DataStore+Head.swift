@@ -2,13 +2,13 @@ import LabEngine
 import LabFormat
 import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// Reads one row for each attempt of the series, however long the journals are.
     ///
     /// - Parameter attempt: The attempt that the caller has open. Without one, the siblings are the graded attempts,
     ///   whose values a demonstration avoids.
-    /// - Throws: `ProgressError.attemptTaken` if `attempt` is current and a terminal has it locked.
-    package func head(of work: Scratch, attempt: SavedAttempt? = nil, scope: AttemptScope? = nil) throws(ProgressError)
+    /// - Throws: `StoreError.attemptTaken` if `attempt` is current and a terminal has it locked.
+    package func head(of work: Scratch, attempt: SavedAttempt? = nil, scope: AttemptScope? = nil) throws(StoreError)
         -> WorkHead
     {
         let arguments: StatementArguments = [

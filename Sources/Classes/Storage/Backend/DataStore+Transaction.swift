@@ -11,15 +11,15 @@ final class OuterTransaction: @unchecked Sendable {
 
     fileprivate init(_ db: Database) { self.db = db }
 
-    func join<T>(store: String, _ body: (Database) throws -> T) throws(ProgressError) -> T {
+    func join<T>(store: String, _ body: (Database) throws -> T) throws(StoreError) -> T {
         do { return try body(db) } catch {
             failure = failure ?? error
-            throw ProgressError(any: error, path: store)
+            throw StoreError(any: error, path: store)
         }
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     private struct Rollback: Error {}
 
     /// Makes all reads and writes in `body` one exclusive transaction. It is rolled back if one of them fails, or if

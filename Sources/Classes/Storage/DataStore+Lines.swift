@@ -31,11 +31,11 @@ package struct PendingLine: Sendable {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Adds the line that follows `previous` to an attempt's journal. It is on disk when this returns.
     package func append(
         _ line: JournalLine, after previous: JournalLine?, to attempt: SavedAttempt
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         if let error = try append([PendingLine(line, after: previous, to: attempt)])[0] { throw error }
     }
 
@@ -44,7 +44,7 @@ extension ProgressStore {
     ///
     /// The file may have changed since an attempt was opened, for example because a backup was restored. So a line is only
     /// added if the same attempt still ends with the line before it.
-    package func append(_ lines: [PendingLine]) throws(ProgressError) -> [ProgressError?] {
+    package func append(_ lines: [PendingLine]) throws(StoreError) -> [StoreError?] {
         // This query cannot also lock the row: after waiting for the lock, its subquery would return a stale line.
         let query = """
             SELECT *, \(unlockedColumn), \(Quota.journalBytesColumn),
@@ -57,7 +57,7 @@ extension ProgressStore {
                 try db.execute(sql: "SELECT 1 FROM attempt WHERE id = ? \(db.dialect.forUpdate)", arguments: [id])
             }
             return try lines.map { pending in
-                let changed = ProgressError.changedElsewhere(lab: pending.attempt.header.lab)
+                let changed = StoreError.changedElsewhere(lab: pending.attempt.header.lab)
                 guard let row = try Row.fetchOne(db, sql: query, arguments: [pending.attempt.id]) else {
                     return changed
                 }
@@ -88,18 +88,18 @@ extension ProgressStore {
     }
 
     /// The attempt's journal, in order.
-    package func lines(of attempt: SavedAttempt) throws(ProgressError) -> [JournalLine] {
+    package func lines(of attempt: SavedAttempt) throws(StoreError) -> [JournalLine] {
         let texts: [String] = try read { db in try Self.lineTexts(of: attempt.id, from: .min, db) }
         // Decoding a full journal takes seconds, and must not keep other learners' inputs from being saved.
         do {
             return try texts.map { try JSONLine.decode(JournalLine.self, from: $0) }
         } catch {
-            throw ProgressError(any: error, path: name)
+            throw StoreError(any: error, path: name)
         }
     }
 
     /// The lines that follow `known`; nil if the journal does not have that line, as after restoring a backup.
-    package func lines(of attempt: SavedAttempt, after known: JournalLine?) throws(ProgressError) -> [JournalLine]? {
+    package func lines(of attempt: SavedAttempt, after known: JournalLine?) throws(StoreError) -> [JournalLine]? {
         try read { db in try Self.lines(of: attempt.id, from: known?.n ?? 0, db).following(known) }
     }
 

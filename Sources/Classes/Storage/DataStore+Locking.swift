@@ -3,14 +3,14 @@ import SQLDatabase
 
 /// A terminal locks its attempt. Servers take no lock: they only check that no terminal has one, and rely on
 /// `append` to refuse a line if another server has appended one first.
-extension ProgressStore {
+extension DataStore {
     /// Finds or begins the attempt of `header` and locks it for this run; the lock is nil for a store in memory.
     ///
     /// Another process may delete the learner between the two steps. It does not delete a locked attempt, so one that
     /// still exists after it was locked is safe.
     func lockedAttempt(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true, scope: AttemptScope? = nil
-    ) throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) {
+    ) throws(StoreError) -> (SavedAttempt, (any StoreLock)?) {
         while true {
             let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner, scope: scope)
             let lock = try lock(saved)
@@ -19,12 +19,12 @@ extension ProgressStore {
     }
 
     /// Locks an attempt until the lock is released; nil for a store in memory.
-    package func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+    package func lock(_ attempt: SavedAttempt) throws(StoreError) -> (any StoreLock)? {
         try backend.lock(attempt)
     }
 
-    /// `ProgressError.attemptTaken` if a terminal has the attempt locked.
-    func lockConflict(on attempt: SavedAttempt, _ db: Database) throws -> ProgressError? {
+    /// `StoreError.attemptTaken` if a terminal has the attempt locked.
+    func lockConflict(on attempt: SavedAttempt, _ db: Database) throws -> StoreError? {
         try backend.holder(of: attempt, db).map { .attemptTaken(lab: attempt.header.lab, holder: $0) }
     }
 
@@ -32,7 +32,7 @@ extension ProgressStore {
     var unlockedColumn: String { "\(backend.isUnlocked) AS is_unlocked" }
 
     /// The same for an attempt whose `row` has `unlockedColumn`.
-    func lockConflict(on attempt: SavedAttempt, _ row: Row, _ db: Database) throws -> ProgressError? {
+    func lockConflict(on attempt: SavedAttempt, _ row: Row, _ db: Database) throws -> StoreError? {
         try row.decode(Bool.self, forColumn: "is_unlocked") ? nil : lockConflict(on: attempt, db)
     }
 }

@@ -4,11 +4,11 @@ package import SQLDatabase
 import Wording
 
 /// An attempt counts in the classes that `class_attempt` lists for it.
-extension ProgressStore {
+extension DataStore {
     /// A learner's graded attempts in an assignment, in all modes, oldest first.
     package func gradedAttempts(
         of learner: String, lab: String, in scope: AttemptScope
-    ) throws(ProgressError) -> [SavedAttempt] {
+    ) throws(StoreError) -> [SavedAttempt] {
         try read { db in try Self.attempts(of: learner, lab: lab, in: scope, db).filter(\.header.isGraded) }
     }
 
@@ -25,7 +25,7 @@ extension ProgressStore {
 
     /// Adds a new attempt to its assignment.
     ///
-    /// - Throws: `ProgressError.rejected` if the learner has used up their attempts.
+    /// - Throws: `StoreError.rejected` if the learner has used up their attempts.
     static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
         guard let scope, scope.classID != nil else {
             try adoptAttempts(where: "attempt.id = ?", attempt.id, db)
@@ -37,7 +37,7 @@ extension ProgressStore {
                 $0.header.isGraded && Mode(rawValue: $0.header.mode).map(limit.modes.contains) == true
             }
             guard used < limit.attempts else {
-                throw ProgressError.rejected(
+                throw StoreError.rejected(
                     "This assignment allows \(counted(limit.attempts, "attempt")), so you cannot start another.")
             }
         }

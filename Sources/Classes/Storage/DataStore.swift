@@ -4,7 +4,7 @@ package import SQLDatabase
 /// People, attempts and journals, in SQLite or PostgreSQL.
 ///
 /// Each writing method is one transaction: committed when it returns, rolled back when it throws.
-package struct ProgressStore: Sendable {
+package struct DataStore: Sendable {
     package static let fileName = "progress.sqlite"
 
     /// Where the SQLite file is; nil for a store in memory or in PostgreSQL.
@@ -25,7 +25,7 @@ package struct ProgressStore: Sendable {
     package var revision: Int32? { backend.revision }
 
     /// Opens or creates the file in `folder`, and migrates its tables.
-    package init(folder: URL) throws(ProgressError) {
+    package init(folder: URL) throws(StoreError) {
         do {
             try FileAccess.createFolder(folder)
         } catch {
@@ -35,19 +35,19 @@ package struct ProgressStore: Sendable {
     }
 
     /// Opens the file in `folder`, and fails if it is missing.
-    package init(existing folder: URL) throws(ProgressError) {
+    package init(existing folder: URL) throws(StoreError) {
         (self.folder, backend) = (folder, try SQLiteBackend.open(in: folder, creates: false))
     }
 
     /// A store in memory.
-    package init() throws(ProgressError) {
+    package init() throws(StoreError) {
         (folder, backend) = (nil, try SQLiteBackend.inMemory())
     }
 
     /// Connects to a database, and migrates its tables. Missing tables are created, or without `creates` are an error.
     package init(
         postgres url: PostgresURL, creates: Bool = true, timeouts: PostgresTimeouts = PostgresTimeouts()
-    ) throws(ProgressError) {
+    ) throws(StoreError) {
         (folder, backend) = (nil, try PostgresBackend(url, creates: creates, timeouts: timeouts))
     }
 
@@ -72,9 +72,9 @@ package struct ProgressStore: Sendable {
     /// input.
     package func write<T>(
         _ kind: TransactionKind, savesInput: Bool = false, _ body: (Database) throws -> T
-    ) throws(ProgressError) -> T {
+    ) throws(StoreError) -> T {
         if let outer = OuterTransaction.current { return try outer.join(store: name, body) }
-        do throws(ProgressError) {
+        do throws(StoreError) {
             return try backend.transaction(kind, savesInput: savesInput, body)
         } catch {
             backend.fullDisk.note(error)
@@ -82,11 +82,11 @@ package struct ProgressStore: Sendable {
         }
     }
 
-    package func write<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
+    package func write<T>(_ body: (Database) throws -> T) throws(StoreError) -> T {
         try write(.exclusive, body)
     }
 
-    package func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
+    package func read<T>(_ body: (Database) throws -> T) throws(StoreError) -> T {
         if let outer = OuterTransaction.current { return try outer.join(store: name, body) }
         return try backend.transaction(.reading, savesInput: false, body)
     }
@@ -94,7 +94,7 @@ package struct ProgressStore: Sendable {
     /// Finds out whether writing is possible, without changing anything.
     ///
     /// - Parameter waits: Whether to wait as usual for another program's lock on an SQLite file. Readers wait meanwhile.
-    package func checkWritable(waits: Bool = true) throws(ProgressError) {
+    package func checkWritable(waits: Bool = true) throws(StoreError) {
         try backend.checkWritable(waits: waits)
     }
 }

@@ -23,9 +23,9 @@ package struct SavedLearner: Sendable, Hashable, Codable {
     }
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Everybody except staff who have no attempts, sorted by name.
-    package func learners() throws(ProgressError) -> [SavedLearner] {
+    package func learners() throws(StoreError) -> [SavedLearner] {
         try read { db in
             try Row.fetchAll(
                 db,

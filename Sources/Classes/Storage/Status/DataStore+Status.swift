@@ -1,7 +1,7 @@
 import LabEngine
 package import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     /// The status of an attempt, given its column `status`. Without a usable one, it is derived from the journal.
     package static func status(of attempt: Int64, stored: String?, _ db: Database) throws -> AttemptStatus {
         try stored.flatMap(AttemptStatus.init(stored:)) ?? rebuiltStatus(of: attempt, db)

@@ -1,12 +1,12 @@
 package import SQLDatabase
 
-extension ProgressStore {
+extension DataStore {
     static let maxFormerNames = 20
 
     /// Changes a person's display name. Journals and seeds stay as they are.
     ///
-    /// - Throws: `ProgressError.rejected` if the name is not valid, or a classmate has it.
-    package func rename(person id: PersonID, to text: String) throws(ProgressError) {
+    /// - Throws: `StoreError.rejected` if the name is not valid, or a classmate has it.
+    package func rename(person id: PersonID, to text: String) throws(StoreError) {
         guard let name = LearnerName.normalized(text) else {
             throw .rejected("A name needs 1 to \(LearnerName.maxLength) visible characters.")
         }
@@ -15,7 +15,7 @@ extension ProgressStore {
             let person = try Self.existingPerson(id: id, db)
             guard person.name != name else { return }
             for other in try NameIndex.people(named: name, db) where try Self.isClassmate(other, of: id, db) {
-                throw ProgressError.rejected(
+                throw StoreError.rejected(
                     "The name \(other.name) is already taken. If it is the same person, merge the two.")
             }
             try Self.setName(name, of: person, db)

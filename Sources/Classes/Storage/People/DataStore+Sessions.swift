@@ -10,9 +10,9 @@ package struct BrowserSession: Sendable, Hashable {
     package let link: String?
 }
 
-extension ProgressStore {
+extension DataStore {
     /// Nil if the session is unknown, has ended or has expired.
-    package func session(withCookie token: String, clock: Int64) throws(ProgressError) -> BrowserSession? {
+    package func session(withCookie token: String, clock: Int64) throws(StoreError) -> BrowserSession? {
         let hash = Token.hash(token)
         return try read { db in
             let query = """
@@ -30,7 +30,7 @@ extension ProgressStore {
     }
 
     /// Gives a session that has not expired its full lifetime again.
-    package func renewSession(_ token: String, clock: Int64) throws(ProgressError) {
+    package func renewSession(_ token: String, clock: Int64) throws(StoreError) {
         try write { db in
             try db.execute(
                 sql: "UPDATE session SET expires = ? WHERE hash = ? AND expires > ?",
@@ -39,7 +39,7 @@ extension ProgressStore {
     }
 
     /// Adds a personal link that this session can show again, unless it has one. The link outlasts the session.
-    package func addLink(toSession token: String, clock: Int64) throws(ProgressError) {
+    package func addLink(toSession token: String, clock: Int64) throws(StoreError) {
         let key = Token.random()
         try write { db in
             let person = try PersonID.fetchOne(
@@ -51,7 +51,7 @@ extension ProgressStore {
     }
 
     /// Signs a person out of all browsers. Their links still work.
-    package func endSessions(of person: PersonID) throws(ProgressError) {
+    package func endSessions(of person: PersonID) throws(StoreError) {
         try write { db in
             try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
             try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE person = ?", arguments: [person])

@@ -2,9 +2,9 @@ package import LabEngine
 import SQLDatabase
 
 /// Practice shows solutions for free, so it must not have the seed of a graded attempt, whichever starts first.
-extension ProgressStore {
+extension DataStore {
     /// Gives practice other values if its seed is that of a graded attempt. Stored practice keeps its seed.
-    package func separatedFromGradedWork(_ identity: SessionIdentity) throws(ProgressError) -> SessionIdentity {
+    package func separatedFromGradedWork(_ identity: SessionIdentity) throws(StoreError) -> SessionIdentity {
         guard identity.isPractice else { return identity }
         let seed: String = Hex64(identity.seed).description
         let own: [String] = try read { db in
@@ -20,7 +20,7 @@ extension ProgressStore {
     }
 
     /// Skips the numbers of a new graded attempt whose seeds have been used for practice.
-    func separatedFromPractice(_ identity: SessionIdentity) throws(ProgressError) -> SessionIdentity {
+    func separatedFromPractice(_ identity: SessionIdentity) throws(StoreError) -> SessionIdentity {
         var identity = identity
         while !identity.isPractice, try isSeedUsed(of: identity, forPractice: true) {
             identity.attempt += 1
@@ -28,7 +28,7 @@ extension ProgressStore {
         return identity
     }
 
-    private func isSeedUsed(of identity: SessionIdentity, forPractice isPractice: Bool) throws(ProgressError) -> Bool {
+    private func isSeedUsed(of identity: SessionIdentity, forPractice isPractice: Bool) throws(StoreError) -> Bool {
         try read { db in
             try Int.fetchOne(
                 db, sql: "SELECT 1 FROM attempt WHERE lab = ? AND seed = ? AND practice = ? LIMIT 1",

@@ -3,47 +3,47 @@ import SQLDatabase
 import Wording
 
 /// Finds people by the names that are typed on the command line.
-extension ProgressStore {
+extension DataStore {
     /// `id:42` selects a person whose name is ambiguous.
     private static let idPrefix = "id:"
 
     /// The person with this name, or else with this former name; nil if there is none. An exact match wins.
     ///
-    /// - Throws: `ProgressError.rejected` if the name fits several people, or is an unknown id.
-    package func person(named name: String) throws(ProgressError) -> Person? {
+    /// - Throws: `StoreError.rejected` if the name fits several people, or is an unknown id.
+    package func person(named name: String) throws(StoreError) -> Person? {
         try read { db in
             let people = try Self.people(named: name, db)
             if people.count > 1 {
                 let choices = try people.map { try Self.choice($0, db) }
-                throw ProgressError.rejected(
+                throw StoreError.rejected(
                     "\"\(name)\" matches \(people.count) people. Instead of the name, use \(listed(choices, "or")).")
             }
-            if people.isEmpty, Self.id(in: name) != nil { throw ProgressError.unknownLearner(name) }
+            if people.isEmpty, Self.id(in: name) != nil { throw StoreError.unknownLearner(name) }
             return people.first
         }
     }
 
-    /// - Throws: `ProgressError.unknownLearner` if there is no such person.
-    package func existingPerson(named name: String) throws(ProgressError) -> Person {
+    /// - Throws: `StoreError.unknownLearner` if there is no such person.
+    package func existingPerson(named name: String) throws(StoreError) -> Person {
         guard let person = try person(named: name) else { throw .unknownLearner(name) }
         return person
     }
 
     /// The `Person.learner` for a name, or the name itself for a new learner.
-    package func knownName(_ name: String) throws(ProgressError) -> String { try person(named: name)?.learner ?? name }
+    package func knownName(_ name: String) throws(StoreError) -> String { try person(named: name)?.learner ?? name }
 
     /// The `Person.learner` for a name.
     ///
-    /// - Throws: `ProgressError.unknownLearner` if there is no such person.
-    package func existing(_ name: String) throws(ProgressError) -> String { try existingPerson(named: name).learner }
+    /// - Throws: `StoreError.unknownLearner` if there is no such person.
+    package func existing(_ name: String) throws(StoreError) -> String { try existingPerson(named: name).learner }
 
     /// The display name for a `Person.learner`, which is itself the name of somebody who is not stored yet.
-    package func displayName(of learner: String) throws(ProgressError) -> String {
+    package func displayName(of learner: String) throws(StoreError) -> String {
         try person(learner: learner)?.name ?? learner
     }
 
     /// What `--learner` needs to select a learner: the display name, or the id if that name is ambiguous.
-    package func argument(for learner: String) throws(ProgressError) -> String {
+    package func argument(for learner: String) throws(StoreError) -> String {
         try read { db in
             guard let person = try Self.person(learner: learner, db) else { return learner }
             return try Self.people(named: person.name, db) == [person] ? person.name : Self.argument(id: person.id)
@@ -54,7 +54,7 @@ extension ProgressStore {
 
     /// The names that the members of a class had before a rename or merge, by `Person.id`. Their journals and
     /// submissions carry these.
-    package func formerNames(inClass classID: ClassID) throws(ProgressError) -> [PersonID: [String]] {
+    package func formerNames(inClass classID: ClassID) throws(StoreError) -> [PersonID: [String]] {
         try read { db in try Self.formerNames(of: "SELECT person FROM member WHERE class = ?1", classID, db) }
     }
 
