@@ -56,7 +56,7 @@ package struct ClassCopy: Sendable {
                     """,
                 arguments: [copy, pack.id])
         }
-        try ClassStore.makeRoom(in: target, db)
+        try ClassStore.evictUnusedPacks(in: target, db)
         for lab in try String.fetchAll(db, sql: "SELECT lab FROM hidden_lab WHERE class = ?", arguments: [source.id]) {
             try ClassStore.hide(lab, in: target, db)
         }

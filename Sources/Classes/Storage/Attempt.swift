@@ -135,7 +135,7 @@ package final class Attempt: Sendable {
 
     private static func stored<T>(_ body: () throws(StoreError) -> T) throws(AttemptError) -> T {
         // An interrupted replay has wrong results, which must not be stored.
-        guard !StopRequest.current.isMade else { throw .interrupted }
+        guard !StopRequest.current.isRequested else { throw .interrupted }
         do {
             return try body()
         } catch {

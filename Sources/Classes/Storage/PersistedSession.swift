@@ -30,7 +30,7 @@ package struct PersistedSession {
         let effects = next.handle(input, clock: clock)
         let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
-        if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
+        if StopRequest.current.isRequested { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
         if let attempt, var pending = PendingLine(after: session, in: next, to: attempt.saved) {
             pending.outcome = InputOutcome(session: next, effects: effects, verdicts: found)
             pending.areSolutionsWithheld = !limits.allowsSolutions

@@ -9,7 +9,7 @@ extension ProseMarkup {
 
     /// Renders a lab's texts without a learner: its variables appear as "…".
     package init(_ lab: Lab) {
-        self.init(file: lab.id, values: lab.valuesLeftOut, language: lab.language)
+        self.init(file: lab.id, values: lab.ellipsisSubstitution, language: lab.language)
     }
 
     package init(_ course: Course) {

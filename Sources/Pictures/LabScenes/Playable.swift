@@ -34,7 +34,7 @@ package struct Playable: Sendable {
         let before = session
         var forks: [Run] = []
         var forkStart = 0.0
-        let spectator = Spectator(seesTime: false) { moment, sandbox in
+        let spectator = Spectator(observesTime: false) { moment, sandbox in
             if moment == .forkBegan { forkStart = sandbox.now.inSeconds }
             if moment == .forkEnded, forks.count < maxForks {
                 forks.append(Run(fork: forks.count, seconds: sandbox.now.inSeconds - forkStart))
@@ -76,8 +76,8 @@ package struct Playable: Sendable {
         // What follows the run, such as further forks and the checks of a try, need not run again.
         let stop = StopRequest(parent: .current)
         let lastSecond = after.value.now.inSeconds.rounded(.down)
-        let spectator = Spectator(seesTime: true) { moment, sandbox in
-            guard !stop.isMade else { return }
+        let spectator = Spectator(observesTime: true) { moment, sandbox in
+            guard !stop.isRequested else { return }
             switch moment {
             case .second: if run.fork == nil { recorder.note(sandbox) }
             case .forkBegan, .forkSecond: if run.fork == forksEnded { recorder.note(sandbox) }

@@ -108,7 +108,7 @@ package struct Platform: Sendable {
         case .pool(let event): handle(event, cluster: &cluster)
         case .nodeMonitor: monitorNodes()
         case .gossip: gossip()
-        case .nodeBeats(let node, let incarnation): beat(node: node, incarnation: incarnation)
+        case .nodeHeartbeat(let node, let incarnation): beat(node: node, incarnation: incarnation)
         case .nodeStarts(let node, let incarnation): start(node: node, incarnation: incarnation)
         case .nodeUp(let node, let incarnation): finishStart(node: node, incarnation: incarnation)
         case .nodeResumes(let node, let incarnation): resume(node: node, incarnation: incarnation)

@@ -37,7 +37,7 @@ enum PlatformEvent: Sendable, Hashable {
     /// Nodes exchange their membership views.
     case gossip
     /// A node's heartbeat; like the following events, it is valid for one incarnation of its process.
-    case nodeBeats(node: Int, incarnation: Int)
+    case nodeHeartbeat(node: Int, incarnation: Int)
     /// A terminated node restarts.
     case nodeStarts(node: Int, incarnation: Int)
     /// A node's process has started.
@@ -77,7 +77,7 @@ enum PlatformEvent: Sendable, Hashable {
         case .pool(let event): event.traceWord
         case .nodeMonitor: 17
         case .gossip: 23
-        case .nodeBeats(let node, let incarnation): 18 | UInt64(node) << 8 | UInt64(incarnation) << 32
+        case .nodeHeartbeat(let node, let incarnation): 18 | UInt64(node) << 8 | UInt64(incarnation) << 32
         case .nodeStarts(let node, let incarnation): 19 | UInt64(node) << 8 | UInt64(incarnation) << 32
         case .nodeUp(let node, let incarnation): 20 | UInt64(node) << 8 | UInt64(incarnation) << 32
         case .nodeResumes(let node, let incarnation): 21 | UInt64(node) << 8 | UInt64(incarnation) << 32

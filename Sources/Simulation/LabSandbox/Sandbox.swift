@@ -159,7 +159,7 @@ package struct Sandbox: Sendable {
                 return reply
             }
             guard platform.hasCluster else { throw .noCluster }
-            if WorkMeter.isExhausted { throw .tooMuchWork }
+            if WorkMeter.isExhausted { throw .workLimitExceeded }
             guard let next = nextEventTime, next <= deadline else {
                 throw .maxTimeMSExpired("The command did not finish within a day of virtual time.")
             }

@@ -29,12 +29,12 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// Writes are refused above this many stored bytes.
     package var memoryLimitBytes: Int64
     /// The sandbox's maximum age in virtual time.
-    package var lifeLimit: Micros
+    package var maxLifetime: Micros
 
     package init(
         shards: Int = 2, replicas: Int = 3, tier: String = "M40", region: String = "EU_WEST_2", names: [String]? = nil,
         routers: Int = 1, authorization: Bool = false, hosts: [String] = [],
-        memoryLimitBytes: Int64 = Limits.memoryBytes, lifeLimit: Micros = Limits.virtualTime
+        memoryLimitBytes: Int64 = Limits.memoryBytes, maxLifetime: Micros = Limits.virtualTime
     ) {
         self.shards = shards
         self.replicas = replicas
@@ -45,7 +45,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
         self.authorization = authorization
         self.hosts = hosts
         self.memoryLimitBytes = memoryLimitBytes
-        self.lifeLimit = lifeLimit
+        self.maxLifetime = maxLifetime
     }
 
     /// The keys that `init(parameters:)` knows.

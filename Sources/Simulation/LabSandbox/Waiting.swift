@@ -27,7 +27,7 @@ extension Sandbox {
             }
             let pause = second == nil ? Self.memoryCheck : Self.second
             advance(to: min(end, (now / pause + 1) * pause), afterEvent: afterEvent)
-            if WorkMeter.isExhausted { throw .tooMuchWork }
+            if WorkMeter.isExhausted { throw .workLimitExceeded }
             if let second, !second(self) { return }
         }
     }
@@ -38,11 +38,11 @@ extension Sandbox {
 
     /// - Throws: ExceededTimeLimit (262) if the sandbox would exceed its configured maximum age.
     func checkTime(after span: Micros = 0) throws(CommandError) {
-        guard now - start <= configuration.lifeLimit - span else {
+        guard now - start <= configuration.maxLifetime - span else {
             throw CommandError(
                 code: 262, codeName: "ExceededTimeLimit",
                 message:
-                    "The sandbox may be \(Int64(configuration.lifeLimit.inSeconds / 3_600)) hours old at most. Undo, or restart the lab."
+                    "The sandbox may be \(Int64(configuration.maxLifetime.inSeconds / 3_600)) hours old at most. Undo, or restart the lab."
             )
         }
     }

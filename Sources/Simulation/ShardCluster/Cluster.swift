@@ -66,7 +66,7 @@ package struct Cluster: Sendable {
     /// When commands that wait for the config servers are retried.
     var nextConfigPoll: Micros = 0
     /// Descriptions of violated transaction invariants.
-    var transactionFaults: [String] = []
+    var transactionViolations: [String] = []
     var context = OperationContext()
     /// The first member that the last command used, if it had a read preference or a concern.
     package internal(set) var lastContactedMember: NodeID?

@@ -5,11 +5,11 @@ extension Cluster {
     package func checkInvariants() -> [String] {
         var faults: [String] = []
         for (name, entry) in catalog.collections {
-            faults += chunkFaults(of: name, entry)
+            faults += chunkViolations(of: name, entry)
         }
-        for slot in shards.indices { faults += shardFaults(shards[slot]) }
-        faults += migrationFaults()
-        faults += replicationFaults()
+        for slot in shards.indices { faults += shardViolations(shards[slot]) }
+        faults += migrationViolations()
+        faults += replicationViolations()
         faults += electionLog.violations
         faults += transactionInvariants()
         return faults
@@ -17,16 +17,16 @@ extension Cluster {
 
     /// The subset of `checkInvariants` that a change of these collections' chunks can violate.
     package func checkChunks(of names: [Namespace]) -> [String] {
-        var faults = migrationFaults()
+        var faults = migrationViolations()
         for name in names {
-            if let entry = catalog.collections[name] { faults += chunkFaults(of: name, entry) }
+            if let entry = catalog.collections[name] { faults += chunkViolations(of: name, entry) }
         }
         return faults
     }
 
     /// The chunks cover the key space without overlaps, their versions are unique, and their documents are exactly those that
     /// the shards own.
-    private func chunkFaults(of name: Namespace, _ entry: CollectionEntry) -> [String] {
+    private func chunkViolations(of name: Namespace, _ entry: CollectionEntry) -> [String] {
         var faults: [String] = []
         let chunks = entry.chunks.chunks
         if chunks.first?.min != entry.pattern.globalMin || chunks.last?.max != entry.pattern.globalMax {
@@ -53,7 +53,7 @@ extension Cluster {
             faults.append("\(name): two chunks of one version")
         }
         if versions.last != entry.chunks.version { faults.append("\(name): a version that no chunk has") }
-        for slot in shards.indices { faults += countFaults(of: name, entry, sums[slot], on: ShardID(slot)) }
+        for slot in shards.indices { faults += countViolations(of: name, entry, sums[slot], on: ShardID(slot)) }
         if entry.table.chunks != entry.chunks { faults.append("\(name): an old routing table in the catalog") }
         return faults
     }
@@ -64,7 +64,7 @@ extension Cluster {
         var held = DocumentTotals()
     }
 
-    private func countFaults(
+    private func countViolations(
         of name: Namespace, _ entry: CollectionEntry, _ sum: ChunkSum, on shard: ShardID
     ) -> [String] {
         var faults: [String] = []
@@ -83,7 +83,7 @@ extension Cluster {
         return faults
     }
 
-    private func shardFaults(_ shard: Shard) -> [String] {
+    private func shardViolations(_ shard: Shard) -> [String] {
         var faults: [String] = []
         if shard.state == .removed, !shard.collections.isEmpty {
             faults.append("\(shard.name): removed, and not empty")
@@ -108,7 +108,7 @@ extension Cluster {
     }
 
     /// A shard takes part in one migration at a time, and the range is inside one chunk of the donor.
-    private func migrationFaults() -> [String] {
+    private func migrationViolations() -> [String] {
         var faults: [String] = []
         let busy = migrations.active.flatMap { [$0.from, $0.to] }
         if Set(busy).count != busy.count { faults.append("a shard takes part in two migrations") }

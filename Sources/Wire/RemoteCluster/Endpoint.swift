@@ -70,7 +70,7 @@ final class Endpoint {
 
     private func send(_ command: BSONDocument, database: String, timeout: Micros?, stop: StopRequest?) -> BSONDocument {
         let stopped = DriverFailure(.interrupted, "Stopped.")
-        guard stop?.isMade != true else { return stopped.reply(to: command) }
+        guard stop?.isRequested != true else { return stopped.reply(to: command) }
         let slot: ReferenceWritableKeyPath<Endpoint, DriverClient?> = timeout == nil ? \.main : \.side
         let client: DriverClient = self[keyPath: slot] ?? DriverClient(library, address, waitsForServer: hasAnswered)
         self[keyPath: slot] = client
@@ -91,7 +91,7 @@ final class Endpoint {
                 _ = send(kill, database: "admin", timeout: Self.cleanupTimeout, stop: nil)
             }
             let late = DriverFailure(.timedOut, "\(address.textWithoutSecrets) did not answer in time.")
-            return (stop?.isMade == true ? stopped : late).reply(to: command)
+            return (stop?.isRequested == true ? stopped : late).reply(to: command)
         }
     }
 }

@@ -99,7 +99,7 @@ package final class MongoCluster: RemoteCluster {
 
     package func wait(_ span: Micros) {
         let (start, stop): (Micros, StopRequest) = (now, StopRequest.current)
-        while now - start < span, !stop.isMade { usleep(UInt32(clamping: min(span - (now - start), 20_000))) }
+        while now - start < span, !stop.isRequested { usleep(UInt32(clamping: min(span - (now - start), 20_000))) }
     }
 
     package func askForPassword() -> String? { readPassword() }

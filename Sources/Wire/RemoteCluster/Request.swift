@@ -50,7 +50,7 @@ final class Request: Sendable {
     func wait(timeout: Micros?, stop: StopRequest?) -> Outcome {
         let deadline: DispatchTime = timeout.map { .now() + .microseconds(Int($0)) } ?? .distantFuture
         while done.wait(timeout: .now() + .milliseconds(20)) == .timedOut {
-            if stop?.isMade == true || DispatchTime.now() >= deadline { break }
+            if stop?.isRequested == true || DispatchTime.now() >= deadline { break }
         }
         return state.withLock { state in
             switch state {

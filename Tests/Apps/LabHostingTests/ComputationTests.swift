@@ -20,10 +20,11 @@ struct ComputationTests {
             running.add(1, ordering: .relaxed)
             defer { running.subtract(1, ordering: .relaxed) }
             let deadline = ContinuousClock.now + .seconds(testTimeoutSeconds)
-            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isMade, ContinuousClock.now < deadline {
+            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isRequested, ContinuousClock.now < deadline
+            {
                 usleep(10_000)
             }
-            return .success(!StopRequest.current.isMade)
+            return .success(!StopRequest.current.isRequested)
         }
     }
 

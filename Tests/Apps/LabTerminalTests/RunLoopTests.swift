@@ -24,9 +24,9 @@ struct RunLoopTests {
         }
 
         func echo(_ line: String, prompt: String) {}
-        func tell(_ lines: [String], word: String) { self.lines += lines }
+        func showLines(_ lines: [String], word: String) { self.lines += lines }
         func problem(_ message: String) { lines.append(message) }
-        func farewell(_ session: Session) {}
+        func showEnd(_ session: Session) {}
 
         func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
             lines += EffectText(surface: Surface(width: 200), session: session).lines(effects, promptWidth: nil)

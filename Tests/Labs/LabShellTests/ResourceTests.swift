@@ -6,7 +6,7 @@ import Testing
 
 /// Every input ends, with bounded memory, and at the same place on every machine.
 @Suite struct ResourceTests {
-    private static let tooMuchWork =
+    private static let workLimitExceeded =
         "This takes more than 20000 steps. The input was undone. Check for an infinite loop, or split the work into smaller inputs."
 
     private static let setup = """
@@ -37,7 +37,7 @@ import Testing
                 return (result.error?.text ?? "no error", bench.sandbox.stateHash())
             }
         }.value
-        #expect(outcomes[0].0 == Self.tooMuchWork)
+        #expect(outcomes[0].0 == Self.workLimitExceeded)
         #expect(outcomes[0].1 == outcomes[1].1)
     }
 

@@ -79,7 +79,7 @@ import Testing
     @Test func writesAtRiskAreTheOnesThatGetLost() throws {
         var playground = try shop()
         try playground.run("\(Self.cut); wait('20s')")
-        let atRisk = try #require(try view(playground).endangered?.log?.atRisk)
+        let atRisk = try #require(try view(playground).memberAtRisk?.log?.atRisk)
         try expectGolden(playground.scene(ReplicasScene.self), "replicas-two-logs")
         let events = try events(in: &playground, seconds: 20)
         #expect(events.contains { $0.hasPrefix("shard-01-a rejoins and rolls back \(atRisk) acknowledged writes") })
@@ -209,7 +209,7 @@ import Testing
     }
 
     @Test func aDivergedLogStaysInViewWhileTheOthersGrow() {
-        let log = { ReplicaLog(stretches: [], length: $0, shared: 500, settled: 500) }
+        let log = { ReplicaLog(termSpans: [], length: $0, shared: 500, settled: 500) }
         let window = LogWindow([log(550), log(90_000)], branch: 500..<550, writesPerSecond: 5)
         #expect(window.cellSize == 10 && window.positions == 470..<580)
     }

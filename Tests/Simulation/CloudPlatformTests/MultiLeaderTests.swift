@@ -163,10 +163,10 @@ import Testing
         try world.call("regions.partition", "us-east1")
         try world.call("regions.put", "s", "us-east1", "k", 7)
         world.wait(.minutes(1))
-        #expect(world.platform.regions.stores[0].comparesAt == nil)
+        #expect(world.platform.regions.stores[0].nextAntiEntropyAt == nil)
         try world.call("regions.heal")
         world.wait(.minutes(1))
-        #expect(world.platform.regions.stores[0].comparesAt == nil)
+        #expect(world.platform.regions.stores[0].nextAntiEntropyAt == nil)
         #expect(world.platform.regions.stores[0].post.count == 0)
     }
 

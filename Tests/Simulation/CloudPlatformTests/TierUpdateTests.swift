@@ -16,7 +16,7 @@ import Testing
     private func update(_ world: inout World, to tier: String = "M30", minutes: Int = 30) throws -> [[String]] {
         try world.call("cluster.changeTier", .string(tier))
         var seen = [tiers(world)]
-        for _ in 0..<minutes * 60 where world.cluster.tierUpdate?.isUnderWay == true {
+        for _ in 0..<minutes * 60 where world.cluster.tierUpdate?.isInProgress == true {
             world.wait(.seconds(1))
             if let last = seen.last, last != tiers(world) { seen.append(tiers(world)) }
         }
@@ -29,7 +29,7 @@ import Testing
         #expect(same == "All members are already M20.")
         #expect(world.cluster.tierUpdate == nil)
         let seen = try update(&world)
-        #expect(world.cluster.tierUpdate?.isUnderWay == false)
+        #expect(world.cluster.tierUpdate?.isInProgress == false)
         #expect(seen.first == ["M20", "M20", "M20"] && seen.last == ["M30", "M30", "M30"])
         #expect(seen.count == 4, "one member at a time")
         #expect(seen[2] == ["M20", "M30", "M30"], "the primary is the last")
@@ -55,7 +55,7 @@ import Testing
         let ill = NodeID.member(.shard(world.cluster.shards[0].id), 2)
         world.cluster.inject(.killed([ill]), named: "kill")
         _ = try update(&world, minutes: 20)
-        #expect(world.cluster.tierUpdate?.isUnderWay == true)
+        #expect(world.cluster.tierUpdate?.isInProgress == true)
         #expect(world.cluster.tierUpdate?.obstacle?.contains("shard-01-c") == true)
         #expect(tiers(world) == ["M20", "M20", "M20"], "no second member is stopped")
         world.cluster.restart(ill)

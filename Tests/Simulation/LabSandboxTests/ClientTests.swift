@@ -43,7 +43,7 @@ import Testing
 
     @Test func theAgeCountsFromTheStartDate() {
         let start: Micros = .hours(24 * 365)
-        var sandbox = Sandbox(SandboxConfiguration(lifeLimit: .hours(1)), seed: 1, at: start)
+        var sandbox = Sandbox(SandboxConfiguration(maxLifetime: .hours(1)), seed: 1, at: start)
         sandbox.advanceClock(to: start + .minutes(59))
         #expect(begin(["ping": 1], in: &sandbox)?.reply?["ok"] == .double(1))
         sandbox.advanceClock(to: start + .hours(1_000))

@@ -52,7 +52,7 @@ import Testing
     }
 
     @Test func enforcesTheMaximumLifetime() throws {
-        var sandbox = Sandbox(SandboxConfiguration(lifeLimit: .hours(2)), seed: 1)
+        var sandbox = Sandbox(SandboxConfiguration(maxLifetime: .hours(2)), seed: 1)
         try sandbox.wait(.hours(1))
         #expect(error(waiting: .hours(1) + 1, &sandbox)?.codeName == "ExceededTimeLimit")
         #expect(sandbox.now == .hours(1), "a refused wait changes nothing")

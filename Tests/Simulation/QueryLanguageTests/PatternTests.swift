@@ -47,11 +47,11 @@ import Testing
 
     @Test func findsATextThatRepeatsItself() {
         let search = TextSearch(Array("aab".utf8))
-        #expect(search.firstPlace(in: Array("aaaab".utf8)) == 2)
-        #expect(search.firstPlace(in: Array("aabaab".utf8), from: 1) == 3)
-        #expect(search.firstPlace(in: Array("aabaab".utf8), from: 1, to: 5) == nil)
-        #expect(search.firstPlace(in: Array("aaaa".utf8)) == nil)
-        #expect(TextSearch([]).firstPlace(in: [1], from: 1) == 1)
+        #expect(search.firstMatchOffset(in: Array("aaaab".utf8)) == 2)
+        #expect(search.firstMatchOffset(in: Array("aabaab".utf8), from: 1) == 3)
+        #expect(search.firstMatchOffset(in: Array("aabaab".utf8), from: 1, to: 5) == nil)
+        #expect(search.firstMatchOffset(in: Array("aaaa".utf8)) == nil)
+        #expect(TextSearch([]).firstMatchOffset(in: [1], from: 1) == 1)
     }
 
     @Test(arguments: ["", "abc", "é\u{7FF}\u{800}\u{FFFF}😀", "\u{10FFFF}a"])

@@ -37,7 +37,7 @@ extension [Exchange] {
 
     /// Adds an exchange; entering a step clears the history.
     mutating func record(_ exchange: Exchange) {
-        PlantedTrap.check(exchange.text)
+        InjectedTrap.check(exchange.text)
         let entersStep = exchange.effects.contains { if case .entered = $0 { true } else { false } }
         if entersStep { removeAll() }
         if exchange.isExternal, last?.isExternal == true { removeLast() }

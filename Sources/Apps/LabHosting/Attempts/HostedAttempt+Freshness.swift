@@ -31,7 +31,7 @@ extension HostedAttempt {
             guard let live = comparison.live, let head = comparison.head, let next = try caughtUp(live, with: head)
             else { return try open(opening) }
             // An interrupted replay has wrong results.
-            guard !StopRequest.current.isMade else { throw .stopped }
+            guard !StopRequest.current.isRequested else { throw .stopped }
             slot.set(next)
             return next
         }

@@ -35,7 +35,7 @@ extension HostedAttempt {
             loaded = try load(opening)
         }
         // An interrupted replay has wrong results.
-        guard !StopRequest.current.isMade else { throw .stopped }
+        guard !StopRequest.current.isRequested else { throw .stopped }
         slot.set(loaded.live, saved: loaded.saved)
         return loaded.live
     }
@@ -143,7 +143,7 @@ extension HostedAttempt {
         } catch {
             throw HostingError(error)
         }
-        if opening == .movingToNewEdition, let offer = attempt.editionOffer, !StopRequest.current.isMade {
+        if opening == .movingToNewEdition, let offer = attempt.editionOffer, !StopRequest.current.isRequested {
             do { try offer.accept(in: host.store) } catch { throw .progress(error) }
             return try openStored(lab, identity, .current)
         }

@@ -108,7 +108,7 @@ extension HostedAttempt {
 
     /// Inputs that no longer replay, for example in a changed lab, are also discarded this way.
     private func discard(_ stored: WorkHead.ScratchWork?, of scratch: Scratch) throws(HostingError) {
-        guard let stored, !StopRequest.current.isMade else { return }
+        guard let stored, !StopRequest.current.isRequested else { return }
         do {
             _ = try host.store.apply([(scratch, .remove(token: stored.token))], clock: WallTime.now())
         } catch {

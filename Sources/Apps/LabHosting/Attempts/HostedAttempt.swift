@@ -89,7 +89,7 @@ package struct HostedAttempt: Sendable {
             let before = ThreadUsage.current
             let result = Result(catching: body)
             let bytes = (ThreadUsage.current - before).touchedBytes
-            if !StopRequest.current.isMade { slot.state.withLock { $0.touchedBytes += bytes } }
+            if !StopRequest.current.isRequested { slot.state.withLock { $0.touchedBytes += bytes } }
             return result
         }
         return try result.get()

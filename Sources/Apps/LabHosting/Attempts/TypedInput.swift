@@ -6,19 +6,19 @@ package struct TypedInput: Sendable {
     /// As it was typed, or as the learner would type what a button does.
     package let text: String
     /// Such an input is skipped if the blank already holds its text.
-    private let isBlankOfForm: Bool
+    private let isFormBlank: Bool
 
     package init(_ input: Input, text: String? = nil) {
         self.input = input
         self.text = text ?? input.line()
-        isBlankOfForm = false
+        isFormBlank = false
     }
 
     /// The text of a blank, sent with the form that it belongs to.
     package init(blank number: Int, _ text: String) {
         input = .fill(number, text)
         self.text = input.line()
-        isBlankOfForm = true
+        isFormBlank = true
     }
 
     /// True only for commands and the inputs that prepare them. Help and points belong to the learner's own sandbox.
@@ -30,7 +30,7 @@ package struct TypedInput: Sendable {
     }
 
     fileprivate func isDone(in session: Session) -> Bool {
-        guard isBlankOfForm, case .fill(let number, let text) = input else { return false }
+        guard isFormBlank, case .fill(let number, let text) = input else { return false }
         return session.state.entered[number] == text
     }
 }

@@ -76,7 +76,7 @@ package final class AttemptReviewer: Sendable {
 
     private func keep(_ replay: SteppedReplay, of id: Int64) {
         // An interrupted replay has wrong results.
-        guard !StopRequest.current.isMade else { return }
+        guard !StopRequest.current.isRequested else { return }
         replays.withLock { replays in
             replays.removeAll { $0.id == id }
             replays.append((id, replay))

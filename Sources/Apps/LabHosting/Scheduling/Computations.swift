@@ -24,7 +24,7 @@ final class Computations: Sendable {
 
     private let pool: FairPool
     /// The CPU time after which a computation counts as long.
-    private let longAfter: Duration
+    private let longThreshold: Duration
     private let cache: AttemptCache
     private let memory: MemoryBudget
     private let whenStuck: @Sendable () -> Void
@@ -33,11 +33,11 @@ final class Computations: Sendable {
 
     /// `whenStuck` is called if a computation ignores its interruption.
     init(
-        pool: FairPool, cache: AttemptCache, memory: MemoryBudget, longAfter: Duration = .milliseconds(10),
+        pool: FairPool, cache: AttemptCache, memory: MemoryBudget, longThreshold: Duration = .milliseconds(10),
         whenStuck: @escaping @Sendable () -> Void
     ) {
         self.pool = pool
-        self.longAfter = longAfter
+        self.longThreshold = longThreshold
         self.cache = cache
         self.memory = memory
         self.whenStuck = whenStuck
@@ -125,10 +125,11 @@ final class Computations: Sendable {
     }
 
     private func pauseExcess(in state: State) {
-        var queue = LongQueue()
+        var queue = LongComputationQueue()
         for (id, run) in state.running where run.isLong && run.interruption == nil {
             if let start = run.start {
-                queue.entries.append(LongQueue.Entry(id: id, start: start.time, activeTicks: run.activeTicks))
+                queue.entries.append(
+                    LongComputationQueue.Entry(id: id, start: start.time, activeTicks: run.activeTicks))
             }
         }
         let chosen = queue.chosen(slots: pool.width)
@@ -148,7 +149,7 @@ final class Computations: Sendable {
             for (id, bytes) in sizes {
                 guard let run = state.running[id], bytes >= threshold || !run.isActive else { continue }
                 if run.isInterruptible, !run.isExclusive { state.running[id]?.interrupt(.postponed) }
-                if run.stop.isMade { isShrinking = true }
+                if run.stop.isRequested { isShrinking = true }
             }
             return isShrinking
         }
@@ -172,7 +173,7 @@ final class Computations: Sendable {
             if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
             self.state.withLock { state in
-                for (id, run) in state.running.filter(\.value.isActive) where run.cpuTime >= longAfter {
+                for (id, run) in state.running.filter(\.value.isActive) where run.cpuTime >= longThreshold {
                     state.running[id]?.activeTicks += 1
                 }
                 pauseExcess(in: state)

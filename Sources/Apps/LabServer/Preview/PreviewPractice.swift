@@ -7,7 +7,7 @@ import Synchronization
 /// the author's inputs are replayed.
 final class PreviewPractice: Sendable {
     /// The starting state of an attempt.
-    struct Beginning: Sendable {
+    struct StartState: Sendable {
         /// The number of the lab's edition.
         let edition: Int
         /// The number of inputs that solved earlier steps and played an answer.
@@ -18,7 +18,7 @@ final class PreviewPractice: Sendable {
 
     private struct State {
         var solved = SolvedSteps()
-        var beginnings: [AttemptKey: Beginning] = [:]
+        var beginnings: [AttemptKey: StartState] = [:]
     }
 
     private let feed: PreviewFeed
@@ -28,7 +28,7 @@ final class PreviewPractice: Sendable {
         self.feed = feed
     }
 
-    func beginning(of key: AttemptKey) -> Beginning? { state.withLock { $0.beginnings[key] } }
+    func beginning(of key: AttemptKey) -> StartState? { state.withLock { $0.beginnings[key] } }
 
     /// Returns `known` if the lab is unchanged. Otherwise restarts the attempt and replays the author's inputs.
     @Sendable
@@ -41,7 +41,7 @@ final class PreviewPractice: Sendable {
         if let known, let before, before.edition == lab.number { return known }
         var live = LiveAttempt(try session(entering: start.step, of: edition, key))
         if let answer = start.answer { live.play(answer) }
-        let beginning = Beginning(edition: lab.number, inputs: live.version, verdicts: live.currentVerdicts)
+        let beginning = StartState(edition: lab.number, inputs: live.version, verdicts: live.currentVerdicts)
         state.withLock { $0.beginnings[key] = beginning }
         if let known, let before {
             for line in known.session.journal.lines.dropFirst(before.inputs) { live.take(line.input) }

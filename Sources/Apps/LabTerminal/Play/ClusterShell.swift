@@ -72,7 +72,7 @@ package struct ClusterDisplay: Display {
     }
 
     package func welcome(_ session: Session) throws {
-        try base.tell(
+        try base.showLines(
             [
                 "This is an empty cluster. Type help for shell commands, or :help for session commands. Nothing is saved."
             ],
@@ -86,7 +86,7 @@ package struct ClusterDisplay: Display {
         try base.show(effects, in: session, promptWidth: promptWidth)
     }
 
-    package func tell(_ lines: [String], word: String) throws { try base.tell(lines, word: word) }
+    package func showLines(_ lines: [String], word: String) throws { try base.showLines(lines, word: word) }
     package func problem(_ message: String) throws { try base.problem(message) }
-    package func farewell(_ session: Session) throws { try base.tell([], word: "end") }
+    package func showEnd(_ session: Session) throws { try base.showLines([], word: "end") }
 }

@@ -34,7 +34,7 @@ package struct DemoLoop {
             try play(.next)
             guard persisted.session.stepNumber > step else { break }
         }
-        try display.farewell(persisted.session)
+        try display.showEnd(persisted.session)
         return persisted.session.isFinished ? .success : outcome.result == .success ? .failedCheck : outcome.result
     }
 

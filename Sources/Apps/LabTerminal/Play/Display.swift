@@ -11,8 +11,8 @@ package protocol Display {
     /// `promptWidth` is the width of the prompt, if the learner's line is the last on the screen.
     func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws
     /// Shows the output of a session command such as `:status`.
-    func tell(_ lines: [String], word: String) throws
+    func showLines(_ lines: [String], word: String) throws
     /// Reports an input that was not understood.
     func problem(_ message: String) throws
-    func farewell(_ session: Session) throws
+    func showEnd(_ session: Session) throws
 }

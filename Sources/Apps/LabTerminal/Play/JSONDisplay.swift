@@ -67,13 +67,13 @@ struct JSONDisplay: Display {
         for effect in effects { try print(EffectRecord(effect: effect, values: values)) }
     }
 
-    func tell(_ lines: [String], word: String) throws {
+    func showLines(_ lines: [String], word: String) throws {
         try print(Text(type: word, text: lines.joined(separator: "\n")))
     }
 
     func problem(_ message: String) throws { try print(Text(type: "problem", text: message)) }
 
-    func farewell(_ session: Session) throws { try print(Summary("end", session)) }
+    func showEnd(_ session: Session) throws { try print(Summary("end", session)) }
 
     /// Control characters are escaped as JSON allows: safe for a terminal, unchanged for a parser.
     private func print(_ object: some Encodable) throws {

@@ -54,7 +54,7 @@ struct RunLoop {
     /// Runs until the learner leaves or the script ends.
     mutating func run() throws -> PlayResult {
         try display.welcome(persisted.session)
-        if !notice.isEmpty { try display.tell(notice, word: "notice") }
+        if !notice.isEmpty { try display.showLines(notice, word: "notice") }
         try display.page(persisted.session, held: held)
         try openDriverPort()
         defer { driverPort?.close() }
@@ -92,7 +92,7 @@ struct RunLoop {
 
     private func showDriverPort() throws {
         guard let driverPort else { return }
-        try display.tell(["Your programs can connect to \(driverPort.connectionString)"], word: "driverPort")
+        try display.showLines(["Your programs can connect to \(driverPort.connectionString)"], word: "driverPort")
     }
 
     private static func showExternalCommands(of persisted: SharedSession, on display: any Display) throws {
@@ -107,8 +107,8 @@ struct RunLoop {
     }
 
     private func finish(atEnd: Bool) throws -> PlayResult {
-        if atEnd && !isScript { try display.tell([""], word: "end") }
-        try display.farewell(persisted.session)
+        if atEnd && !isScript { try display.showLines([""], word: "end") }
+        try display.showEnd(persisted.session)
         return isScript ? outcome.result : .success
     }
 
@@ -199,7 +199,7 @@ struct RunLoop {
         if limits.allowsModelAnswers,
             let model = WrittenText.model(after: input, effects, in: persisted.session, on: surface())
         {
-            try display.tell(model, word: "model")
+            try display.showLines(model, word: "model")
         }
         if case .runShown = input {
             let command = effects.lazy.compactMap { if case .echo(let text) = $0 { text } else { nil } }.first
@@ -210,7 +210,7 @@ struct RunLoop {
         }
         if persisted.session.stepNumber != step {
             held = []
-            try display.tell([""], word: "blank")
+            try display.showLines([""], word: "blank")
             try display.page(persisted.session, held: held)
             try showDriverPort()
         }
@@ -219,7 +219,7 @@ struct RunLoop {
     private mutating func showView(_ word: String, _ argument: String) throws {
         let view = SessionView(session: persisted.session, library: library, surface: surface())
         switch view.lines(word, argument) {
-        case .success(let lines): try display.tell(lines, word: word)
+        case .success(let lines): try display.showLines(lines, word: word)
         case .failure(let problem):
             outcome.noteProblem()
             try display.problem(problem.message)

@@ -39,7 +39,7 @@ package struct SessionPlayer {
         _ session: PersistedSession, _ display: any Display, resumeCommand: String, notice: [String] = [],
         history: CommandHistory? = nil
     ) throws -> PlayResult {
-        if isTyped { StopSignal.watch(farewell: "The running command was not saved. Resume with: \(resumeCommand)") }
+        if isTyped { StopSignal.watch(exitMessage: "The running command was not saved. Resume with: \(resumeCommand)") }
         let candidates = CompletionSource()
         let source: any LineSource =
             isTyped ? editor(candidates.words, history) : try script.map(ScriptLines.init(path:)) ?? ScriptLines()

@@ -6,18 +6,18 @@ import Synchronization
 /// message.
 enum StopSignal {
     /// The address of the text that the signal handler writes, since the handler must not allocate.
-    private static let farewell = Atomic<Int>(0)
+    private static let exitMessage = Atomic<Int>(0)
 
     /// Installs the handler. Call it once per process.
-    static func watch(farewell message: String) {
+    static func watch(exitMessage message: String) {
         let text = strdup("\n\(message)\n")
-        farewell.store(Int(bitPattern: text), ordering: .relaxed)
+        exitMessage.store(Int(bitPattern: text), ordering: .relaxed)
         // This also creates the request, which the handler must not do.
         StopRequest.process.reset()
         signal(SIGINT) { number in
             if StopRequest.process.make() { return }
             TerminalModes.restore()
-            if let text = UnsafePointer<CChar>(bitPattern: StopSignal.farewell.load(ordering: .relaxed)) {
+            if let text = UnsafePointer<CChar>(bitPattern: StopSignal.exitMessage.load(ordering: .relaxed)) {
                 _ = write(STDERR_FILENO, text, strlen(text))
             }
             _exit(128 + number)

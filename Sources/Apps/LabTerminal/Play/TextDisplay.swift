@@ -71,7 +71,7 @@ struct TextDisplay: Display {
         }
     }
 
-    func tell(_ lines: [String], word: String) throws {
+    func showLines(_ lines: [String], word: String) throws {
         try print(lines)
     }
 
@@ -79,7 +79,7 @@ struct TextDisplay: Display {
         try print(surface.sentence(TerminalText.clean(message)).map { surface.paint($0, .yellow) })
     }
 
-    func farewell(_ session: Session) throws {
+    func showEnd(_ session: Session) throws {
         if call.step != nil { return try print(["This was practice, so nothing was saved."]) }
         let points = "\(session.points) of \(counted(session.plan.points, "point"))"
         guard session.plan.mode.counts else {

@@ -157,7 +157,7 @@ extension ProseView {
 
     /// For a lab outside a session, whose variables have no values.
     init(_ lab: Lab, surface: Surface) {
-        self.init(surface: surface, values: lab.valuesLeftOut, links: LinkHints(file: lab.id))
+        self.init(surface: surface, values: lab.ellipsisSubstitution, links: LinkHints(file: lab.id))
     }
 }
 

@@ -22,17 +22,17 @@ struct RemoteLoop {
             switch try reader.next(prompt: prompt, isVariable: shell.variableNames.contains) {
             case .interrupted: continue
             case .end:
-                if !isScript { try display.tell([""], word: "end") }
+                if !isScript { try display.showLines([""], word: "end") }
                 isRunning = false
             case .text(let line, let isAsTyped):
                 if isScript { try echo(line) }
                 isRunning = try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil, depth: 0)
                 // The rest of a paste may depend on the input that was stopped.
-                if StopRequest.process.isMade { reader.discardTypeahead() }
+                if StopRequest.process.isRequested { reader.discardTypeahead() }
                 StopRequest.process.reset()
             }
         }
-        try display.tell([], word: "end")
+        try display.showLines([], word: "end")
         return isScript ? outcome.result : .success
     }
 
@@ -51,7 +51,7 @@ struct RemoteLoop {
         case .view("clear", _): if canRedraw { try Console.write("\u{1B}[H\u{1B}[2J") }
         case .view(let word, let argument):
             switch RemoteView(shell: shell, surface: surface()).lines(word, argument) {
-            case .success(let lines): try display.tell(lines, word: word)
+            case .success(let lines): try display.showLines(lines, word: word)
             case .failure(let problem): try refuse(problem.message)
             }
         case .input(.command(let text)):
@@ -108,7 +108,7 @@ struct RemoteLoop {
         let result: ShellResult = shell.run(source, show: isJSON ? nil : show)
         if let failure { throw failure }
         // Ends the line on which the terminal has echoed ^C.
-        if StopRequest.process.isMade, !isScript { try Console.print("") }
+        if StopRequest.process.isRequested, !isScript { try Console.print("") }
         let secrets = Secrets(in: source)
         let error: ShellError? = result.error.map { Self.shown($0, without: secrets) }
         if error != nil { outcome.noteProblem() }
@@ -117,7 +117,7 @@ struct RemoteLoop {
             try JSONDisplay().show(output + (error.map { [.error($0, source: secrets.redacted)] } ?? []))
         } else if let error {
             let rows: [String] = ErrorText(surface: surface()).rows(error, in: secrets.redacted, promptWidth: width)
-            try display.tell(rows.map { surface().paint($0, .red) }, word: "error")
+            try display.showLines(rows.map { surface().paint($0, .red) }, word: "error")
         }
     }
 
@@ -129,7 +129,7 @@ struct RemoteLoop {
 
     private static func shown(_ error: ShellError, without secrets: Secrets) -> ShellError {
         var error: ShellError = error
-        if StopRequest.process.isMade {
+        if StopRequest.process.isRequested {
             error.span = nil
             error.remedy = "What was already sent to the cluster is not undone."
         }

@@ -12,8 +12,8 @@ extension SessionPlayer {
         let script: ScriptLines? = isTyped ? nil : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
         let display: any Display = display(RunCall())
         let welcome: String = try Self.welcome(cluster)
-        try display.tell(isJSON ? [welcome] : surface().sentence(welcome), word: "welcome")
-        if isTyped { StopSignal.watch(farewell: "The last command may still be running on the cluster.") }
+        try display.showLines(isJSON ? [welcome] : surface().sentence(welcome), word: "welcome")
+        if isTyped { StopSignal.watch(exitMessage: "The last command may still be running on the cluster.") }
         let shell = RemoteShell(cluster)
         let complete: (String) -> [String] = { line in
             guard line.first == ":" else { return shell.complete(line) }

@@ -38,7 +38,7 @@ struct SandboxClusterOptions: ParsableArguments {
     func sandbox(authorization: Bool) throws -> Sandbox {
         let configuration = SandboxConfiguration(
             shards: max(1, shards), replicas: replicas, names: shards == 0 ? ["rs0"] : nil, routers: routers,
-            authorization: authorization, lifeLimit: Limits.standaloneTime)
+            authorization: authorization, maxLifetime: Limits.standaloneTime)
         return Sandbox(configuration, seed: seed, at: try start(), sharded: shards > 0)
     }
 

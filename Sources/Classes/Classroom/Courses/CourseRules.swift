@@ -127,7 +127,7 @@ package final class CourseRules: Sendable {
             matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
         }
         // An interrupted replay proves nothing.
-        if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }
+        if !StopRequest.current.isRequested { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }
         return matches
     }
 }

@@ -47,7 +47,7 @@ extension ClassStore {
     }
 
     /// The attempts that a confirmed regrade to this edition did not move.
-    package func stayedAttempts(of lab: String, logic: String, in classID: ClassID) throws(StoreError) -> Set<Int64> {
+    package func unmovedAttempts(of lab: String, logic: String, in classID: ClassID) throws(StoreError) -> Set<Int64> {
         let query = "SELECT attempt FROM regrade WHERE class = ? AND lab = ? AND logic = ? AND state = 'stayed'"
         return try progress.read { try Int64.fetchSet($0, sql: query, arguments: [classID, lab, logic]) }
     }

@@ -41,7 +41,7 @@ extension ClassStore {
                 sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
                 arguments: [state.rawValue, try JSONLine.encode(report), id])
             guard state == .current else { return }
-            try Self.makeRoom(in: pack.classID, db)
+            try Self.evictUnusedPacks(in: pack.classID, db)
             // Its labs are now excluded from the other classes.
             try DataStore.markSchedulesChanged(db)
         }

@@ -22,7 +22,7 @@ extension ClassStore {
     }
 
     /// Deletes the oldest unused versions until the class is within its limit.
-    static func makeRoom(in classID: ClassID, _ db: Database) throws {
+    static func evictUnusedPacks(in classID: ClassID, _ db: Database) throws {
         let all = try packs(where: "class = ? AND \(isAccepted)", [classID], db)
         var excess = all.reduce(-maxPackStorageBytes) { $0 + $1.sizeBytes }
         for pack in all where excess > 0 {

@@ -42,7 +42,7 @@ extension ClassStore {
             db, sql: "SELECT role FROM member WHERE class = ? AND person = ?", arguments: key
         ).flatMap(Role.init)
         if former == nil, try hasMember(named: person.name, in: classID, db) {
-            try giveFreeName(like: person.name, to: &person, joining: classID, db)
+            try assignUniqueName(like: person.name, to: &person, joining: classID, db)
         }
         if former.map({ $0 < role }) ?? true { try revokeLinks(of: person, db) }
         if former != role { try set(role, of: person.id, in: classID, clock: clock, db) }
@@ -85,7 +85,7 @@ extension ClassStore {
         if LearnerName.key(name) == LearnerName.key(person.name) {
             try rename(&person, to: name, db)
         } else {
-            try giveFreeName(like: name, to: &person, joining: nil, db)
+            try assignUniqueName(like: name, to: &person, joining: nil, db)
         }
         return person
     }
@@ -97,7 +97,7 @@ extension ClassStore {
     }
 
     /// Names are unique in each class, so a duplicate name gets a number.
-    private static func giveFreeName(
+    private static func assignUniqueName(
         like name: String, to person: inout Person, joining classID: ClassID?, _ db: Database
     ) throws {
         var classes = try ClassID.fetchAll(db, sql: "SELECT class FROM member WHERE person = ?", arguments: [person.id])

@@ -7,7 +7,7 @@ package import Storage
 /// The state of one lab's regrade in one class, and what confirming it would do.
 package struct LabRegrade {
     /// An attempt that keeps its edition.
-    package struct Stay {
+    package struct UnmovedAttempt {
         package let work: MemberAttempt
         package let reason: String
     }
@@ -16,11 +16,11 @@ package struct LabRegrade {
     package private(set) var unreplayed: [MemberAttempt] = []
     /// Attempts that will move once the regrade is confirmed.
     package private(set) var moving: [(attempt: SavedAttempt, journal: RegradedJournal)] = []
-    package private(set) var staying: [Stay] = []
+    package private(set) var staying: [UnmovedAttempt] = []
     package private(set) var differences: [GradeDifference] = []
     /// The result of earlier confirmations for this edition.
     package private(set) var moved: [MemberAttempt] = []
-    package private(set) var stayed: [Stay] = []
+    package private(set) var stayed: [UnmovedAttempt] = []
     package private(set) var gains: [GradeChange] = []
     /// Uploaded files keep the edition that they were made with.
     package let uploadCount: Int
@@ -64,7 +64,7 @@ package struct LabRegrade {
             if try grader.rules.isInEdition(logic, old.attempt.header) {
                 if entry?.state == .moved { moved.append(old) }
             } else if let problem = entry?.problem {
-                let stay = Stay(work: old, reason: problem)
+                let stay = UnmovedAttempt(work: old, reason: problem)
                 if entry?.state == .stayed { stayed.append(stay) } else { staying.append(stay) }
             } else if let journal = entry?.journal, journal.isUpToDate(with: old.attempt, lines: old.status.lines) {
                 var new: MemberAttempt = old
@@ -72,12 +72,12 @@ package struct LabRegrade {
                 if shared.contains(old.attempt.id) {
                     let points = "\(new.status.points) of \(edition.lab.points(in: new.attempt.header.mode))"
                     staying.append(
-                        Stay(
+                        UnmovedAttempt(
                             work: old,
                             reason:
                                 "It also counts in another class. In the new edition it would have \(points) points."))
                 } else if let reason = try loss(from: old, to: new, grade: byPerson[old.person] ?? nil) {
-                    staying.append(Stay(work: old, reason: reason))
+                    staying.append(UnmovedAttempt(work: old, reason: reason))
                 } else {
                     moving.append((old.attempt, journal))
                     regraded.append(new)
@@ -159,7 +159,7 @@ extension ClassGrader {
             }
             .map { attempts[$0] }.filter { $0.isGradedWork && $0.isInClass }
             guard !outdated.isEmpty else { continue }
-            let stayed: Set<Int64> = try classes.stayedAttempts(of: id, logic: logic, in: schedule.labClass.id)
+            let stayed: Set<Int64> = try classes.unmovedAttempts(of: id, logic: logic, in: schedule.labClass.id)
             counts[id] = outdated.count { !stayed.contains($0.attempt.id) }
         }
         return counts.filter { $0.value > 0 }

@@ -20,7 +20,7 @@ package enum LabChange: Sendable {
         if played?.logic == edition.logic {
             self = .rehashed
         } else {
-            self = lines.isEmpty || edition.gradesAlike(played, saved, lines) ? .adopted : .keptOld
+            self = lines.isEmpty || edition.hasSameGrading(played, saved, lines) ? .adopted : .keptOld
         }
     }
 }
@@ -32,7 +32,7 @@ extension LabEdition {
     package func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool { replay(header, lines) != nil }
 
     /// Whether a journal also has the same maximum and the same unchecked points as in the edition that it was made with.
-    fileprivate func gradesAlike(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+    fileprivate func hasSameGrading(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
         guard let played, header.isGraded else { return replays(header, lines) }
         guard played.lab.points(in: header.mode) == lab.points(in: header.mode),
             played.lab.writtenPoints(in: header.mode) == lab.writtenPoints(in: header.mode),

@@ -27,7 +27,7 @@ struct ColumnSurvey {
     private let decimal: DataOptions.DecimalMark?
     /// The number of values of each kind.
     private var counts = [Int](repeating: 0, count: Kind.allCases.count)
-    private var firsts = [Example?](repeating: nil, count: Kind.allCases.count)
+    private var firstExamples = [Example?](repeating: nil, count: Kind.allCases.count)
     private var marks = Convention<DataOptions.DecimalMark>()
     private var orders = Convention<DataOptions.DateOrder>()
     private var widths = (point: Width.int, comma: Width.int)
@@ -44,7 +44,7 @@ struct ColumnSurvey {
     mutating func add(_ bytes: ValueBytes, isText: Bool, line: Int) {
         guard declared != .string, declared != .json else { return }
         let kind = isText && declared == nil ? Kind.code : examine(bytes, line: line)
-        if counts[kind.rawValue] == 0 { firsts[kind.rawValue] = Example(text: bytes.text, line: line) }
+        if counts[kind.rawValue] == 0 { firstExamples[kind.rawValue] = Example(text: bytes.text, line: line) }
         counts[kind.rawValue] += 1
     }
 
@@ -95,7 +95,7 @@ struct ColumnSurvey {
         guard declared == nil, counts[Kind.code.rawValue] == 0,
             let (most, plural) = plurals.first(where: { counts[$0.0.rawValue] * 2 >= total })
         else { return nil }
-        let others: [Example] = Kind.allCases.filter { $0 != most }.compactMap { firsts[$0.rawValue] }
+        let others: [Example] = Kind.allCases.filter { $0 != most }.compactMap { firstExamples[$0.rawValue] }
         guard let odd = others.min(by: { $0.line < $1.line }) else { return nil }
         return DataProblem(
             line: odd.line, "\(name.quoted) has \(plural), but is loaded as text because of \(odd.text.quoted)",

@@ -102,10 +102,10 @@ struct DateText {
 
     private mutating func readTime(_ cursor: inout ByteCursor) -> Bool {
         guard cursor.take("t") || cursor.take(", ") || cursor.take(" "), var hour = cursor.takeDigits()?.value,
-            cursor.take(":"), let minute = Self.sixtieths(&cursor)
+            cursor.take(":"), let minute = Self.readMinutesOrSeconds(&cursor)
         else { return false }
         if cursor.take(":") {
-            guard let second = Self.sixtieths(&cursor) else { return false }
+            guard let second = Self.readMinutesOrSeconds(&cursor) else { return false }
             timeMs = second * 1_000
             if cursor.take(".") || cursor.take(",") {
                 guard let fraction = cursor.takeDigits() else { return false }
@@ -124,7 +124,7 @@ struct DateText {
         return true
     }
 
-    private static func sixtieths(_ cursor: inout ByteCursor) -> Int64? {
+    private static func readMinutesOrSeconds(_ cursor: inout ByteCursor) -> Int64? {
         cursor.takeDigits().flatMap { $0.count == 2 && $0.value < 60 ? $0.value : nil }
     }
 
@@ -137,7 +137,7 @@ struct DateText {
             return nil
         }
         let hours = count == 4 ? value / 100 : value
-        let minutes: Int64? = count == 4 ? value % 100 : cursor.take(":") ? sixtieths(&cursor) : 0
+        let minutes: Int64? = count == 4 ? value % 100 : cursor.take(":") ? readMinutesOrSeconds(&cursor) : 0
         guard let minutes, hours < 24, minutes < 60 else { return nil }
         return (hours * 60 + minutes) * (isWest ? -1 : 1)
     }

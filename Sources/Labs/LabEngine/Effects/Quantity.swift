@@ -25,15 +25,15 @@ package struct Quantity: Sendable, Hashable {
     package var figure: String? { value.map(text) }
 
     /// "at least 25 %"
-    package var limitText: String { (isMinimum ? "at least " : aimsAtZero ? "" : "at most ") + text(limit) }
+    package var limitText: String { (isMinimum ? "at least " : hasZeroTarget ? "" : "at most ") + text(limit) }
 
     /// "13 % of the documents are on north (goal: at least 25 %)"
     package var sentence: String {
         guard let figure else { return "Not measured yet" }
-        return "\(figure) \(label) (goal: \(aimsAtZero ? "0" : limitText))"
+        return "\(figure) \(label) (goal: \(hasZeroTarget ? "0" : limitText))"
     }
 
-    private var aimsAtZero: Bool { !isMinimum && limit == 0 && (value ?? 0) >= 0 }
+    private var hasZeroTarget: Bool { !isMinimum && limit == 0 && (value ?? 0) >= 0 }
 
     /// How close the value is to its limit, from 0 to 1. It is 1 only if the limit is met.
     package var progress: Double? {

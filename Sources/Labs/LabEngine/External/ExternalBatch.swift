@@ -79,7 +79,7 @@ struct ExternalBatch {
         guard state.sandbox.cluster.defaultNode != .nowhere else {
             return .illegalOperation("The lab's cluster has no running router. Start mongos first.")
         }
-        return meter.isExhausted ? .tooMuchWork : mayWrite ? writeRefusal : nil
+        return meter.isExhausted ? .workLimitExceeded : mayWrite ? writeRefusal : nil
     }
 
     /// Returns the longest latency that has not passed yet.

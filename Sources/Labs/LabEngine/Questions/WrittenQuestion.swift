@@ -39,6 +39,6 @@ extension Lab {
     /// The values of the variables in a graded attempt, without planning its steps.
     package func values(seed: UInt64) -> Substitution {
         var generator = Generator(seed: seed)
-        return (try? VariableDraw.values(variables, from: &generator)).map { Substitution($0) } ?? valuesLeftOut
+        return (try? VariableDraw.values(variables, from: &generator)).map { Substitution($0) } ?? ellipsisSubstitution
     }
 }

@@ -5,7 +5,7 @@ import ShellSyntax
 enum AnswerLiteral {
     /// Nil for anything but a literal, such as `1 + 1` or `db.items.findOne()`.
     static func value(of text: String) -> BSONValue? {
-        for text in [text, straightened(text)] {
+        for text in [text, withPlainPunctuation(text)] {
             if let value = try? ExtendedJSON.parse(text) { return value }
             if case .success(let expression) = Parser.expression(text) { return value(of: expression) }
         }
@@ -13,7 +13,7 @@ enum AnswerLiteral {
     }
 
     /// Replaces the typographic characters that phones and word processors insert.
-    static func straightened(_ text: String) -> String { String(text.map { plainCharacters[$0] ?? $0 }) }
+    static func withPlainPunctuation(_ text: String) -> String { String(text.map { plainCharacters[$0] ?? $0 }) }
 
     private static let plainCharacters: [Character: Character] = [
         "‘": "'", "’": "'", "ʼ": "'", "´": "'", "“": "\"", "”": "\"", "„": "\"", "−": "-", "–": "-",

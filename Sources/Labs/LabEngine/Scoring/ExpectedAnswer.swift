@@ -109,7 +109,7 @@ enum ExpectedAnswer {
     }
 
     private static func unquoted(_ text: String) -> String {
-        var rest = AnswerLiteral.straightened(text.trimmed)[...]
+        var rest = AnswerLiteral.withPlainPunctuation(text.trimmed)[...]
         let isQuote = { (character: Character) in "'\"`".contains(character) }
         if rest.first.map(isQuote) == true { rest.removeFirst() }
         if rest.last.map(isQuote) == true { rest.removeLast() }

@@ -14,7 +14,7 @@ enum SubmissionRows {
             rows = self.rows(of: text.replacing("\u{A0}", with: " "))
         }
         guard let first = rows.firstIndex(where: isHead) else {
-            throw reasonWithoutHead(rows)
+            throw missingHeadError(rows)
         }
         guard rows[first].hasSuffix("}") else { throw rows.count > first + 1 ? .brokenLines : .cut }
         guard let last = rows.lastIndex(where: isSeal), last > first else { throw .cut }
@@ -62,7 +62,7 @@ enum SubmissionRows {
         text.utf8.split { $0 == 0x0A || $0 == 0x0D }.map { unquoted(Substring($0)) }.filter { !$0.isEmpty }
     }
 
-    private static func reasonWithoutHead(_ rows: [Substring]) -> SubmissionError {
+    private static func missingHeadError(_ rows: [Substring]) -> SubmissionError {
         if rows.isEmpty { return .empty }
         if rows.contains(where: hasChangedMarks) { return .changedMarks }
         return rows.contains(where: isSeal) ? .headless : .notASubmission

@@ -27,7 +27,7 @@ extension Linter {
             texts: file.texts)
         VariableUse.check(linted)
         ShellText.check(linted)
-        BlankPlaces.check(linted)
+        BlanksInProse.check(linted)
         Images.check(file.texts, in: parsed.files, findings)
         ProseSyntax.check(file, index: index, findings)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)

@@ -32,7 +32,7 @@ package struct Linter: Sendable {
 
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
-        RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlankPlaces.self, Images.self,
+        RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlanksInProse.self, Images.self,
         ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self, SceneNames.self,
         PictureSettings.self, DataContents.self,
     ]

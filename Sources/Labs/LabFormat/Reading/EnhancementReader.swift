@@ -52,7 +52,7 @@ struct EnhancementReader {
             switch part.kind {
             case .body: readBody(part)
             case .tips: readTips(part)
-            case .troubleshooting: readTroubles(part)
+            case .troubleshooting: readTroubleshooting(part)
             }
         }
     }
@@ -109,7 +109,7 @@ struct EnhancementReader {
         }
     }
 
-    private mutating func readTroubles(_ part: EnhancementPart) {
+    private mutating func readTroubleshooting(_ part: EnhancementPart) {
         for item in listItems(part, "a list with symptom, cause and remedy") {
             let comments = Comments.find(in: LabText(item, .prose)).closed
             let entry = Prose(markdown: Comments.removing(comments, from: item.text), line: item.line)

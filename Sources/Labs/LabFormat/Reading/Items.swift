@@ -58,7 +58,7 @@ extension Document {
         let comments = Comments.find(in: written)
         if let start = comments.unclosed {
             findings.report(
-                kind == .prose ? .html : Rule.html.asWarning, at: TextPlaces(written, in: source)[start],
+                kind == .prose ? .html : Rule.html.asWarning, at: TextOffsetMap(written, in: source)[start],
                 "This comment is not closed, so it hides everything below it", "End it with `-->`")
         }
         if !comments.closed.isEmpty, Comments.removing(comments.closed, from: text).trimmed.isEmpty { return nil }

@@ -40,7 +40,7 @@ struct ProseReference {
     let destination: String
     /// The link's text or the image's description, without markup.
     let text: String
-    /// The UTF-8 offset of its first character in the text; `TextPlaces` maps it to the file.
+    /// The UTF-8 offset of its first character in the text; `TextOffsetMap` maps it to the file.
     let offset: Int
 }
 

@@ -74,7 +74,7 @@ extension Machine {
         var found: [TextMatch] = []
         // `place` is the number of Unicode scalars before the byte offset `counted`.
         var (start, counted, place) = (0, 0, 0)
-        while let byte = search.firstPlace(in: bytes, from: start) {
+        while let byte = search.firstMatchOffset(in: bytes, from: start) {
             for index in counted..<byte where !isInside(bytes[index]) { place += 1 }
             counted = byte
             found.append(TextMatch(range: place..<place + length, groups: [], names: []))

@@ -122,25 +122,25 @@ private let stringParts: [Method] = [
     },
 ]
 
-private let stringQuestions: [Method] = [
+private let stringQueries: [Method] = [
     Method("includes", [.any("text")], .computes, "Whether it contains a substring.") {
         (machine, call) throws(Interruption) in
         let search = TextSearch(Array(try machine.argument(call, 0).utf8))
-        return .bool(search.firstPlace(in: Array(machine.receiverText(call).utf8)) != nil)
+        return .bool(search.firstMatchOffset(in: Array(machine.receiverText(call).utf8)) != nil)
     },
     Method("indexOf", [.any("text"), .number("from").optional], .computes, "The first index of a substring, or -1.") {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let from = try machine.position(call[1], count: text.utf16.count, otherwise: 0)
         let search = TextSearch(Array(try machine.argument(call, 0).utf8))
-        let found = search.firstPlace(in: Array(text.utf8), from: text.byteOffset(ofUTF16: from))
+        let found = search.firstMatchOffset(in: Array(text.utf8), from: text.byteOffset(ofUTF16: from))
         return .int(found.map(text.utf16Offset) ?? -1)
     },
     Method("lastIndexOf", [.any("text")], .computes, "The last index of a substring, or -1.") {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let search = TextSearch(try machine.argument(call, 0).utf8.reversed())
-        let fromEnd = search.firstPlace(in: text.utf8.reversed())
+        let fromEnd = search.firstMatchOffset(in: text.utf8.reversed())
         return .int(fromEnd.map { text.utf16Offset(ofByte: text.utf8.count - search.needle.count - $0) } ?? -1)
     },
     Method("startsWith", [.any("text")], .computes, "Whether it starts with a string.") {
@@ -213,7 +213,7 @@ extension String {
         let search = TextSearch(Array(separator.utf8))
         var parts: [String] = []
         var start = 0
-        while let found = search.firstPlace(in: bytes, from: start) {
+        while let found = search.firstMatchOffset(in: bytes, from: start) {
             parts.append(String(decoding: bytes[start..<found], as: UTF8.self))
             start = found + search.needle.count
         }
@@ -223,4 +223,4 @@ extension String {
 }
 
 let stringTable = MemberTable(
-    "string", "JavaScript's strings", stringParts + stringQuestions + stringMatching + stringForms)
+    "string", "JavaScript's strings", stringParts + stringQueries + stringMatching + stringForms)

@@ -6,7 +6,7 @@ extension Machine {
     mutating func binary(
         _ op: BinaryOperator, _ left: Value, _ right: Value, _ leftSource: Expression?, _ rightSource: Expression?
     ) throws(Interruption) -> Value {
-        if isCheck { try refuseNothing(op, left, right, leftSource, rightSource) }
+        if isCheck { try rejectNullish(op, left, right, leftSource, rightSource) }
         if case .number(let a) = left, case .number(let b) = right { return arithmetic(op, a, b) }
         let bytes = left.textBytes + right.textBytes
         if bytes > 1_024 { try step(bytes / 1_024, at: leftSource?.span) }

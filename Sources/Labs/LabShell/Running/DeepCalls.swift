@@ -5,7 +5,7 @@ import SimKernel
 /// stack.
 extension Machine {
     /// The recursion depth that is safe on any thread. Deeper recursion continues on a large stack.
-    static let ordinaryDepth = 150
+    static let maxDepthOnAnyStack = 150
 
     /// Runs `body` one level deeper in a call, a block or a loop.
     mutating func deeper<T>(
@@ -14,7 +14,7 @@ extension Machine {
         depth += 1
         defer { depth -= 1 }
         guard depth <= limits.depth else { throw .error(Self.tooDeep(at: span)) }
-        guard depth > Self.ordinaryDepth, !isOnLargeStack else { return try body(&self) }
+        guard depth > Self.maxDepthOnAnyStack, !isOnLargeStack else { return try body(&self) }
         return try onLargeStack(at: span, body)
     }
 

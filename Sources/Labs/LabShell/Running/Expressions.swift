@@ -12,7 +12,7 @@ extension Machine {
 
     @inline(__always)
     private mutating func compute(_ expression: Expression) throws(Interruption) -> Value {
-        if depth >= Self.ordinaryDepth, !isOnLargeStack {
+        if depth >= Self.maxDepthOnAnyStack, !isOnLargeStack {
             return try onLargeStack(at: expression.span) { (machine) throws(Interruption) in
                 try machine.evaluate(expression)
             }
@@ -134,7 +134,7 @@ extension Machine {
         case .delete: return try delete(operand)
         case .minus, .plus, .complement:
             let value = try evaluate(operand)
-            try refuseNothing(value, operand)
+            try rejectNullish(value, operand)
             let number = try number(of: value)
             switch op {
             case .minus: return .number(-number)

@@ -2,7 +2,7 @@ import ShellSyntax
 
 extension Machine {
     /// In a check, ordering and arithmetic with null or undefined end the assertion: there is no data yet.
-    func refuseNothing(
+    func rejectNullish(
         _ op: BinaryOperator, _ left: Value, _ right: Value, _ leftSource: Expression?, _ rightSource: Expression?
     ) throws(Interruption) {
         guard op.isOrdering || op.isArithmetic else { return }
@@ -10,11 +10,11 @@ extension Machine {
             if case .string = left { return }
             if case .string = right { return }
         }
-        if let leftSource { try refuseNothing(left, leftSource) }
-        if let rightSource { try refuseNothing(right, rightSource) }
+        if let leftSource { try rejectNullish(left, leftSource) }
+        if let rightSource { try rejectNullish(right, rightSource) }
     }
 
-    func refuseNothing(_ value: Value, _ source: Expression) throws(Interruption) {
+    func rejectNullish(_ value: Value, _ source: Expression) throws(Interruption) {
         guard isCheck, value.isNullish else { return }
         throw .noData(describe(value), source.span)
     }

@@ -53,13 +53,13 @@ package struct ShellError: Error, Sendable, Hashable {
         case "ec2": name = "EC2Error"
         case "atlas": name = "AtlasError"
         case "files": name = "FileError"
-        case "faults" where !error.isOfNoCluster: own("FaultError")
+        case "faults" where !error.isClusterUnreachable: own("FaultError")
         case "servers": own("ServerError")
-        case "load" where !error.isOfNoCluster: own("LoadError")
-        case "charts" where !error.isOfNoCluster: own("ChartError")
-        case "databases" where !error.isOfNoCluster: own("DatabaseError")
-        case "alerts" where !error.isOfNoCluster: own("AlertError")
-        case "metrics" where !error.isOfNoCluster: own("MetricError")
+        case "load" where !error.isClusterUnreachable: own("LoadError")
+        case "charts" where !error.isClusterUnreachable: own("ChartError")
+        case "databases" where !error.isClusterUnreachable: own("DatabaseError")
+        case "alerts" where !error.isClusterUnreachable: own("AlertError")
+        case "metrics" where !error.isClusterUnreachable: own("MetricError")
         default: break
         }
     }
@@ -131,15 +131,15 @@ extension CommandError {
         case "scaler": "ScalerError"
         case "elastic": "ElasticError"
         case "events": "EventError"
-        case "cluster" where !isOfNoCluster: "ClusterError"
-        case "pools" where !isOfNoCluster: "PoolError"
-        case "regions" where !isOfNoCluster: "RegionError"
+        case "cluster" where !isClusterUnreachable: "ClusterError"
+        case "pools" where !isClusterUnreachable: "PoolError"
+        case "regions" where !isClusterUnreachable: "RegionError"
         default: nil
         }
     }
 
     /// The cluster can't be reached: there is none, or not yet.
-    fileprivate var isOfNoCluster: Bool { codeName == "HostUnreachable" }
+    fileprivate var isClusterUnreachable: Bool { codeName == "HostUnreachable" }
 }
 
 /// Anything that ends an evaluation early.

@@ -10,11 +10,11 @@ package struct Spectator {
     }
 
     /// Whether `second` and `forkSecond` are reported, which makes long waits slower.
-    let seesTime: Bool
+    let observesTime: Bool
     let see: (Moment, borrowing Sandbox) -> Void
 
-    package init(seesTime: Bool, see: @escaping (Moment, borrowing Sandbox) -> Void) {
-        self.seesTime = seesTime
+    package init(observesTime: Bool, see: @escaping (Moment, borrowing Sandbox) -> Void) {
+        self.observesTime = observesTime
         self.see = see
     }
 }
@@ -22,7 +22,7 @@ package struct Spectator {
 extension Machine {
     /// Reports a second to the spectator; nil if no spectator observes time in the current sandbox.
     var reportSecond: ((borrowing Sandbox) -> Void)? {
-        guard let spectator, spectator.seesTime, let moment = spectatedSecond else { return nil }
+        guard let spectator, spectator.observesTime, let moment = spectatedSecond else { return nil }
         return { spectator.see(moment, $0) }
     }
 }

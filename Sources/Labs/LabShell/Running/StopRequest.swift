@@ -22,7 +22,7 @@ package final class StopRequest: Sendable {
         self.waitForResume = waitForResume
     }
 
-    package var isMade: Bool { requested.load(ordering: .relaxed) || parent?.isMade == true }
+    package var isRequested: Bool { requested.load(ordering: .relaxed) || parent?.isRequested == true }
 
     /// Holds the input at its next `poll`. Unlike a stop, this does not change its result.
     package var isPaused: Bool {
@@ -32,8 +32,8 @@ package final class StopRequest: Sendable {
 
     /// Waits while the input is paused, and returns whether it must stop. Only the input's own thread calls this.
     package func poll() -> Bool {
-        while isPaused, !isMade { waitForResume() }
-        return parent?.poll() == true || isMade
+        while isPaused, !isRequested { waitForResume() }
+        return parent?.poll() == true || isRequested
     }
 
     /// Requests the stop. Returns false if it was already requested. Safe in a signal handler.

@@ -41,15 +41,15 @@ package struct OpenInput: Sendable {
     /// Whether a line can only continue the one before: no statement begins with `.find()`, `&&` or `else`.
     package static func continuesLine(_ line: String) -> Bool {
         var lexer = Lexer(line)
-        return (try? lexer.next())?.onlyContinues ?? false
+        return (try? lexer.next())?.cannotStartStatement ?? false
     }
 }
 
 extension Token {
     /// Whether no statement can begin with this token.
-    var onlyContinues: Bool {
+    var cannotStartStatement: Bool {
         switch kind {
-        case .punctuator(let mark): mark.onlyContinues
+        case .punctuator(let mark): mark.cannotStartStatement
         case .keyword(let keyword): [.else, .catch, .finally, .in, .instanceof].contains(keyword)
         default: false
         }
@@ -59,7 +59,7 @@ extension Token {
 extension Punctuator {
     /// Whether no statement can begin with this token. The list omits `:`, which begins a session command, and `>`,
     /// which may be a copied prompt.
-    fileprivate var onlyContinues: Bool {
+    fileprivate var cannotStartStatement: Bool {
         switch self {
         case .dot, .optionalDot, .question, .comma, .assign, .star, .percent, .power, .and, .or, .xor, .logicalAnd,
             .logicalOr, .coalesce, .equal, .notEqual, .strictEqual, .strictNotEqual, .arrow:

@@ -40,7 +40,7 @@ extension Parser {
         if case .function(let function) = kind { height = max(height, function.height) }
         let span = SourceSpan(start: start, end: previousEnd)
         guard height < Self.depthLimit else { throw tooDeep(SourceSpan(start: start, end: start + 1)) }
-        tallest = max(tallest, height + 1)
+        maxHeight = max(maxHeight, height + 1)
         return Expression(kind: kind, span: span, height: height + 1)
     }
 

@@ -4,16 +4,16 @@ extension Parser {
         _ parameters: [PatternElement], rest: Pattern?, from start: Int, height: Int
     ) throws(SyntaxDiagnostic) -> Expression {
         try expect(.arrow, in: "a function")
-        let outer = tallest
-        tallest = height
+        let outer = maxHeight
+        maxHeight = height
         let body = try functionScope(parameters, rest) { (parser) throws(SyntaxDiagnostic) -> FunctionNode.Body in
             if parser.at(.leftBrace) { return .block(try parser.bareBlock()) }
             return .expression(try parser.value())
         }
         let function = FunctionNode(
             name: nil, parameters: parameters, rest: rest, body: body, isArrow: true,
-            span: SourceSpan(start: start, end: previousEnd), height: tallest)
-        tallest = max(outer, tallest)
+            span: SourceSpan(start: start, end: previousEnd), height: maxHeight)
+        maxHeight = max(outer, maxHeight)
         return try node(.function(function), from: start)
     }
 
@@ -63,9 +63,9 @@ extension Parser {
     /// Parameters and block of a `function` or a method.
     mutating func functionRest(name: String?, from start: Int) throws(SyntaxDiagnostic) -> FunctionNode {
         try expect(.leftParen, in: "a function")
-        let outer = tallest
-        tallest = 0
-        defer { tallest = max(outer, tallest) }
+        let outer = maxHeight
+        maxHeight = 0
+        defer { maxHeight = max(outer, maxHeight) }
         let outerUsesThis = usesThis
         usesThis = false
         defer { usesThis = outerUsesThis }
@@ -87,6 +87,6 @@ extension Parser {
         let body = try functionScope(parameters, rest) { (parser) throws(SyntaxDiagnostic) in try parser.bareBlock() }
         return FunctionNode(
             name: name, parameters: parameters, rest: rest, body: .block(body), isArrow: false,
-            span: SourceSpan(start: start, end: previousEnd), height: tallest, bindsThis: usesThis == true)
+            span: SourceSpan(start: start, end: previousEnd), height: maxHeight, bindsThis: usesThis == true)
     }
 }

@@ -9,7 +9,7 @@ package struct Parser {
     /// Set after `{ a = 1 }`, which is an error unless it turns out to be a pattern.
     var openDefault: SyntaxDiagnostic?
     /// The height of the tallest expression since the innermost function began.
-    var tallest = 0
+    var maxHeight = 0
     /// Where the innermost assignment expression begins, the only place for an arrow function.
     var assignmentStart = 0
     /// Whether the innermost `function` or method has used `this` so far; nil outside of one.
@@ -107,7 +107,7 @@ package struct Parser {
     }
 
     private var remedyForUnexpected: String {
-        if previousEnd == 0, token.onlyContinues {
+        if previousEnd == 0, token.cannotStartStatement {
             return "It continues the previous line: move it to the end of that line."
         }
         return switch token.kind {

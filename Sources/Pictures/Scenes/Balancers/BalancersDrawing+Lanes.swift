@@ -46,13 +46,13 @@ extension BalancersDrawing {
 
     /// Shows the count of failed health checks on the lane, or a failure mark once the server is taken out.
     private func drawCheck(_ member: TrafficSnapshot.Member, fall: Int, hasQueue: Bool, at gate: Point) {
-        if member.isTakenOut { return canvas.failureMark(at: gate, radius: 8) }
-        guard member.isUp, member.checksAgainst > 0, !(canvas.isNarrow && hasQueue) else { return }
+        if member.isEjected { return canvas.failureMark(at: gate, radius: 8) }
+        guard member.isUp, member.contradictingChecks > 0, !(canvas.isNarrow && hasQueue) else { return }
         let box = Rect(centre: gate.moved(canvas.pick(-8, narrow: 12), 0), 36, 17)
         canvas.rect(box, .tinted, .failure, radius: 8, key: "check")
         guard balancers.count == 1 else { return }
         canvas.text(
-            "\(member.checksAgainst)/\(fall)", at: box.centre, .small, .failure, anchor: .middle, maxWidth: 34,
+            "\(member.contradictingChecks)/\(fall)", at: box.centre, .small, .failure, anchor: .middle, maxWidth: 34,
             key: "checks")
     }
 

@@ -39,7 +39,7 @@ extension BalancersScene {
         if failure.outcome == .timeout, let server = servers.first(where: { $0.isStalled && $0.isFailing }),
             let (balancer, member) = membership(of: server.name), member.isEligible, !balancer.isDirect
         {
-            let isPassing = balancer.settings.check != nil && member.checksAgainst == 0
+            let isPassing = balancer.settings.check != nil && member.contradictingChecks == 0
             return isPassing
                 ? "Requests time out at \(server.name), but it passes its health checks and stays in use."
                 : "Requests time out at \(server.name), and \(balancer.name) still sends it more."
@@ -49,7 +49,7 @@ extension BalancersScene {
 
     private func sentence(about server: TrafficSnapshot.Server) -> String {
         let name = server.name
-        if let (balancer, member) = membership(of: name), member.isTakenOut, server.state != .starting {
+        if let (balancer, member) = membership(of: name), member.isEjected, server.state != .starting {
             return "\(name) fails its health checks, so \(balancer.name) sends its requests to the other servers."
         }
         return switch server.state {
@@ -89,7 +89,7 @@ extension BalancersScene {
             "accepts requests, but all its workers are stuck", "accept requests, but all their workers are stuck")
         report(
             servers.filter {
-                $0.state == .up && !$0.isStalled && before[$0.name]?.isStalled == true && $0.slowness <= 1
+                $0.state == .up && !$0.isStalled && before[$0.name]?.isStalled == true && $0.slowdownFactor <= 1
             },
             "answers again", "answer again")
         report(became(.starting), "is starting", "are starting")
@@ -120,10 +120,13 @@ extension BalancersScene {
                 let reason = counted(check.rise, "passed health check")
                 events.append(SceneEvent("\(balancer.name) starts to use \(TrafficWords.some(back)) after \(reason)."))
             }
-            if let member = changed.first(where: { $0.isUp && $0.checksAgainst > before[$0.server]?.checksAgainst ?? 0 }
+            if let member = changed.first(where: {
+                $0.isUp && $0.contradictingChecks > before[$0.server]?.contradictingChecks ?? 0
+            }
             ) {
                 events.append(
-                    SceneEvent("\(member.server) has failed health check \(member.checksAgainst) of \(check.fall)."))
+                    SceneEvent(
+                        "\(member.server) has failed health check \(member.contradictingChecks) of \(check.fall)."))
             }
             return events
         }

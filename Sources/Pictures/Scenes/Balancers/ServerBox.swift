@@ -43,7 +43,7 @@ struct ServerBox {
                 if service.isStore { store(server, service, status, box) } else { worker(server, service, status, box) }
             }
         case .group(let servers, let service):
-            let failing = servers.count { scene.status(of: $0).isTroubled }
+            let failing = servers.count { scene.status(of: $0).isUnhealthy }
             let title =
                 servers.isEmpty
                 ? service.name

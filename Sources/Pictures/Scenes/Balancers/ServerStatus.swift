@@ -24,17 +24,17 @@ struct ServerStatus {
             check = nil
             return
         }
-        switch (member.isUp, member.checksAgainst) {
+        switch (member.isUp, member.contradictingChecks) {
         case (true, 0): check = nil
         case (true, let failed): check = "check \(failed)/\(settings.fall)"
-        case (false, 0): check = member.isTakenOut ? "taken out" : "not checked yet"
+        case (false, 0): check = member.isEjected ? "taken out" : "not checked yet"
         case (false, let passed): check = "passed \(passed)/\(settings.rise)"
         }
     }
 
     private static func trouble(of server: TrafficSnapshot.Server) -> String? {
-        if server.isStalled { return server.slowness >= 100 ? "hangs" : "stalls" }
-        if server.slowness > 1 { return "\(Figure.decimal(server.slowness, places: 1))\u{D7} slower" }
+        if server.isStalled { return server.slowdownFactor >= 100 ? "hangs" : "stalls" }
+        if server.slowdownFactor > 1 { return "\(Figure.decimal(server.slowdownFactor, places: 1))\u{D7} slower" }
         return server.isFailing ? "overloaded" : nil
     }
 
@@ -46,5 +46,5 @@ struct ServerStatus {
 
     var ink: Ink { condition == .normal && words != nil ? .warning : condition.ink }
 
-    var isTroubled: Bool { condition == .down || condition == .overloaded }
+    var isUnhealthy: Bool { condition == .down || condition == .overloaded }
 }

@@ -54,7 +54,7 @@ enum TrafficMenus {
         let kill = SceneCommand("Kill it", "traffic.kill(\(name))")
         let drain = SceneCommand("Drain and remove it", "traffic.drain(\(name))")
         let speed =
-            server.slowness == 1
+            server.slowdownFactor == 1
             ? SceneCommand("Make it hang", "traffic.slow(\(name), 10000)")
             : SceneCommand("Back to normal speed", "traffic.slow(\(name), 1)")
         let own: [SceneCommand] =

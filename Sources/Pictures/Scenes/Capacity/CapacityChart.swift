@@ -15,7 +15,7 @@ struct CapacityChart {
         minThroughput = canvas.goal(for: "throughput")?.limit
         maxCost = canvas.goal(for: "cost")?.limit
         let data = scene.data
-        let costs: [Double?] = [data.perHour, maxCost, data.curve.map { $0.perHourOfOne * 12 }]
+        let costs: [Double?] = [data.perHour, maxCost, data.curve.map { $0.unitCostPerHour * 12 }]
         let rates: [Double?] = [scene.throughput, minThroughput, data.curve?.throughputs.max()]
         let cost = (costs.compactMap { $0 } + data.measurements.map(\.perHour)).max() ?? 0
         let rate = (rates.compactMap { $0 } + data.measurements.map(\.throughput)).max() ?? 10_000
@@ -61,7 +61,7 @@ struct CapacityChart {
     }
 
     private func points(of curve: CapacitySnapshot.Curve) -> [Point] {
-        let points = curve.throughputs.enumerated().map { (curve.perHourOfOne * Double($0.offset + 1), $0.element) }
+        let points = curve.throughputs.enumerated().map { (curve.unitCostPerHour * Double($0.offset + 1), $0.element) }
         return points.filter { $0.0 <= grid.maxX }.map { grid.point($0.0, $0.1) }
     }
 

@@ -88,7 +88,7 @@ package struct CapacityScene: Scene {
         rows += data.measurements.map { row($0.label, $0.throughput, $0.perHour) }
         if let curve = data.curve {
             rows += curve.throughputs.enumerated().map { index, throughput in
-                row("fitted for \(index + 1)", throughput, curve.perHourOfOne * Double(index + 1))
+                row("fitted for \(index + 1)", throughput, curve.unitCostPerHour * Double(index + 1))
             }
         }
         let servers = data.servers.map { [$0.name, $0.tier, Figure.percent(min(utilisation[$0.name] ?? 0, 1))] }

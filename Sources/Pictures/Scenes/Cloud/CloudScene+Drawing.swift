@@ -3,7 +3,7 @@ import LabViews
 import Wording
 
 extension Canvas {
-    fileprivate var places: CloudPlaces { CloudPlaces(layout: layout) }
+    fileprivate var places: CloudLayout { CloudLayout(layout: layout) }
 }
 
 extension CloudScene {

@@ -38,7 +38,7 @@ extension CloudScene {
         switch station {
         case .firewall:
             guard let firewall = snapshot.firewall else { return missing("there is no security group yet") }
-            return firewall.admitsYou ? nil : refusal("no rule lets your address in on port 22")
+            return firewall.admitsLearner ? nil : refusal("no rule lets your address in on port 22")
         case .host:
             guard let host = snapshot.host else { return missing("there is no load host yet") }
             if mistake == .apiKey { return refusal("Atlas refuses the script's API key or project") }

@@ -39,10 +39,10 @@ package struct HashingScene: Scene {
     package init(_ sandbox: Sandbox, focus: Focus) { schemes = sandbox.platform.hashingSnapshots }
 
     private var nodes: Int? { schemes.lazy.compactMap(\.nodes).first }
-    private var leaver: Int? { schemes.lazy.compactMap(\.leaver).first }
+    private var leavingNode: Int? { schemes.lazy.compactMap(\.leavingNode).first }
 
     package func draw(on canvas: Canvas, target: HashingScene?) {
-        let failure = leaver.map { "when server \($0) fails" } ?? "when a server fails"
+        let failure = leavingNode.map { "when server \($0) fails" } ?? "when a server fails"
         let columns: Columns = canvas.pick(.wide, narrow: .narrow)
         let headings: [(String, String)] = canvas.pick(
             [
@@ -126,7 +126,7 @@ package struct HashingScene: Scene {
         var commands: [SceneCommand] = []
         if nodes > 1 {
             commands.append(
-                SceneCommand("Let a server fail", "rebalancer.compare({ \(options), leaves: \(leaver ?? 1) })"))
+                SceneCommand("Let a server fail", "rebalancer.compare({ \(options), leaves: \(leavingNode ?? 1) })"))
         }
         if let points = scheme.virtualNodes {
             let code: ShellCode = "rebalancer.compare({ \(options), virtualNodes: \(min(points * 2, 1_000)) })"

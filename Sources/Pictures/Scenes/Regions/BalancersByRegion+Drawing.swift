@@ -115,7 +115,7 @@ extension BalancersByRegion {
 
     private func drawClient(_ client: RegionalBalancing.Client, in card: Rect, _ seats: [Int: Rect], on canvas: Canvas)
     {
-        let isFailing = client.failedLately > 0
+        let isFailing = client.recentlyFailed > 0
         canvas.group("lanes-" + client.name) {
             for target in client.targets where client.isRunning {
                 guard let seat = seats[target] else { continue }

@@ -14,7 +14,7 @@ struct BalancersByRegion: RegionContent {
         Set(balancing.members.filter { $0.serversUp == 0 }.map(\.region) + failing.map(\.region))
     }
 
-    private var failing: [RegionalBalancing.Client] { balancing.clients.filter { $0.failedLately > 0 } }
+    private var failing: [RegionalBalancing.Client] { balancing.clients.filter { $0.recentlyFailed > 0 } }
 
     func state(of member: RegionalBalancing.Member) -> String {
         guard member.isInRotation else { return "taken out" }

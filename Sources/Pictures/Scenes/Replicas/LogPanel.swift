@@ -10,7 +10,7 @@ struct LogPanel {
     private let view: ReplicaView
     private let window: LogWindow
     /// The entries that a rollback has just removed.
-    private let falling: ReplicaLog.Stretch?
+    private let falling: ReplicaLog.TermSpan?
 
     private static let fallSeconds = 4.0
 

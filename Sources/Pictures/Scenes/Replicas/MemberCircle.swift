@@ -186,7 +186,7 @@ struct MemberCircle {
             let point: Point = layout.pick(seat, narrow: Point(122, seat.y))
             canvas.text("goal", at: point, .small, .accent, anchor: .middle, maxWidth: 32)
         }
-        let commands = view.commandsToGrow
+        let commands = view.addMemberCommands
         guard !commands.isEmpty, wanted < 7 else { return }
         let spare: Point = layout.pick(
             Self.centre.moved(Self.horizontalRadius + 22, seats.count > 3 ? -64 : 0), narrow: Point(91, 194))

@@ -15,7 +15,7 @@ struct ReplicaCard {
     private var commands: [SceneCommand] = []
 
     init(_ view: ReplicaView) {
-        if let member = view.endangered, let count = member.log?.atRisk {
+        if let member = view.memberAtRisk, let count = member.log?.atRisk {
             (title, ink) = ("\(countedWrites(count)) at risk", .warning)
             text = "Acknowledged, but only \(member.name) has them."
         } else if let loss = view.loss {
@@ -26,8 +26,8 @@ struct ReplicaCard {
             (title, ink) = ("Change to \(update.tier)", update.isBlocked ? .warning : .dim)
             text = update.isBlocked ? "Stuck: no server is being replaced." : "The servers are replaced one at a time."
             commands = [SceneCommand("Show the progress", "cluster.update()")]
-        } else if let supervision = view.supervision {
-            describe(supervision, in: view)
+        } else if let failoverSettings = view.failoverSettings {
+            describe(failoverSettings, in: view)
         } else if view.topic == .hardware, let hardware = view.hardware, view.primary != nil {
             (title, share) = ("\(Figure.percent(hardware.busy)) busy", hardware.busy)
             text = "The time that the primary spends computing and reading from disk."
@@ -52,23 +52,23 @@ struct ReplicaCard {
         ]
     }
 
-    private mutating func describe(_ supervision: ReplicationSnapshot.Supervision, in view: ReplicaView) {
+    private mutating func describe(_ failoverSettings: ReplicationSnapshot.FailoverSettings, in view: ReplicaView) {
         commands = [SceneCommand("List the settings", "help(\"databases.configure\")")]
         if view.topic == .cpu || view.topic == .lag,
             let busiest = view.group.members.first(where: { $0.cpu == view.maxCPU })
         {
             (title, share) = ("CPU \(Figure.percent(view.maxCPU / 100))", view.maxCPU / 100)
             text = "\(busiest.name) is the busiest server."
-        } else if supervision.sentinels > 0 {
+        } else if failoverSettings.sentinels > 0 {
             title = "Sentinels"
-            dots = (0..<supervision.sentinels).map { $0 < supervision.runningSentinels ? .good : nil }
-            text = "\(supervision.runningSentinels) of \(supervision.sentinels) are watching the primary."
+            dots = (0..<failoverSettings.sentinels).map { $0 < failoverSettings.runningSentinels ? .good : nil }
+            text = "\(failoverSettings.runningSentinels) of \(failoverSettings.sentinels) are watching the primary."
         } else {
-            title = supervision.isAutomatic ? "Automatic failover" : "Manual failover"
+            title = failoverSettings.isAutomatic ? "Automatic failover" : "Manual failover"
             text =
-                supervision.isAutomatic
+                failoverSettings.isAutomatic
                 ? "A replica takes over when the primary's lease runs out."
-                : "The balancer takes a server out after \(counted(supervision.maxFailedChecks, "failed check"))."
+                : "The balancer takes a server out after \(counted(failoverSettings.maxFailedChecks, "failed check"))."
         }
     }
 

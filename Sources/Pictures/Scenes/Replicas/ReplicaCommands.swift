@@ -65,7 +65,7 @@ extension ReplicaView {
     }
 
     /// The menu of the empty seat; empty if the group is full.
-    var commandsToGrow: [SceneCommand] {
+    var addMemberCommands: [SceneCommand] {
         if isDatabase {
             let replicas = group.members.count
             return replicas > 3 ? [] : [SceneCommand("Add a replica", "databases.scale(\(group.name), \(replicas))")]

@@ -34,16 +34,20 @@ struct ReplicaEvents {
     private var election: SceneEvent? {
         guard let primary = now.primary, primary.name != before.primary?.name || primary.term != before.primary?.term
         else { return nil }
-        guard now.isDatabase else { return now.group.election.map { SceneEvent(victory(of: primary.name, $0)) } }
+        guard now.isDatabase else {
+            return now.group.election.map { SceneEvent(electionWonText(of: primary.name, $0)) }
+        }
         guard now.group.term != before.group.term else { return nil }
-        guard now.supervision?.isAutomatic == true else { return SceneEvent("\(primary.name) is promoted to primary.") }
+        guard now.failoverSettings?.isAutomatic == true else {
+            return SceneEvent("\(primary.name) is promoted to primary.")
+        }
         return SceneEvent(
             now.group.engine == .redis
                 ? "The Sentinels promote \(primary.name) to primary."
                 : "\(primary.name) takes over the lease and becomes the primary.")
     }
 
-    private func victory(of name: String, _ election: ReplicaGroup.Election) -> String {
+    private func electionWonText(of name: String, _ election: ReplicaGroup.Election) -> String {
         let votes = "\(election.voters.count) of \(now.voters.count) votes"
         return switch election.reason {
         case .electionTimeout:
@@ -91,7 +95,7 @@ struct ReplicaEvents {
         if member.refusesWrites, !old.refusesWrites { return SceneEvent("\(name) stops accepting writes.") }
         if old.isOutOfRotation != member.isOutOfRotation {
             guard member.isOutOfRotation else { return SceneEvent("\(name) passes the balancer's health checks.") }
-            let checks = counted(now.supervision?.maxFailedChecks ?? 0, "failed check")
+            let checks = counted(now.failoverSettings?.maxFailedChecks ?? 0, "failed check")
             return member.state == .running ? nil : SceneEvent("After \(checks), the balancer stops using \(name).")
         }
         if member.isBehind, !old.isBehind, member.state == .running, old.state == .running, !member.isCutOff,
@@ -103,7 +107,7 @@ struct ReplicaEvents {
     }
 
     private var risk: SceneEvent? {
-        guard let member = now.endangered, before.endangered == nil, member.state == .running else { return nil }
+        guard let member = now.memberAtRisk, before.memberAtRisk == nil, member.state == .running else { return nil }
         return SceneEvent("\(member.name) still acknowledges writes, which nobody else receives.")
     }
 

@@ -84,7 +84,7 @@ extension ReplicaView {
         let isFailing = isFailing || clients.contains { $0.status == .stale && topic == .lag }
         return switch topic {
         case .availability where clients.isEmpty && documents != nil:
-            Level("Writes at risk", Double(endangered?.log?.atRisk ?? 0))
+            Level("Writes at risk", Double(memberAtRisk?.log?.atRisk ?? 0))
         case .availability: Level("Successful requests per second", answeredPerSecond, isFailing: isFailing)
         case .lag: Level("Replication lag", maxLag, unit: "s", isFailing: isFailing, measure: "lag")
         case .cpu: Level("Busiest CPU", maxCPU, unit: "%", isFailing: isFailing, measure: "cpu")

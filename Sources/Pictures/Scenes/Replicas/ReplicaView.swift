@@ -9,7 +9,7 @@ struct ReplicaView: Equatable {
     /// The members' priorities, in member order; empty for a database.
     let priorities: [Double]
     let clients: [ReplicaClient]
-    let supervision: ReplicationSnapshot.Supervision?
+    let failoverSettings: ReplicationSnapshot.FailoverSettings?
     let hardware: ReplicationSnapshot.Hardware?
     let answeredPerSecond: Double
     let topic: ReplicasScene.Topic
@@ -35,7 +35,7 @@ struct ReplicaView: Equatable {
         others: Int,
         othersWithFaults: Int, stepAge: Double
     ) {
-        (group, supervision, hardware) = (snapshot.group, snapshot.supervision, snapshot.hardware)
+        (group, failoverSettings, hardware) = (snapshot.group, snapshot.failoverSettings, snapshot.hardware)
         answeredPerSecond = snapshot.answeredPerSecond
         (self.priorities, self.topic) = (priorities, topic)
         self.showsTiers = snapshot.hardware != nil && (showsTiers || topic == .hardware)
@@ -65,7 +65,7 @@ struct ReplicaView: Equatable {
     var voters: [Int] { group.members.indices.filter { group.members[$0].votes } }
 
     /// A member that is down or cut off and has acknowledged writes that it cannot replicate.
-    var endangered: ReplicaMember? {
+    var memberAtRisk: ReplicaMember? {
         group.members.first { ($0.isCutOff || $0.state == .down) && $0.log?.atRisk ?? 0 > 0 }
     }
 
@@ -93,7 +93,7 @@ struct ReplicaView: Equatable {
 
     /// What is unusual about a member, in a few words.
     func remark(on member: ReplicaMember) -> (text: String, ink: Ink)? {
-        if member.failedChecks > 0, let limit = supervision?.maxFailedChecks {
+        if member.failedChecks > 0, let limit = failoverSettings?.maxFailedChecks {
             return ("check \(member.failedChecks) of \(limit)", .failure)
         }
         guard member.state == .running else { return nil }

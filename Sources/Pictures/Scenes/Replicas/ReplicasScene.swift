@@ -80,8 +80,8 @@ package struct ReplicasScene: Scene {
         canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
         if view.topic == .hardware, let hardware = view.hardware {
             CachePanel(view: view, hardware: hardware).draw(in: panel)
-        } else if view.isOnlyRead, let supervision = view.supervision {
-            HealthCheckPanel(view: view, limit: supervision.maxFailedChecks).draw(in: panel)
+        } else if view.isOnlyRead, let failoverSettings = view.failoverSettings {
+            HealthCheckPanel(view: view, limit: failoverSettings.maxFailedChecks).draw(in: panel)
         } else {
             canvas.named(["logs"]) { LogPanel(view, extents: canvas.options.extents).draw(in: panel) }
         }

@@ -60,8 +60,10 @@ struct NodeCircle {
     }
 
     private func detail(of member: Member) -> String {
-        if member.isJoining { return scene.news(at: member) }
-        if member.process == .running { return showsGossip && store.rumour != nil ? scene.news(at: member) : "active" }
+        if member.isJoining { return scene.gossipStatus(at: member) }
+        if member.process == .running {
+            return showsGossip && store.rumour != nil ? scene.gossipStatus(at: member) : "active"
+        }
         if showsGossip || member.process == .starting { return member.state }
         let verdict: String = member.isActive ? "silent \(member.silence)" : "inactive"
         return layout == .narrow && seats > 6 ? verdict : "\(member.state), \(verdict)"

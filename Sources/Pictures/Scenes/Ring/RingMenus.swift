@@ -40,7 +40,7 @@ struct RingMenus {
             SceneCommand("Find the node of a key", "rebalancer.locate(\"ada\")"),
             SceneCommand("Show the rebalancer's settings", "rebalancer.settings()"),
             SceneCommand("List the rebalances", "rebalancer.history()"),
-        ] + (store.lastRun?.isUnderWay == true ? [SceneCommand("Stop the rebalance", "rebalancer.stop()")] : [])
+        ] + (store.lastRun?.isInProgress == true ? [SceneCommand("Stop the rebalance", "rebalancer.stop()")] : [])
     }
 
     var monitor: [SceneCommand] {

@@ -91,13 +91,13 @@ extension RingScene {
     private func runEvents(since earlier: StoreSnapshot.Run?) -> [SceneEvent] {
         guard let run = store.lastRun else { return [] }
         let isNew = run.number != earlier?.number
-        if run.isUnderWay {
+        if run.isInProgress {
             let total = counted(run.planned, "partition")
             if isNew { return [SceneEvent("A rebalance starts: \(run.strategy) moves \(total).")] }
             guard let earlier, earlier.moved * 2 < run.planned, run.moved * 2 >= run.planned else { return [] }
             return [SceneEvent("Half of the \(total) have moved. A node copies one at a time.")]
         }
-        guard isNew || earlier?.isUnderWay == true else { return [] }
+        guard isNew || earlier?.isInProgress == true else { return [] }
         if let failure = run.failure { return [SceneEvent("The rebalance has failed: \(failure).", isFailure: true)] }
         let (share, time) = (Figure.percent(run.share), Figure.span(seconds: run.seconds.rounded(.up)))
         return [SceneEvent("The rebalance is complete: \(share) of the keys moved in \(time).")]

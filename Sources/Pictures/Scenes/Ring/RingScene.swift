@@ -88,14 +88,14 @@ package struct RingScene: Scene {
         if let moves = ring.moves, moves.isPreview {
             headlines.append(Headline(Figure.percent(moves.share), "of the keys would move"))
         } else if let run = store.lastRun {
-            let label = run.isUnderWay ? "of the keys have moved" : "of the keys moved in the last rebalance"
+            let label = run.isInProgress ? "of the keys have moved" : "of the keys moved in the last rebalance"
             headlines.append(Headline(Figure.percent(run.share), label, measure: "moved"))
         }
         let balance =
             store.hasData
             ? Headline(Figure.percent(store.imbalance), "imbalance", measure: "imbalance")
             : Headline(Figure.percent(largest / 100), "of the average on the fullest node", measure: "largest")
-        guard let run = store.lastRun, !run.isUnderWay, ring.moves == nil else { return headlines + [balance] }
+        guard let run = store.lastRun, !run.isInProgress, ring.moves == nil else { return headlines + [balance] }
         return headlines + [balance, Headline(Figure.span(seconds: run.seconds.rounded()), "for the last rebalance")]
     }
 
@@ -122,7 +122,7 @@ package struct RingScene: Scene {
             case .data:
                 return head + ["\(member.partitions)", Figure.bytes(member.bytes), Figure.percent(member.size / 100)]
             case .heartbeats: return head + ["\(member.silence) ago"]
-            case .gossip: return head + [news(at: member)]
+            case .gossip: return head + [gossipStatus(at: member)]
             }
         }
         var tables = [SceneTable("Nodes", columns: columns, rows: rows)]
@@ -134,7 +134,7 @@ package struct RingScene: Scene {
     }
 
     /// Describes whether a node has learned of the newest node.
-    func news(at member: Member) -> String {
+    func gossipStatus(at member: Member) -> String {
         guard let rumour = store.rumour else { return "knows all nodes" }
         if member.id == rumour.newcomer { return member.isJoining ? "asks its seeds" : "has joined" }
         return rumour.knownBy.contains(member.id) ? "knows \(name(of: rumour.newcomer))" : "has not heard"

@@ -60,7 +60,7 @@ struct RingWheel {
 
     private var labels: (String, String) {
         if let moves = ring.moves, moves.isPreview { return (partitions(moves.count), "would move") }
-        if let run = store.lastRun, run.isUnderWay {
+        if let run = store.lastRun, run.isInProgress {
             return ("\(run.moved) of \(run.planned)", layout.pick("partitions moved", narrow: "moved"))
         }
         if let lookup {

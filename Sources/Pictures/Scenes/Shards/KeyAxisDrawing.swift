@@ -11,7 +11,7 @@ struct KeyAxisDrawing {
     private var bar: Rect { canvas.pick(Rect(46, 254, 674, 20), narrow: Rect(0, 201, 352, 13)) }
     private var labelLine: Double { canvas.pick(288, narrow: 224.5) }
     /// The y of the labels beside the falling dots.
-    private var rainLine: Double { bar.y - canvas.pick(16, narrow: 8) }
+    private var dotLabelY: Double { bar.y - canvas.pick(16, narrow: 8) }
 
     func draw() {
         if !canvas.isNarrow { canvas.text("Keys", at: Point(0, bar.centre.y), .bold, maxWidth: 42, key: "title") }
@@ -83,7 +83,7 @@ struct KeyAxisDrawing {
         if dots.count >= 8, last - first < bar.width / 4, Set(dots.map(\.shard)).count == 1 {
             drawHotSpot(from: first, to: last)
         }
-        if !canvas.isNarrow { canvas.textIfFree("new", at: Point(0, rainLine), .small, key: "rain-text") }
+        if !canvas.isNarrow { canvas.textIfFree("new", at: Point(0, dotLabelY), .small, key: "rain-text") }
         var paths: [Int: Path] = [:]
         for (index, dot) in dots.enumerated() {
             let left = min(max(dot.left, bar.x + 3), bar.maxX - 3)
@@ -104,7 +104,7 @@ struct KeyAxisDrawing {
         canvas.rect(box, .tinted, .warning, radius: 7, key: "hot")
         let isOnRight = box.centre.x > bar.centre.x
         canvas.textIfFree(
-            "all new keys land here", at: Point(isOnRight ? box.x - 8 : box.maxX + 8, rainLine), .small,
+            "all new keys land here", at: Point(isOnRight ? box.x - 8 : box.maxX + 8, dotLabelY), .small,
             .warning,
             anchor: isOnRight ? .end : .start, key: "hot-text")
     }

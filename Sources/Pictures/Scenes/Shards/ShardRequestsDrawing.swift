@@ -49,10 +49,10 @@ struct ShardRequestsDrawing {
 
     private func drawLane(to row: ShardRow) {
         let lane = Path.lane(router.right, row.box.left)
-        let isAsked = scene.data.axis?.query?.shards.contains(where: row.shards.contains) == true
+        let isQueried = scene.data.axis?.query?.shards.contains(where: row.shards.contains) == true
         canvas.group("lane-" + row.name) {
             canvas.stroke(
-                lane, isAsked ? .accent : .rule, row.shards.isEmpty ? .dashed : .solid, width: isAsked ? 2.5 : 1.5,
+                lane, isQueried ? .accent : .rule, row.shards.isEmpty ? .dashed : .solid, width: isQueried ? 2.5 : 1.5,
                 key: "line")
             guard let arrivals = scene.arrivals else { return }
             let own = row.shards.reduce(0) { $0 + arrivals[$1] }

@@ -34,7 +34,7 @@ struct ShardRowsDrawing {
             shard.name, label: label.joined(separator: ", "), ink: scene.ink(ofShard: index),
             commands: scene.commands(forShard: shard.name)
         ) {
-            if shard.hasPrimary, isAsked(row) {
+            if shard.hasPrimary, isQueried(row) {
                 canvas.rect(row.box, .tinted, .accent, radius: min(9, row.box.height / 3), key: "box")
             } else {
                 canvas.frame(row.box, shard.hasPrimary ? .normal : .down)
@@ -79,7 +79,7 @@ struct ShardRowsDrawing {
         return ("\(Figure.percent(min(share, 1))) busy", .warning)
     }
 
-    private func isAsked(_ row: ShardRow) -> Bool {
+    private func isQueried(_ row: ShardRow) -> Bool {
         scene.data.axis?.query?.shards.contains(where: row.shards.contains) == true
     }
 

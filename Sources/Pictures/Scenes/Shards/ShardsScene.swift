@@ -16,7 +16,7 @@ package struct ShardsScene: Scene {
     let load: InsertLoadSnapshot?
     /// The fraction of time that each shard is busy; empty without a load.
     let utilisation: [String: Double]
-    let atlas: AtlasOrder?
+    let atlas: RequestedCluster?
     /// Shards that the step is about, and that have been neither added nor ordered.
     let planned: [String]
     /// Set while the step is about the processes of a cluster that the learner builds.
@@ -41,7 +41,7 @@ package struct ShardsScene: Scene {
         data = sandbox.cluster.shardingSnapshot(of: namespace, arriving: load?.sample ?? [])
         utilisation = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
         let present = data.shards.map(\.name)
-        atlas = sandbox.platform.atlasOrder(present: present)
+        atlas = sandbox.platform.requestedCluster(present: present)
         let known = Set(present + (atlas?.pending ?? []))
         planned = names.filter { !$0.contains(".") && !known.contains($0) }
         hosts = families.isEmpty || !wanted.isEmpty ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)

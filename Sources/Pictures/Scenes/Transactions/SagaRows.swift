@@ -17,7 +17,7 @@ struct SagaRows {
     private static func maxSteps(on canvas: Canvas) -> Int { canvas.pick(4, narrow: 3) }
 
     func draw(in area: Rect, on canvas: Canvas) {
-        let open = sagas.indices.filter { sagas[$0].hasLooseEnds }
+        let open = sagas.indices.filter { sagas[$0].isPartlyApplied }
         let shown = (sagas.indices.filter { !open.contains($0) } + open).suffix(Self.maxRows).sorted()
         let dashed = planned.prefix(Self.maxRows - shown.count)
         let rows = area.inset(0, canvas.pick(8, narrow: 0))
@@ -48,7 +48,7 @@ struct SagaRows {
             let (inner, line): (Rect, Double) = (
                 row.inset(canvas.pick(16, narrow: 7), 0), row.y + canvas.pick(20, narrow: 13)
             )
-            let ink: Ink = saga.hasLooseEnds ? .failure : saga.state == .completed ? .good : .accent
+            let ink: Ink = saga.isPartlyApplied ? .failure : saga.state == .completed ? .good : .accent
             let width = TextStyle.small.width(of: saga.stateText) + 16
             let room: Double = row.width - canvas.pick(220, narrow: width + 18)
             canvas.text("Saga \(saga.name)", at: Point(inner.x, line), .bold, maxWidth: room)
@@ -104,7 +104,7 @@ extension Saga {
     var name: String { String(ValueText.of(id).prefix(200)) }
 
     /// Whether some steps are in effect and others are not. A saga only stays "running" if its program has crashed.
-    var hasLooseEnds: Bool { !isOver || state == .uncompensated }
+    var isPartlyApplied: Bool { !isOver || state == .uncompensated }
 
     var stateText: String {
         state == .running || state == .compensating ? "crashed while \(state.rawValue)" : state.rawValue

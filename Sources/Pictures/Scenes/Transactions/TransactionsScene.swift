@@ -74,7 +74,7 @@ package struct TransactionsScene: Scene {
 
     package var headlines: [Headline] {
         guard sagas.isEmpty else {
-            let unfinished = sagas.count { $0.hasLooseEnds }
+            let unfinished = sagas.count { $0.isPartlyApplied }
             return [
                 Headline(
                     String(unfinished), "\(inflected("saga", for: unfinished)) left half done",

@@ -20,8 +20,8 @@ enum DecimalToDouble {
         let hasHiddenBit = double.isNormal
         let significand = double.significandBitPattern | (hasHiddenBit ? 1 << 52 : 0)
         let power = Int(hasHiddenBit ? double.exponentBitPattern : 1) - 1075
-        var left = WholeNumber(UInt128(significand))
-        var right = WholeNumber(coefficient)
+        var left = BigUnsigned(UInt128(significand))
+        var right = BigUnsigned(coefficient)
         if power >= 0 { left.shiftLeft(power) } else { right.shiftLeft(-power) }
         if exponent >= 0 { right.multiply(byTenTo: exponent) } else { left.multiply(byTenTo: -exponent) }
         return left.compare(right)
@@ -29,7 +29,7 @@ enum DecimalToDouble {
 }
 
 /// An unsigned integer of any size, with only the operations that the comparison needs.
-private struct WholeNumber {
+private struct BigUnsigned {
     /// Little-endian digits in base 2^32, without leading zeros.
     private var digits: [UInt32] = []
 
@@ -65,7 +65,7 @@ private struct WholeNumber {
         digits.insert(contentsOf: [UInt32](repeating: 0, count: count / 32), at: 0)
     }
 
-    func compare(_ other: WholeNumber) -> Int {
+    func compare(_ other: BigUnsigned) -> Int {
         if digits.count != other.digits.count { return digits.count < other.digits.count ? -1 : 1 }
         for index in digits.indices.reversed() where digits[index] != other.digits[index] {
             return digits[index] < other.digits[index] ? -1 : 1

@@ -10,7 +10,7 @@ package struct KeyString: Sendable, Hashable, Comparable {
             return
         }
         var bytes: [UInt8] = []
-        bytes.reserveCapacity(value.isNumber ? Self.numberBytes : Self.usualBytes)
+        bytes.reserveCapacity(value.isNumber ? Self.numberBytes : Self.initialCapacity)
         KeyStringEncoding.append(value, descending: descending, to: &bytes)
         self.init(bytes: bytes)
     }
@@ -22,7 +22,7 @@ package struct KeyString: Sendable, Hashable, Comparable {
             return
         }
         var bytes: [UInt8] = []
-        bytes.reserveCapacity(Self.usualBytes * values.count)
+        bytes.reserveCapacity(Self.initialCapacity * values.count)
         for (index, value) in values.enumerated() {
             let descending = index < directions.count && directions[index] < 0
             KeyStringEncoding.append(value, descending: descending, to: &bytes)
@@ -53,7 +53,7 @@ package struct KeyString: Sendable, Hashable, Comparable {
     }
 
     /// Enough for a double, an ObjectId or a short text.
-    private static let usualBytes = 16
+    private static let initialCapacity = 16
     /// Enough also for a number's remainder beyond its double.
     private static let numberBytes = 28
 

@@ -33,7 +33,7 @@ struct AlertRule: Sendable, Hashable {
     static let nameLimitBytes = 60
     static let holdLimit: Micros = .hours(24)
 
-    func isBeyond(_ value: Double) -> Bool { isOver ? value > bound : value < bound }
+    func isBreached(_ value: Double) -> Bool { isOver ? value > bound : value < bound }
 
     /// What the rule compares at `now`; nil if there is no sample.
     func value(of entry: LabelledSeries, at now: Micros) -> Double? {

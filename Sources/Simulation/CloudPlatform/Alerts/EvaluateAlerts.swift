@@ -23,7 +23,7 @@ extension Platform {
                 let value = rule.value(of: entry, at: now)
                 let place = alert(of: index, label: entry.label)
                 let old = alerts.rules[index].alerts[place].state
-                let new = rule.next(old, isBeyond: value.map(rule.isBeyond) ?? false, at: now)
+                let new = rule.next(old, isBreached: value.map(rule.isBreached) ?? false, at: now)
                 alerts.rules[index].alerts[place].value = value
                 guard new != old else { continue }
                 alerts.rules[index].alerts[place].state = new
@@ -50,10 +50,11 @@ extension Platform {
         if let key = rule.selector.metric.label, let label { fields.append((key, .string(label))) }
         fields.append(("value", value.map { .double($0) } ?? .null))
         fields.append((rule.isOver ? "over" : "under", .double(rule.bound)))
-        let way: [(String, BSONValue)] = [("from", .string(old.name)), ("to", .string(new.name))]
+        let transition: [(String, BSONValue)] = [("from", .string(old.name)), ("to", .string(new.name))]
         let moment: [(String, BSONValue)] = [("ts", .date(VirtualDate.ms(now)))]
         alerts.remember(
-            AlertRegistry.Change(at: now, rule: rule.name, state: new, document: BSONDocument(moment + way + fields)))
+            AlertRegistry.Change(
+                at: now, rule: rule.name, state: new, document: BSONDocument(moment + transition + fields)))
         switch new {
         case .pending: notify(.alertPending, fields)
         case .firing: notify(.alertFiring, fields)
@@ -66,16 +67,16 @@ extension Platform {
 extension AlertRule {
     /// The next state, as in Prometheus: pending from the first sample beyond the bound, firing after `hold`, and
     /// resolved by the first sample within the bound.
-    func next(_ state: AlertRegistry.State, isBeyond: Bool, at now: Micros) -> AlertRegistry.State {
+    func next(_ state: AlertRegistry.State, isBreached: Bool, at now: Micros) -> AlertRegistry.State {
         switch state {
         case .inactive, .resolved:
-            guard isBeyond else { return state }
+            guard isBreached else { return state }
             return hold == 0 ? .firing(since: now) : .pending(since: now)
         case .pending(let since):
-            guard isBeyond else { return .inactive }
+            guard isBreached else { return .inactive }
             return now - since >= hold ? .firing(since: now) : state
         case .firing:
-            return isBeyond ? state : .resolved(at: now)
+            return isBreached ? state : .resolved(at: now)
         }
     }
 }

@@ -50,8 +50,8 @@ package struct Window: Sendable, Hashable {
             self = .empty
             return
         }
-        var from = try since.map { value throws(CommandError) in try Self.moment(value, named: "since") } ?? .min
-        var to = try until.map { value throws(CommandError) in try Self.moment(value, named: "until") } ?? .max
+        var from = try since.map { value throws(CommandError) in try Self.parseTime(value, named: "since") } ?? .min
+        var to = try until.map { value throws(CommandError) in try Self.parseTime(value, named: "until") } ?? .max
         if let length {
             // Clamped, because a date can be far outside of virtual time.
             if until == nil { to = min(from, .max - length) + length } else { from = max(to, .min + length) - length }
@@ -59,7 +59,7 @@ package struct Window: Sendable, Hashable {
         self.init(from: from, to: to)
     }
 
-    private static func moment(_ value: BSONValue, named name: String) throws(CommandError) -> Micros {
+    private static func parseTime(_ value: BSONValue, named name: String) throws(CommandError) -> Micros {
         guard case .date(let ms) = value else {
             throw .typeMismatch(
                 "window: \(name) must be a Date, not \(value.typeName). cluster.time() returns the current time.")

@@ -35,9 +35,9 @@ extension Platform {
             let next = (now / ReplicatedDatabase.tick + 1) * ReplicatedDatabase.tick
             queue.schedule(.databaseTick, at: next)
         }
-        databases.made += 1
+        databases.createdCount += 1
         var database = ReplicatedDatabase(
-            id: databases.made, name: name, settings, generator: generator.split())
+            id: databases.createdCount, name: name, settings, generator: generator.split())
         for _ in 0...replicas {
             let index = database.addMember(.running, at: now)
             database.members[index].answers = .up
@@ -102,7 +102,7 @@ extension DatabaseSettings {
         waitsForReplay = try options.choice("commit").map { $0 == "remote_apply" } ?? waitsForReplay
         reads = try options.choice("reads").flatMap { Reads(rawValue: $0) } ?? reads
         failOver = try options.choice("failOver").flatMap { FailOver(rawValue: $0) } ?? failOver
-        try changeWatch(options)
+        try changeFailureDetection(options)
         checkInterval = try options.length("checkEvery") ?? checkInterval
         rise = Int(try options.integer("rise") ?? Int64(rise))
         fall = Int(try options.integer("fall") ?? Int64(fall))
@@ -111,7 +111,7 @@ extension DatabaseSettings {
         }
     }
 
-    private mutating func changeWatch(_ options: Options) throws(CommandError) {
+    private mutating func changeFailureDetection(_ options: Options) throws(CommandError) {
         let owner = options.owner
         for key in ["lease", "loopWait", "maximumLagMB"] where options.value(key) != nil && engine == .redis {
             throw .badValue("\(owner): \(key) only applies to PostgreSQL. Redis has sentinels, quorum and downAfter.")

@@ -7,19 +7,21 @@ extension ReplicatedDatabase {
         let size = settings.writeBytes
         must(
             counts.written == whole(end) / size + counts.lostAcknowledged + counts.lostUnacknowledged
-                + rivals.reduce(0) { $0 + $1.written },
+                + stalePrimaries.reduce(0) { $0 + $1.written },
             "a write is neither in the log nor counted as lost")
         must(
             counts.acknowledgedTo / size
                 == counts.acknowledged - counts.lostAcknowledged + counts.keptUnacknowledged - counts.keptLost
-                - rivals.reduce(0) { $0 + $1.acknowledged },
+                - stalePrimaries.reduce(0) { $0 + $1.acknowledged },
             "a write was acknowledged twice or never counted")
         must(counts.acknowledgedTo <= whole(end), "a write was acknowledged that is not in the log")
         must(Self.replicas.contains(replicaCount), "\(replicaCount) replicas")
         must(members.count { $0.id == primary } == 1, "no primary, or two")
-        for rival in rivals {
-            let member = members.first { $0.id == rival.member }
-            must(member?.isCutOff == true && rival.member != primary, "a primary beside the primary is not cut off")
+        for stalePrimary in stalePrimaries {
+            let member = members.first { $0.id == stalePrimary.member }
+            must(
+                member?.isCutOff == true && stalePrimary.member != primary,
+                "a primary beside the primary is not cut off")
         }
         for member in members {
             must(member.replayed <= member.position, "\(member.name) has replayed what it does not have")

@@ -5,13 +5,13 @@ import Signatures
 import SimKernel
 
 /// The indices of a database and one of its members.
-struct MemberPlace {
+struct MemberIndices {
     let database: Int
     let member: Int
 }
 
 extension DatabaseRegistry {
-    subscript(_ place: MemberPlace) -> DatabaseMember {
+    subscript(_ place: MemberIndices) -> DatabaseMember {
         get { all[place.database].members[place.member] }
         set { all[place.database].members[place.member] = newValue }
     }
@@ -97,7 +97,7 @@ extension Platform {
 
     // MARK: One member
 
-    mutating func killMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
+    mutating func killMember(_ place: MemberIndices, _ call: Arguments) throws(CommandError) {
         let span = try call.value(2).map { value throws(CommandError) in
             try Span.parse(value, named: "databases.kill: the downtime")
         }
@@ -105,12 +105,12 @@ extension Platform {
         databases.all[place.database].fail(member: place.member, until: span.map { now + $0 }, now)
     }
 
-    mutating func restartMember(_ place: MemberPlace) throws(CommandError) {
+    mutating func restartMember(_ place: MemberIndices) throws(CommandError) {
         guard case .down = databases[place].state else { throw refusal(place, "is not down") }
         databases[place].state = .down(until: now)
     }
 
-    mutating func cutOffMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
+    mutating func cutOffMember(_ place: MemberIndices, _ call: Arguments) throws(CommandError) {
         let member = databases[place]
         guard !member.isCutOff else { throw refusal(place, "is already cut off") }
         let options = try call.options(2)
@@ -122,20 +122,20 @@ extension Platform {
         databases[place].isCutOff = true
     }
 
-    mutating func healMember(_ place: MemberPlace) throws(CommandError) {
+    mutating func healMember(_ place: MemberIndices) throws(CommandError) {
         guard databases[place].isCutOff else { throw refusal(place, "is not cut off") }
         databases[place].isCutOff = false
         databases.all[place.database].rejoin(place.member, now)
     }
 
-    mutating func promoteMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
+    mutating func promoteMember(_ place: MemberIndices, _ call: Arguments) throws(CommandError) {
         let fences = try call.options(2).bool("fence") ?? false
         if let problem = databases.all[place.database].promotionProblem(place.member) { throw refusal(place, problem) }
         if fences { databases.all[place.database].fencePrimary(now) }
         databases.all[place.database].beginPromotion(place.member, now)
     }
 
-    private func refusal(_ place: MemberPlace, _ reason: String) -> CommandError {
+    private func refusal(_ place: MemberIndices, _ reason: String) -> CommandError {
         .illegalOperation("\(databases[place].name) \(reason).")
     }
 }

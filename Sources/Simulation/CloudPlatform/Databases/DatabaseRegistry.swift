@@ -9,7 +9,7 @@ package struct DatabaseRegistry: Sendable {
     var cpus = 16.0
     var memoryBytes: Int64 = 68_719_476_736
     /// The number of databases ever created.
-    var made = 0
+    var createdCount = 0
     /// Whether the next tick is scheduled.
     var isTicking = false
 

@@ -6,7 +6,7 @@ extension Platform {
     func databaseScalingMetrics(_ name: String) -> ScalingMetrics? {
         guard let database = databases.all.first(where: { $0.name == name }) else { return nil }
         let instances = database.members.map { member in
-            var figures = InstanceFigures(member.name)
+            var figures = InstanceMetrics(member.name)
             figures.isReady = member.isUp
             figures.cores = database.settings.cpus
             figures.memoryGiB = Double(database.settings.memoryBytes) / 1_073_741_824

@@ -20,10 +20,10 @@ extension Platform {
         return [
             "name": .string(database.name), "engine": .string(settings.engine.rawValue),
             "primary": .string(database.members[database.primaryIndex].name),
-            "takesWrites": .bool(database.room(forWrites: database.primaryIndex, now) != nil),
+            "takesWrites": .bool(database.writeCapacity(forWrites: database.primaryIndex, now) != nil),
             "writers": .array(database.writers(now).map { .string(database.members[$0].name) }),
-            "splitBrain": .bool(!database.rivals.isEmpty),
-            "divergedWrites": .number(database.rivals.reduce(0) { $0 + $1.written }),
+            "splitBrain": .bool(!database.stalePrimaries.isEmpty),
+            "divergedWrites": .number(database.stalePrimaries.reduce(0) { $0 + $1.written }),
             "replicas": .number(Int64(database.replicaCount)), "timeline": .number(Int64(database.timeline)),
             "synchronous": .string(settings.synchronous.text), "failOver": .string(settings.failOver.rawValue),
             "checkEverySeconds": .double(settings.checkInterval.inSeconds), "rise": .number(Int64(settings.rise)),
@@ -120,7 +120,7 @@ extension ReplicatedDatabase {
         let active = readServers
         return members.indices.map { index in
             let member = members[index]
-            let isWritten = rival(index) != nil || members.firstIndex { $0.leads.isUp } == index
+            let isWritten = stalePrimaryIndex(index) != nil || members.firstIndex { $0.leads.isUp } == index
             return [
                 "svname": .string(member.name), "status": .string(status(index)),
                 "act": .number(isBackup(index) ? 0 : 1), "bck": .number(isBackup(index) ? 1 : 0),

@@ -10,9 +10,9 @@ private let member = Parameter.string("member")
 extension Platform {
     package static let databasesNamespace = PlatformNamespace(
         "databases", "A primary with replicas, as PostgreSQL or Redis has them, behind a balancer",
-        roundsFigures: true, settingUp + observing + breaking)
+        roundsFigures: true, setupMethods + statusMethods + faultMethods)
 
-    private static let settingUp: [PlatformMethod] = [
+    private static let setupMethods: [PlatformMethod] = [
         .writes(
             "create", [.options(DatabaseSettings.fixed + DatabaseSettings.changeable)],
             "Creates a primary and its replicas behind a balancer.",
@@ -54,7 +54,7 @@ extension Platform {
         ) { (platform, index, call) throws(CommandError) in try platform.setSentinels(index, call) },
     ]
 
-    private static let observing: [PlatformMethod] = [
+    private static let statusMethods: [PlatformMethod] = [
         .reads("list", [], "Lists all databases.") { (platform, _, _) throws(CommandError) in
             .array(platform.databases.all.map { .document(platform.databaseStatus($0)) })
         },
@@ -84,7 +84,7 @@ extension Platform {
         },
     ]
 
-    private static let breaking: [PlatformMethod] = [
+    private static let faultMethods: [PlatformMethod] = [
         onMember(
             "kill", [.span("downtime").optional],
             "Kills a member's process; after the downtime, if given, it starts again.", #""orders", "orders-1", "1m""#
@@ -138,12 +138,12 @@ extension Platform {
     /// A method that changes one member of a database.
     private static func onMember(
         _ name: String, _ parameters: [Parameter], _ summary: String, _ example: String,
-        _ change: @escaping @Sendable (inout Platform, MemberPlace, Arguments) throws(CommandError) -> Void
+        _ change: @escaping @Sendable (inout Platform, MemberIndices, Arguments) throws(CommandError) -> Void
     ) -> PlatformMethod {
         changing(name, [database, member] + parameters, summary, example) {
             (platform, index, call) throws(CommandError) in
             let member = try platform.databases.all[index].place(try call.string(1, "the member's name"))
-            try change(&platform, MemberPlace(database: index, member: member), call)
+            try change(&platform, MemberIndices(database: index, member: member), call)
         }
     }
 

@@ -21,7 +21,7 @@ extension ReplicatedDatabase {
             case .copying(rest: 0): finishCopy(index, now)
             case .rewinding(let until) where until <= now:
                 members[index].state = .running
-                telling(index)
+                publishMemberState(index)
                 catchUp(index, now)
             case .down(let until?) where until <= now: restart(index, now)
             case .promoting: finishPromotion(index, now)
@@ -30,7 +30,7 @@ extension ReplicatedDatabase {
         }
     }
 
-    private mutating func telling(_ index: Int) {
+    private mutating func publishMemberState(_ index: Int) {
         publish(
             .databaseMember,
             [("member", .string(members[index].name)), ("state", .string(members[index].state.name))])
@@ -45,13 +45,13 @@ extension ReplicatedDatabase {
         members[index].positionBefore = end
         members[index].timeline = timeline
         members[index].heard = now
-        telling(index)
+        publishMemberState(index)
     }
 
     private mutating func finishCopy(_ index: Int, _ now: Micros) {
         members[index].state = .running
         members[index].heard = now
-        telling(index)
+        publishMemberState(index)
         catchUp(index, now)
     }
 
@@ -70,7 +70,7 @@ extension ReplicatedDatabase {
     /// synchronisation.
     mutating func restart(_ index: Int, _ now: Micros) {
         members[index].state = .running
-        telling(index)
+        publishMemberState(index)
         let isPrimary = members[index].id == primary
         guard settings.engine == .redis, members[primaryIndex].isReachable, !isFenced else {
             follow(index, now)
@@ -89,7 +89,7 @@ extension ReplicatedDatabase {
     /// Resumes streaming if the log allows it; otherwise rewinds or starts over.
     mutating func follow(_ index: Int, _ now: Micros) {
         guard members[index].isRunning, members[index].id != primary else { return }
-        endRival(index, now)
+        endSplitBrain(index, now)
         if let oldest = forks.first, forks.count == Self.forkLimit, members[index].timeline < oldest.timeline {
             beginCopy(index, now)
             return
@@ -106,7 +106,7 @@ extension ReplicatedDatabase {
             members[index].positionBefore = common
             members[index].state = .rewinding(
                 until: now + Self.rewindTime + .seconds(Double(back) / Double(settings.bytesPerSecond)))
-            telling(index)
+            publishMemberState(index)
         } else if end - members[index].position > settings.backlogBytes {
             beginCopy(index, now)
             return

@@ -17,8 +17,8 @@ package struct KeyedWrites: Sendable {
         /// The write's end position in the log of its timeline.
         let position: Int64
         let timeline: Int
-        /// The id of the rival primary that accepted it during a split brain; nil otherwise.
-        let rival: Int?
+        /// The id of the stale primary that accepted it during a split brain; nil otherwise.
+        let stalePrimary: Int?
         package var fate: Fate
     }
 
@@ -29,18 +29,19 @@ package struct KeyedWrites: Sendable {
     private var settled = 0
 
     mutating func append(
-        _ key: String, _ value: String, at position: Int64, timeline: Int, on rival: Int? = nil,
+        _ key: String, _ value: String, at position: Int64, timeline: Int, on stalePrimary: Int? = nil,
         isAcknowledged: Bool = false
     ) {
         all.append(
             Write(
-                number: all.count + 1, key: key, value: value, position: position, timeline: timeline, rival: rival,
+                number: all.count + 1, key: key, value: value, position: position, timeline: timeline,
+                stalePrimary: stalePrimary,
                 fate: isAcknowledged ? .acknowledged : .waiting))
     }
 
-    /// Marks the writes that a rival primary accepted as lost.
-    mutating func lose(on rival: Int) {
-        for index in all.indices where all[index].rival == rival {
+    /// Marks the writes that a stale primary accepted as lost.
+    mutating func lose(on stalePrimary: Int) {
+        for index in all.indices where all[index].stalePrimary == stalePrimary {
             switch all[index].fate {
             case .waiting: all[index].fate = .lost
             case .acknowledged: all[index].fate = .lostAfterAcknowledgement
@@ -52,7 +53,7 @@ package struct KeyedWrites: Sendable {
     mutating func acknowledge(to position: Int64) {
         guard settled < all.count else { return }
         for index in settled..<all.count
-        where all[index].fate == .waiting && all[index].rival == nil && all[index].position <= position {
+        where all[index].fate == .waiting && all[index].stalePrimary == nil && all[index].position <= position {
             all[index].fate = .acknowledged
             if index == settled { settled += 1 }
         }
@@ -60,7 +61,7 @@ package struct KeyedWrites: Sendable {
 
     /// Marks writes beyond `position` as lost. Earlier waiting writes are kept but never acknowledged.
     mutating func fork(at position: Int64) {
-        for index in all.indices where all[index].rival == nil {
+        for index in all.indices where all[index].stalePrimary == nil {
             let isBeyond = all[index].position > position
             switch all[index].fate {
             case .waiting: all[index].fate = isBeyond ? .lost : .unknown
@@ -72,11 +73,13 @@ package struct KeyedWrites: Sendable {
         settled = all.count
     }
 
-    /// A key's last value on a rival primary, which has its own writes and the earlier history of its timeline.
-    func value(_ key: String, ofRival rival: Int, timeline: Int, _ forks: [ReplicatedDatabase.Fork]) -> String? {
+    /// A key's last value on a stale primary, which has its own writes and the earlier history of its timeline.
+    func value(_ key: String, ofStalePrimary stalePrimary: Int, timeline: Int, _ forks: [ReplicatedDatabase.Fork])
+        -> String?
+    {
         all.last { write in
             guard write.key == key, write.timeline <= timeline else { return false }
-            if let taken = write.rival { return taken == rival }
+            if let taken = write.stalePrimary { return taken == stalePrimary }
             return forks.allSatisfy {
                 $0.timeline < write.timeline || $0.timeline >= timeline || write.position <= $0.position
             }
@@ -86,7 +89,7 @@ package struct KeyedWrites: Sendable {
     /// A key's last value in the log up to `position`; nil if there is none.
     func value(_ key: String, to position: Int64) -> String? {
         all.last { write in
-            write.key == key && write.rival == nil && write.position <= position && write.fate != .lost
+            write.key == key && write.stalePrimary == nil && write.position <= position && write.fate != .lost
                 && write.fate != .lostAfterAcknowledgement
         }?.value
     }

@@ -41,7 +41,7 @@ extension ReplicatedDatabase {
     mutating func fail(member index: Int, until: Micros?, _ now: Micros) {
         let wasCopying = members[index].isCopying
         if members[index].state == .promoting { isFenced = false }
-        endRival(index, now)
+        endSplitBrain(index, now)
         counts.failedReads += members[index].readsWaiting
         counts.failedWrites += members[index].writesWaiting
         members[index].stop(until: until)

@@ -60,18 +60,18 @@ extension ReplicatedDatabase {
             throw .badValue("databases.write: \(self.name) takes at most \(KeyedWrites.limit) manual writes.")
         }
         let chosen = try name.map { name throws(CommandError) in try place(name) }
-        if let chosen, let rival = rival(chosen) {
-            guard writeAtRival(rival, chosen, key, value, now) else {
+        if let chosen, let stalePrimary = stalePrimaryIndex(chosen) {
+            guard writeAtStalePrimary(stalePrimary, chosen, key, value, now) else {
                 throw .illegalOperation("\(members[chosen].name) cannot accept writes: too few replicas are connected.")
             }
             return keyed.all[keyed.all.count - 1].document
         }
-        if let chosen, room(forWrites: chosen, now) == nil {
+        if let chosen, writeCapacity(forWrites: chosen, now) == nil {
             throw .illegalOperation(
                 "\(members[chosen].name) cannot accept writes: it is not the primary, or it is fenced.")
         }
         guard let index = chosen ?? members.firstIndex(where: { $0.leads.isUp }),
-            let room = room(forWrites: index, now), room > 0
+            let room = writeCapacity(forWrites: index, now), room > 0
         else {
             throw .illegalOperation("\(self.name) has no primary that can accept writes.")
         }
@@ -91,13 +91,13 @@ extension ReplicatedDatabase {
         } else {
             let servers = readServers
             guard !servers.isEmpty else { throw .illegalOperation("No server of \(self.name) is up.") }
-            index = servers[turn % servers.count]
+            index = servers[roundRobinIndex % servers.count]
         }
         guard members[index].isRunning else {
             throw .illegalOperation("\(members[index].name) does not answer: it is \(members[index].state.name).")
         }
-        if rival(index) != nil {
-            return keyed.value(key, ofRival: members[index].id, timeline: members[index].timeline, forks)
+        if stalePrimaryIndex(index) != nil {
+            return keyed.value(key, ofStalePrimary: members[index].id, timeline: members[index].timeline, forks)
         }
         let shown = members[index].id == primary ? members[index].position : members[index].replayed
         return keyed.value(key, to: min(shown, common(with: members[index])))

@@ -47,16 +47,16 @@ package struct ReplicatedDatabase: Sendable {
     /// Whether the primary rejects writes because its lease has expired or it is handing over.
     package var isFenced = false
     /// Former primaries that do not know they have been replaced.
-    var rivals: [RivalPrimary] = []
+    var stalePrimaries: [StalePrimary] = []
     package var timeline = 1
     var forks: [Fork] = []
     package var counts = CommitCounts()
     var load = DatabaseLoad()
-    var watch = PrimaryWatch()
+    var watch = PrimaryFailureDetector()
     package var keyed = KeyedWrites()
     var pace = Pace()
     /// The round-robin position for reads.
-    var turn = 0
+    var roundRobinIndex = 0
     var generator: Generator
     var pendingEvents: [PendingEvent] = []
     /// An injected bug: commits are acknowledged without asking the standbys.
@@ -121,7 +121,7 @@ package struct ReplicatedDatabase: Sendable {
         counts.hash(into: &trace)
         load.hash(into: &trace)
         watch.hash(into: &trace)
-        for rival in rivals { rival.hash(into: &trace) }
+        for stalePrimary in stalePrimaries { stalePrimary.hash(into: &trace) }
         keyed.hash(into: &trace)
     }
 }

@@ -10,7 +10,7 @@ extension ReplicatedDatabase {
             rememberPositions()
             return
         }
-        let open = members.indices.filter { isFed($0) }
+        let open = members.indices.filter { receivesLog($0) }
         let target = position(of: source, ago: settings.delay)
         for (index, share) in shares(of: open, target) {
             if case .copying(let rest) = members[index].state {
@@ -22,7 +22,7 @@ extension ReplicatedDatabase {
             members[index].heard = now
             if settings.engine == .redis {
                 // Redis's offset counts only applied commands: buffered ones are lost with the link.
-                members[index].position = min(members[index].position, members[index].replayed + redisReach)
+                members[index].position = min(members[index].position, members[index].replayed + maxRedisBytesPerTick)
             }
         }
         for index in open where members[source].position - members[index].position > settings.dropBytes {
@@ -50,12 +50,12 @@ extension ReplicatedDatabase {
     }
 
     /// The most bytes that a Redis replica can apply in one tick.
-    private var redisReach: Int64 {
+    private var maxRedisBytesPerTick: Int64 {
         Int64(settings.replayCapacity(of: Self.tick) / Double(settings.replayCost) + 1) * settings.writeBytes
     }
 
     /// Whether the primary sends it anything.
-    private func isFed(_ index: Int) -> Bool {
+    private func receivesLog(_ index: Int) -> Bool {
         let member = members[index]
         guard member.id != primary, !member.isCutOff else { return false }
         return member.isCopying || (member.isUp && member.timeline == timeline)
@@ -97,7 +97,7 @@ extension ReplicatedDatabase {
 
     /// The connected standbys, with their positions as the primary knows them.
     private var standbys: [(name: String, position: Int64)] {
-        members.indices.filter { members[$0].isRunning && isFed($0) }.map { index in
+        members.indices.filter { members[$0].isRunning && receivesLog($0) }.map { index in
             let known = position(of: index, ago: settings.delay)
             return (members[index].name, settings.waitsForReplay ? min(known, members[index].replayed) : known)
         }

@@ -4,7 +4,7 @@ import SimKernel
 /// A primary that was cut off and does not know that another member was promoted. It keeps accepting writes from the
 /// clients on its side, and all of them are discarded when it follows the new primary (pg_rewind, or Redis's full
 /// synchronisation).
-struct RivalPrimary: Sendable, Hashable {
+struct StalePrimary: Sendable, Hashable {
     /// The member, by id.
     let member: Int
     /// The fraction of clients that know no other primary.
@@ -24,59 +24,63 @@ struct RivalPrimary: Sendable, Hashable {
 }
 
 extension ReplicatedDatabase {
-    func rival(_ index: Int) -> Int? { rivals.firstIndex { $0.member == members[index].id } }
+    func stalePrimaryIndex(_ index: Int) -> Int? { stalePrimaries.firstIndex { $0.member == members[index].id } }
 
     /// Whether the member considers itself the primary and executes writes.
-    func actsAsPrimary(_ index: Int) -> Bool { members[index].id == primary || rival(index) != nil }
+    func actsAsPrimary(_ index: Int) -> Bool { members[index].id == primary || stalePrimaryIndex(index) != nil }
 
     /// The indices of the members that accept writes now.
     func writers(_ now: Micros) -> [Int] {
         members.indices.filter { index in
-            room(forWrites: index, now) != nil || rival(index).map { room(forRival: $0, now) != nil } ?? false
+            writeCapacity(forWrites: index, now) != nil
+                || stalePrimaryIndex(index).map { writeCapacity(forStalePrimary: $0, now) != nil } ?? false
         }
     }
 
-    /// After a promotion, makes the old primary a rival if it is running, cut off and not fenced.
-    mutating func leaveRival(_ index: Int, instead: String) {
+    /// After a promotion, makes the old primary stale if it is running, cut off and not fenced.
+    mutating func leaveStalePrimary(_ index: Int, instead: String) {
         members[index].replayed = members[index].position
         guard members[index].isRunning, members[index].isCutOff, !isFenced else { return }
         members[index].position = whole(members[index].position)
         let hasLease = settings.engine == .postgres && settings.failOver == .automatic
-        rivals.append(
-            RivalPrimary(
+        stalePrimaries.append(
+            StalePrimary(
                 member: members[index].id, clients: members[index].strandedClients,
                 leaseUntil: hasLease ? watch.leaseUntil : nil))
         publish(.databaseSplitBrain, [("member", .string(members[index].name)), ("instead", .string(instead))])
     }
 
-    /// Ends a split brain. The writes that the rival accepted since the promotion are lost.
-    mutating func endRival(_ index: Int, _ now: Micros) {
-        guard let place = rival(index) else { return }
-        let rival = rivals.remove(at: place)
-        counts.lostAcknowledged += rival.acknowledged
-        counts.lostUnacknowledged += rival.written - rival.acknowledged
+    /// Ends a split brain. The writes that the stale primary accepted since the promotion are lost.
+    mutating func endSplitBrain(_ index: Int, _ now: Micros) {
+        guard let place = stalePrimaryIndex(index) else { return }
+        let stalePrimary = stalePrimaries.remove(at: place)
+        counts.lostAcknowledged += stalePrimary.acknowledged
+        counts.lostUnacknowledged += stalePrimary.written - stalePrimary.acknowledged
         counts.failedWrites += members[index].writesWaiting
         members[index].writesWaiting = 0
         keyed.lose(on: members[index].id)
-        guard rival.written > 0 else { return }
-        lastLoss = Loss(member: rival.member, at: now, writes: rival.written, acknowledged: rival.acknowledged)
+        guard stalePrimary.written > 0 else { return }
+        lastLoss = Loss(
+            member: stalePrimary.member, at: now, writes: stalePrimary.written, acknowledged: stalePrimary.acknowledged)
         publish(
             .databaseWritesLost,
             [
-                ("member", .string(members[index].name)), ("lost", .double(Double(rival.written))),
-                ("acknowledged", .double(Double(rival.acknowledged))),
+                ("member", .string(members[index].name)), ("lost", .double(Double(stalePrimary.written))),
+                ("acknowledged", .double(Double(stalePrimary.acknowledged))),
             ])
     }
 
-    /// Sends each rival its clients' share of the writes, and returns the number left for the primary.
-    mutating func takeRivalWrites(_ count: Int64, among reads: Int64, _ now: Micros) -> Int64 {
+    /// Sends each stale primary its clients' share of the writes, and returns the number left for the primary.
+    mutating func routeStalePrimaryWrites(_ count: Int64, among reads: Int64, _ now: Micros) -> Int64 {
         var left = count
-        for place in rivals.indices {
-            rivals[place].rest += Double(count) * rivals[place].clients
-            let part = min(left, Int64(rivals[place].rest))
-            rivals[place].rest -= Double(part)
+        for place in stalePrimaries.indices {
+            stalePrimaries[place].rest += Double(count) * stalePrimaries[place].clients
+            let part = min(left, Int64(stalePrimaries[place].rest))
+            stalePrimaries[place].rest -= Double(part)
             left -= part
-            guard let index = index(of: rivals[place].member), let room = room(forRival: place, now) else {
+            guard let index = index(of: stalePrimaries[place].member),
+                let room = writeCapacity(forStalePrimary: place, now)
+            else {
                 counts.failedWrites += part
                 continue
             }
@@ -85,38 +89,40 @@ extension ReplicatedDatabase {
         return left
     }
 
-    /// How many writes a rival can accept now; nil if it rejects writes, as after its lease has expired. It hears from
+    /// How many writes a stale primary can accept now; nil if it rejects them, as after its lease ends. It hears from
     /// no replica, so with min-replicas-to-write it stops once the allowed lag has passed since it was cut off.
-    private func room(forRival place: Int, _ now: Micros) -> Int64? {
-        guard let index = index(of: rivals[place].member), members[index].isRunning,
-            now < rivals[place].leaseUntil ?? .max
+    private func writeCapacity(forStalePrimary place: Int, _ now: Micros) -> Int64? {
+        guard let index = index(of: stalePrimaries[place].member), members[index].isRunning,
+            now < stalePrimaries[place].leaseUntil ?? .max
         else { return nil }
         guard settings.minimumReplicas == 0 || now - members[index].cutOffAt <= settings.minimumReplicasLag else {
             return nil
         }
         let waiting = members[index].readsWaiting + members[index].writesWaiting
-        return max(0, settings.connections - waiting - (rivals[place].written - rivals[place].acknowledged))
+        return max(
+            0, settings.connections - waiting - (stalePrimaries[place].written - stalePrimaries[place].acknowledged))
     }
 
-    /// Acknowledges a rival's writes, unless commits are synchronous: it cannot reach any standby.
-    mutating func finishRivalWrites(_ place: Int, _ index: Int, _ done: Int64) {
-        rivals[place].written += done
+    /// Acknowledges a stale primary's writes, unless commits are synchronous: it cannot reach any standby.
+    mutating func finishStalePrimaryWrites(_ place: Int, _ index: Int, _ done: Int64) {
+        stalePrimaries[place].written += done
         guard settings.synchronous.isOff else { return }
-        rivals[place].acknowledged += done
+        stalePrimaries[place].acknowledged += done
         counts.acknowledged += done
         writeTimes.add(members[index].writeLatency, times: done)
     }
 
     /// Writes a key at a member that still considers itself the primary.
-    mutating func writeAtRival(_ place: Int, _ index: Int, _ key: String, _ value: String, _ now: Micros) -> Bool {
-        guard let room = room(forRival: place, now), room > 0 else { return false }
+    mutating func writeAtStalePrimary(_ place: Int, _ index: Int, _ key: String, _ value: String, _ now: Micros) -> Bool
+    {
+        guard let room = writeCapacity(forStalePrimary: place, now), room > 0 else { return false }
         members[index].position += settings.writeBytes
         members[index].sessions += 1
         counts.written += 1
         keyed.append(
             key, value, at: members[index].position, timeline: members[index].timeline, on: members[index].id,
             isAcknowledged: settings.synchronous.isOff)
-        finishRivalWrites(place, index, 1)
+        finishStalePrimaryWrites(place, index, 1)
         return true
     }
 }

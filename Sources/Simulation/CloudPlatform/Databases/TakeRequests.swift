@@ -5,14 +5,15 @@ extension ReplicatedDatabase {
     mutating func takeRequests(_ now: Micros, sharesConnections: Bool) {
         let (reads, writes) = load.next(Self.tick)
         let competing = sharesConnections ? reads : 0
-        takeWrites(takeRivalWrites(writes, among: competing, now), among: competing, now)
+        takeWrites(routeStalePrimaryWrites(writes, among: competing, now), among: competing, now)
         takeReads(reads)
     }
 
     /// Writes go to the server that the balancer considers the primary.
     private mutating func takeWrites(_ count: Int64, among reads: Int64, _ now: Micros) {
         guard count > 0 else { return }
-        guard let index = members.firstIndex(where: { $0.leads.isUp }), let room = room(forWrites: index, now) else {
+        guard let index = members.firstIndex(where: { $0.leads.isUp }), let room = writeCapacity(forWrites: index, now)
+        else {
             counts.failedWrites += count
             return
         }
@@ -37,7 +38,7 @@ extension ReplicatedDatabase {
     }
 
     /// How many writes a member may take now; nil if it takes none.
-    func room(forWrites index: Int, _ now: Micros) -> Int64? {
+    func writeCapacity(forWrites index: Int, _ now: Micros) -> Int64? {
         let member = members[index]
         guard member.id == primary, member.isRunning, !isFenced || ignoresFence else { return nil }
         guard settings.minimumReplicas == 0 || goodReplicas(now) >= settings.minimumReplicas else { return nil }
@@ -77,7 +78,9 @@ extension ReplicatedDatabase {
     private func readShares(of count: Int64) -> [(index: Int, count: Int64)] {
         let servers = readServers
         let (each, rest) = count.quotientAndRemainder(dividingBy: Int64(max(1, servers.count)))
-        return servers.indices.map { (servers[(turn + $0) % servers.count], $0 < Int(rest) ? each + 1 : each) }
+        return servers.indices.map {
+            (servers[(roundRobinIndex + $0) % servers.count], $0 < Int(rest) ? each + 1 : each)
+        }
     }
 
     /// A server that is down but still marked as up fails its share of the reads.
@@ -94,6 +97,6 @@ extension ReplicatedDatabase {
             members[index].sessions += share
             counts.failedReads += share - taken
         }
-        turn = (turn + Int(count)) % shares.count
+        roundRobinIndex = (roundRobinIndex + Int(count)) % shares.count
     }
 }

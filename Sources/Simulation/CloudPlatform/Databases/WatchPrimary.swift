@@ -2,7 +2,7 @@ import BSON
 import SimKernel
 
 /// The state of the primary's failure detection: an operator's lease, or Sentinels.
-struct PrimaryWatch: Sendable, Hashable {
+struct PrimaryFailureDetector: Sendable, Hashable {
     /// When the primary's lease expires.
     var leaseUntil: Micros = 0
     /// The primary's log position when it last renewed the lease.
@@ -104,11 +104,11 @@ extension ReplicatedDatabase {
         fork(at: members[index].position, by: index, now)
         members[index].state = .running
         primary = members[index].id
-        leaveRival(oldIndex, instead: members[index].name)
+        leaveStalePrimary(oldIndex, instead: members[index].name)
         isFenced = false
         let failOvers = watch.failOvers
         let phases = watch.phases
-        watch = PrimaryWatch()
+        watch = PrimaryFailureDetector()
         (watch.failOvers, watch.phases) = (failOvers + 1, phases)
         publish(
             .databasePromoted,

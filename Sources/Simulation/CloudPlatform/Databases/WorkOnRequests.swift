@@ -8,7 +8,7 @@ extension ReplicatedDatabase {
         let capacity = settings.capacity(of: Self.tick) + members[index].credit
         let reads = Double(members[index].readsWaiting * settings.readCost)
         let writes = isPrimary ? Double(members[index].writesWaiting * settings.writeCost) : 0
-        let replay = isPrimary ? 0 : replayWanted(index)
+        let replay = isPrimary ? 0 : replayDemand(index)
         let replayTime = replayShare(index, replay, requests: reads + writes, capacity: capacity)
         let rest = capacity - replayTime
         let share = reads + writes > rest ? rest / (reads + writes) : 1
@@ -37,7 +37,7 @@ extension ReplicatedDatabase {
         return min(wanted, max(fair, capacity - requests))
     }
 
-    private func replayWanted(_ index: Int) -> Double {
+    private func replayDemand(_ index: Int) -> Double {
         let rest = max(0, members[index].position - members[index].replayed)
         let cost = Double(rest) / Double(settings.writeBytes) * Double(settings.replayCost)
         return min(cost, settings.replayCapacity(of: Self.tick))
@@ -66,7 +66,7 @@ extension ReplicatedDatabase {
         members[index].writeLatency =
             time(of: settings.writeCost, load: load, waiting: members[index].writesWaiting, done: done)
             + settings.flushTime
-        if let place = rival(index) { finishRivalWrites(place, index, done) }
+        if let place = stalePrimaryIndex(index) { finishStalePrimaryWrites(place, index, done) }
     }
 
     /// Service time, plus the mean M/M/c wait at this load, plus the wait for the tick's backlog by Little's law.

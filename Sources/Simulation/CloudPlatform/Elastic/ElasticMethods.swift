@@ -53,7 +53,7 @@ extension Platform {
             "state": .string(elastic.state.rawValue), "running": .bool(elastic.isRunning),
             "rate": .double(elastic.rate), "nodes": .number(Int64(nodes.nodes.count)),
             "needed": .number(Int64(elastic.needed)), "starting": .number(Int64(scaling.provider.launches.count)),
-            "rebalancing": .bool(rebalancing.isUnderWay),
+            "rebalancing": .bool(rebalancing.isInProgress),
             "requestsPerNode": .double(elastic.sustainable),
         ]
     }

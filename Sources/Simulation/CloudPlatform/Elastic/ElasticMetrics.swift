@@ -19,7 +19,7 @@ struct ElasticSample: Sendable {
             $0.manager.tally.serviceLevel
         },
         .gauge("elastic_slo_time", .ratio, "The share of the run's time in which the objective was met.") {
-            $0.manager.tally.serviceLevelInTime
+            $0.manager.tally.serviceLevelByTime
         },
         .gauge("elastic_response", .milliseconds, "Mean response time in the last interval.") {
             let served = $0.manager.lastOutcome.requests - $0.manager.lastOutcome.failed

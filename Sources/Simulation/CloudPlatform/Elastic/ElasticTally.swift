@@ -24,7 +24,7 @@ struct ElasticTally: Sendable {
     private var reactions: [Double] = []
     private var underSince: Micros?
     private var lastSize: Int?
-    private var wentUp: Bool?
+    private var lastChangeWasUp: Bool?
     private var directionChanges = 0
 
     private static let reactionLimit = 10_000
@@ -57,15 +57,15 @@ struct ElasticTally: Sendable {
         defer { lastSize = size }
         guard let lastSize, size != lastSize else { return }
         let isUp = size > lastSize
-        if let wentUp, wentUp != isUp { directionChanges += 1 }
-        wentUp = isUp
+        if let lastChangeWasUp, lastChangeWasUp != isUp { directionChanges += 1 }
+        lastChangeWasUp = isUp
     }
 
     /// The fraction of requests answered within the objective; nil before the first request.
     var serviceLevel: Double? { requests > 0 ? within / requests : nil }
 
     /// The fraction of time in which the objective was met.
-    var serviceLevelInTime: Double? { seconds > 0 ? secondsWithin / seconds : nil }
+    var serviceLevelByTime: Double? { seconds > 0 ? secondsWithin / seconds : nil }
 
     var nodeHours: Double { nodes / 3_600 }
 
@@ -75,7 +75,7 @@ struct ElasticTally: Sendable {
         return [
             "hours": .double(hours), "requests": .double(requests.rounded()), "failed": .double(failed.rounded()),
             "sloRequests": serviceLevel.map { .double($0) } ?? .null,
-            "sloTime": serviceLevelInTime.map { .double($0) } ?? .null,
+            "sloTime": serviceLevelByTime.map { .double($0) } ?? .null,
             "meanResponseMs": part(responseSeconds * 1_000, of: requests - failed),
             "meanNodes": part(nodes, of: seconds), "mostNodes": .number(Int64(peakNodes)),
             "underProvisioned": part(missing, of: seconds), "overProvisioned": part(surplus, of: seconds),

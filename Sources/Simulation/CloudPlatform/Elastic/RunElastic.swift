@@ -29,7 +29,7 @@ extension Platform {
                 all.failed += rate * span
                 continue
             }
-            let moving = Double(rebalancing.movesUnderWay(of: node.id))
+            let moving = Double(rebalancing.activeMoveCount(of: node.id))
             let spared = max(0.05, 1 - (NodeLoad.idleCPU + NodeLoad.movingCPU * moving) / 100)
             let outcome = elastic.accept(
                 node.id, rate: rate + held.requests, cores: Double(node.cpus) * spared, span: span)
@@ -48,7 +48,7 @@ extension Platform {
         if failed || !nodes.isHealthy { return .error }
         if !scaling.provider.launches.isEmpty { return .scalingUp }
         if nodes.nodes.contains(where: \.isLeaving) { return .scalingDown }
-        return rebalancing.isUnderWay ? .rebalancing : .idle
+        return rebalancing.isInProgress ? .rebalancing : .idle
     }
 
     private mutating func moveElastic(to state: ElasticManager.State) {

@@ -44,7 +44,7 @@ struct Inserter: Sendable {
     /// time.sleep(0.5)
     static let pause: Micros = .milliseconds(500)
     /// time.sleep(0.1)
-    static let repeatPause: Micros = .milliseconds(100)
+    static let retryDelay: Micros = .milliseconds(100)
     static let group: ClosedRange<Int64> = 10...15
     /// The log reports progress after every this many inserts.
     static let report: Int64 = 1_000

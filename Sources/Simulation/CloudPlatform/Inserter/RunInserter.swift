@@ -17,7 +17,7 @@ extension Platform {
             if inserters[index].left == 0 { inserters[index].left = Int(generator.int(in: Inserter.group)) }
             insertNext(index, cluster: &cluster)
         case .answered(let reply): take(reply, index, cluster: &cluster)
-        case .waiting(let operation): askAfter(operation, index, cluster: &cluster)
+        case .waiting(let operation): pollInsertReply(operation, index, cluster: &cluster)
         }
     }
 
@@ -55,7 +55,7 @@ extension Platform {
         inserters[index].sent = now
         let command = inserters[index].command
         let database = inserters[index].properties.namespace.database
-        guard hasCluster else { return answer(index, CommandError.noCluster.reply, after: Inserter.repeatPause) }
+        guard hasCluster else { return answer(index, CommandError.noCluster.reply, after: Inserter.retryDelay) }
         if let refusal = refusalByLostPrimary(index, cluster) {
             return answer(index, refusal.reply, after: .milliseconds(1))
         }
@@ -91,7 +91,7 @@ extension Platform {
     }
 
     /// Polls for the reply, and fails the insert after the socket timeout.
-    private mutating func askAfter(_ operation: OperationID, _ index: Int, cluster: inout Cluster) {
+    private mutating func pollInsertReply(_ operation: OperationID, _ index: Int, cluster: inout Cluster) {
         if let (reply, latency) = cluster.poll(operation) { return answer(index, reply, after: latency) }
         let waited = now - inserters[index].sent
         let timeout = Micros.milliseconds(inserters[index].properties.connection.socketTimeoutMs)
@@ -113,7 +113,7 @@ extension Platform {
             }
             return scheduleNextRequest(index, cluster: &cluster)
         }
-        if RetryableErrors.ofPersistentClients.contains(error.code),
+        if RetryableErrors.persistentClientCodes.contains(error.code),
             inserters[index].properties.connection.retriesWrites,
             !inserters[index].isRetry
         {
@@ -131,7 +131,7 @@ extension Platform {
         case .skip: scheduleNextRequest(index, cluster: &cluster)
         case .again:
             inserters[index].phase = .sleeping
-            queue.schedule(.inserter(index), at: now + Inserter.repeatPause)
+            queue.schedule(.inserter(index), at: now + Inserter.retryDelay)
         }
     }
 

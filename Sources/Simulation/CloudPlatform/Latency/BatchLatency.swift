@@ -28,7 +28,7 @@ extension Platform {
             let end = loads.queues[queueIndex].queue.accept(at: now, service: service)
             wait = max(wait, end - now - service)
         }
-        var roundTrip = host.inClusterRegion ? ServiceModel.roundTripSeconds : ServiceModel.farRoundTripSeconds
+        var roundTrip = host.inClusterRegion ? ServiceModel.roundTripSeconds : ServiceModel.crossRegionRoundTripSeconds
         if primariesAnswer { roundTrip -= ServiceModel.majoritySeconds }
         let making = Double(specification.batch) * ServiceModel.clientSecondsPerDocument * host.clientFactor
         if concern.isUnacknowledged { return max(1, .seconds(making)) }

@@ -31,7 +31,7 @@ package enum ServiceModel {
     package static let majoritySeconds = 0.001_5
 
     /// A round trip from a host in another region, a mean over AWS' regions.
-    package static let farRoundTripSeconds = 0.090
+    package static let crossRegionRoundTripSeconds = 0.090
 
     /// During a chunk migration, cloning uses some of the donor's and recipient's vCPUs.
     package static let migrationSlowdown = 1.5

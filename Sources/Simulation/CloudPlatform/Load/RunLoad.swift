@@ -6,7 +6,7 @@ import SimKernel
 /// A client's loop: send a batch, wait for its answer, think.
 extension Platform {
     /// A driver's pause before it looks for a primary again.
-    private static let retryPause: Micros = .milliseconds(500)
+    private static let retryDelay: Micros = .milliseconds(500)
     /// A driver's serverSelectionTimeoutMS.
     private static let serverSelection: Micros = .seconds(30)
 
@@ -42,7 +42,7 @@ extension Platform {
         guard !cluster.isLockedSomewhere else {
             // Writes wait for fsyncUnlock, however long that takes.
             loads.loads[index].clients[client] = .retrying(since: since, left: left)
-            queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
+            queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryDelay)
             return
         }
         let (specification, host) = (loads.loads[index].specification, loads.loads[index].host)
@@ -54,9 +54,9 @@ extension Platform {
             loads.loads[index].clients[client] = .sending(since: since, documents: specification.inserts, write: write)
             queue.schedule(.batchDone(load: index, client: client), at: now + duration)
         } catch {
-            if RetryableErrors.ofPersistentClients.contains(error.code), now - since < Self.serverSelection {
+            if RetryableErrors.persistentClientCodes.contains(error.code), now - since < Self.serverSelection {
                 loads.loads[index].clients[client] = .retrying(since: since, left: left)
-                queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
+                queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryDelay)
                 return
             }
             fail(error, load: index, client: client)
@@ -71,7 +71,7 @@ extension Platform {
             return end(script, "pymongo.errors.OperationFailure: \(error.message), code \(error.code)")
         }
         loads.loads[index].clients[client] = .thinking
-        let pause = max(loads.loads[index].specification.thinkTime, Self.retryPause)
+        let pause = max(loads.loads[index].specification.thinkTime, Self.retryDelay)
         queue.schedule(.batchDue(load: index, client: client), at: now + pause)
     }
 
@@ -89,7 +89,7 @@ extension Platform {
             queue.schedule(.batchDone(load: index, client: client), at: now + pause)
         case .lost(let count):
             loads.loads[index].clients[client] = .retrying(since: since, left: count)
-            queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
+            queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryDelay)
         case .failed(let error): fail(error, load: index, client: client)
         }
         return false

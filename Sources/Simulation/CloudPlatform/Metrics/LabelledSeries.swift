@@ -25,7 +25,7 @@ package struct LabelledSeries: Sendable {
     }
 
     /// Records that the series was sampled at `time`.
-    mutating func isThere(at time: Micros) {
+    mutating func markSampled(at time: Micros) {
         lastTime = time
         isStale = false
     }

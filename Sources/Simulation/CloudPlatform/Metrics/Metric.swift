@@ -56,9 +56,9 @@ extension Metric: Hashable {
 package enum MetricRegistry {
     /// In the order in which they are listed.
     package static let all: [Metric] =
-        Metric.ofLoads + PooledClient.meter.metrics + Metric.ofShards + StressSample.meter.metrics
+        Metric.loadMetrics + PooledClient.meter.metrics + Metric.shardMetrics + StressSample.meter.metrics
         + AlertRegistry.RuleState.meter.metrics + DatabaseMemberSample.meter.metrics + ReplicatedDatabase.meter.metrics
-        + NodeRegistry.meter.metrics + NodeSample.meter.metrics + ElasticSample.meter.metrics + Metric.ofTraffic
+        + NodeRegistry.meter.metrics + NodeSample.meter.metrics + ElasticSample.meter.metrics + Metric.trafficMetrics
         + Scaler.meter.metrics + PoolRunSample.meter.metrics + ProbeSample.meter.metrics
         + RebalancerSample.meter.metrics
         + RentalLedger.meter.metrics

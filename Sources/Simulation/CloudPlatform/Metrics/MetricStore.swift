@@ -12,9 +12,9 @@ package struct MetricStore: Sendable {
     private var entries: [LabelledSeries] = []
     /// Both dictionaries are used only for lookups, never iterated.
     private var places: [Key: Int] = [:]
-    private var placesByName: [String: [Int]] = [:]
+    private var indicesByName: [String: [Int]] = [:]
     /// The series that was sampled last.
-    private var lastPlace = 0
+    private var lastSeriesIndex = 0
     /// The number of samples dropped because of a series limit.
     private(set) var dropped: Int64 = 0
 
@@ -28,51 +28,51 @@ package struct MetricStore: Sendable {
     mutating func append(_ metric: Metric, _ label: String? = nil, at time: Micros, _ value: Double) {
         guard let place = place(metric, label) else { return }
         entries[place].series.append(at: time, value)
-        entries[place].isThere(at: time)
+        entries[place].markSampled(at: time)
     }
 
     /// Records a snapshot of a cumulative histogram.
     mutating func append(_ metric: Metric, _ label: String? = nil, at time: Micros, _ histogram: LatencyHistogram) {
         guard let place = place(metric, label) else { return }
         entries[place].series.append(at: time, Double(histogram.count))
-        entries[place].isThere(at: time)
+        entries[place].markSampled(at: time)
         entries[place].histogram = histogram
     }
 
     private mutating func place(_ metric: Metric, _ label: String?) -> Int? {
-        if lastPlace < entries.count {
-            let guess = entries[lastPlace].next
+        if lastSeriesIndex < entries.count {
+            let guess = entries[lastSeriesIndex].next
             if entries[guess].label == label, entries[guess].metric == metric.name {
-                lastPlace = guess
+                lastSeriesIndex = guess
                 return guess
             }
         }
         guard let place = search(metric, label) else { return nil }
-        entries[lastPlace].next = place
-        lastPlace = place
+        entries[lastSeriesIndex].next = place
+        lastSeriesIndex = place
         return place
     }
 
     private mutating func search(_ metric: Metric, _ label: String?) -> Int? {
         let key = Key(name: metric.name, label: label)
         if let place = places[key] { return place }
-        guard entries.count < Self.limit, placesByName[metric.name]?.count ?? 0 < Self.labelLimit else {
+        guard entries.count < Self.limit, indicesByName[metric.name]?.count ?? 0 < Self.labelLimit else {
             dropped &+= 1
             return nil
         }
         entries.append(LabelledSeries(metric: metric.name, label: label, cadence: metric.cadence))
         places[key] = entries.count - 1
-        placesByName[metric.name, default: []].append(entries.count - 1)
+        indicesByName[metric.name, default: []].append(entries.count - 1)
         return entries.count - 1
     }
 
     /// A metric's series, one per label value, in the order of their first samples.
     package func series(named name: String) -> [LabelledSeries] {
-        (placesByName[name] ?? []).map { entries[$0] }
+        (indicesByName[name] ?? []).map { entries[$0] }
     }
 
     /// After a sampling round, marks the series of that cadence that got no sample as stale.
-    mutating func endMissing(_ cadence: Metric.Cadence, at now: Micros) {
+    mutating func markUnsampledStale(_ cadence: Metric.Cadence, at now: Micros) {
         for place in entries.indices where entries[place].cadence == cadence {
             entries[place].markStaleUnlessSampled(at: now)
         }

@@ -16,9 +16,9 @@ extension Platform {
         sampleProbes()
         sampleRebalancer()
         sampleCost()
-        metrics.endMissing(.sample, at: now)
+        metrics.markUnsampledStale(.sample, at: now)
         evaluateAlerts()
-        metrics.endMissing(.evaluation, at: now)
+        metrics.markUnsampledStale(.evaluation, at: now)
     }
 
     /// A metric's series for charts and views: one without a label, or one for each of the label's values.

@@ -5,8 +5,8 @@ extension Metric {
     static let batchExecutionTimes = Metric(
         "batch_execution_times", .summary, .seconds, cadence: .own,
         "Duration of each batch, recorded when it completes.")
-    static let ofLoads = [batchExecutionTimes] + LoadRegistry.meter.metrics
-    static let ofShards = ShardSample.meter.metrics + ShardTotals.meter.metrics
+    static let loadMetrics = [batchExecutionTimes] + LoadRegistry.meter.metrics
+    static let shardMetrics = ShardSample.meter.metrics + ShardTotals.meter.metrics
 }
 
 extension LoadRegistry {

@@ -12,12 +12,12 @@ extension Platform {
             nodes.gossip.announceToAll(of: node.id)
             nodes.gossip.enter(MemberView(of: node.id), knowing: nodes.memberIDs)
         }
-        welcome(node, by: nil, wasHealthy: wasHealthy)
+        completeJoin(node, by: nil, wasHealthy: wasHealthy)
         resumeGossip()
     }
 
     /// - Parameter seed: The seed that admitted it; nil for the operator's list.
-    mutating func welcome(_ node: Node, by seed: String?, wasHealthy: Bool) {
+    mutating func completeJoin(_ node: Node, by seed: String?, wasHealthy: Bool) {
         var fields: [(String, BSONValue)] = [
             ("node", .string(node.name)), ("address", .string(node.address)), ("port", .number(Int64(node.port))),
             ("nodes", .number(Int64(nodes.memberCount))),
@@ -53,7 +53,7 @@ extension Platform {
     }
 
     /// Cancels a node's removal. It keeps the partitions that have not moved yet.
-    mutating func keep(node id: Int) {
+    mutating func cancelNodeRemoval(node id: Int) {
         guard let index = nodes.index(of: id), nodes.nodes[index].isLeaving else { return }
         nodes.nodes[index].isLeaving = false
         let name = nodes.nodes[index].name
@@ -72,7 +72,7 @@ extension Platform {
             !nodes.nodes[index].isJoining
         else { return }
         nodes.nodes[index].lastHeartbeat = now
-        queue.schedule(.nodeBeats(node: id, incarnation: incarnation), at: now + NodeRegistry.heartbeatInterval)
+        queue.schedule(.nodeHeartbeat(node: id, incarnation: incarnation), at: now + NodeRegistry.heartbeatInterval)
         guard !nodes.nodes[index].isActive else { return }
         setActive(true, at: index)
     }

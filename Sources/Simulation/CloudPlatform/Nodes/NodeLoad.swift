@@ -17,14 +17,14 @@ struct NodeLoad: Sendable {
     static let requestsPerCPU = 1_000.0
     /// Memory usage without data, in percent, and the fraction of the data that is cached.
     static let idleMemory = 10.0
-    static let cachedPart = 0.2
+    static let cachedFraction = 0.2
     /// 10 Gbit/s.
     static let networkBytesPerSecond = 1.25e9
 }
 
 extension Platform {
     func load(of node: Node, _ held: PartitionMap.Totals) -> NodeLoad {
-        let moving = rebalancing.movesUnderWay(of: node.id)
+        let moving = rebalancing.activeMoveCount(of: node.id)
         let keyBytes = held.keys > 0 ? Double(held.bytes) / Double(held.keys) : 0
         let share = data.keys > 0 ? elastic.rate * Double(held.keys) / Double(data.keys) : 0
         let requests = held.requests + share
@@ -35,7 +35,7 @@ extension Platform {
             NodeLoad.idleCPU + NodeLoad.movingCPU * Double(moving)
                 + 100 * requests / (NodeLoad.requestsPerCPU * Double(node.cpus)))
         load.memory = min(
-            100, NodeLoad.idleMemory + 100 * NodeLoad.cachedPart * Double(held.bytes) / Double(node.memoryBytes))
+            100, NodeLoad.idleMemory + 100 * NodeLoad.cachedFraction * Double(held.bytes) / Double(node.memoryBytes))
         load.disk = 100 * Double(held.bytes) / Double(node.diskBytes)
         load.network = min(100, 100 * sent / NodeLoad.networkBytesPerSecond)
         load.transactions = share * elastic.writes

@@ -49,7 +49,7 @@ extension Platform {
     mutating func cancelRemoval(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let node = nodes.nodes[try node(arguments)]
         guard node.isLeaving else { throw .illegalOperation("Node \(node.name) is not being removed.") }
-        keep(node: node.id)
+        cancelNodeRemoval(node: node.id)
         return .document(status(of: nodes.nodes[try nodes.index(named: node.name)]))
     }
 

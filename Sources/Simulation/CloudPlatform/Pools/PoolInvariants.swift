@@ -3,7 +3,7 @@ import SimKernel
 /// Invariants of pools and requests.
 extension Platform {
     /// The inconsistencies between pools and requests; empty if there are none.
-    package func poolFaults() -> [String] {
+    package func poolViolations() -> [String] {
         var faults: [String] = []
         for (index, client) in pools.clients.enumerated() {
             for (place, pool) in client.pools.enumerated() {
@@ -30,7 +30,7 @@ extension Platform {
             if run.open != open.count {
                 faults.append("\(run.specification.name): \(run.open) open, \(open.count) found")
             }
-            let error = run.littleError(openTimes: open.reduce(0) { $0 + now - $1.started }, at: now)
+            let error = run.littlesLawError(openTimes: open.reduce(0) { $0 + now - $1.started }, at: now)
             if error != 0 { faults.append("\(run.specification.name): Little's law is missed by \(error) us") }
         }
         return faults

@@ -41,7 +41,7 @@ extension Platform {
                     + (names.isEmpty ? "pools.run({...}) starts one." : "Available: \(names)."))
         }
         let window = try Window(arguments.value(1), now: now)
-        return RunFigures(run, window: window, now: now).document(open: run.open, isRunning: now < run.ends)
+        return RunStatistics(run, window: window, now: now).document(open: run.open, isRunning: now < run.ends)
     }
 
     /// The last events of a pool's connections.

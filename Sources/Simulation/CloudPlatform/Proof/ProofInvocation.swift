@@ -17,8 +17,8 @@ struct ProofInvocation: Sendable, Hashable {
         var rest = words[...]
         var manual = false
         var config: String?
-        var rounds = ProofPlan.standardRounds
-        var batches = ProofPlan.standardBatches
+        var rounds = ProofPlan.defaultRounds
+        var batches = ProofPlan.defaultBatches
         while let word = rest.popFirst() {
             switch word {
             case "--manual": manual = true

@@ -6,8 +6,8 @@ struct ProofPlan: Sendable, Hashable {
     let manual: Bool
 
     /// The proof's defaults: ten rounds of a hundred batches.
-    static let standardRounds = 10
-    static let standardBatches = 100
+    static let defaultRounds = 10
+    static let defaultBatches = 100
     /// Ten times what the proof's own README promises.
     static let batchLimit = 100_000
 

@@ -22,7 +22,7 @@ struct ProofScript: Sendable {
     var insertingSince: Micros = 0
     /// Shards at the last check, and since when.
     var shards = ProofPlan.firstShards
-    var shardsSince: Micros = 0
+    var shardsChangedAt: Micros = 0
     /// Whether the learner has been prompted to add the next shard.
     var prompted = false
 

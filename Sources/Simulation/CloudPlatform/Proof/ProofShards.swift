@@ -33,14 +33,15 @@ extension Platform {
         let present = cluster.presentShards
         if present.count != scripts[index].shards {
             scripts[index].shards = present.count
-            scripts[index].shardsSince = now
+            scripts[index].shardsChangedAt = now
             scripts[index].prompted = false
             log(index, "The cluster has \(present.count) shards: \(present.map(\.name).joined(separator: ", "))")
         }
         let script = scripts[index]
         guard script.plan.manual, !script.prompted else { return }
-        let first = script.shardsSince == script.insertingSince
-        guard now - script.shardsSince >= (first ? ProofScript.loadBeforeShard : ProofScript.settleAfterShard) else {
+        let first = script.shardsChangedAt == script.insertingSince
+        guard now - script.shardsChangedAt >= (first ? ProofScript.loadBeforeShard : ProofScript.settleAfterShard)
+        else {
             return
         }
         scripts[index].prompted = true

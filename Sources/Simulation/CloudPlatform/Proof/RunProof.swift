@@ -100,7 +100,7 @@ extension Platform {
             return end(index, error.message)
         }
         scripts[index].insertingSince = now
-        scripts[index].shardsSince = now
+        scripts[index].shardsChangedAt = now
         scripts[index].shards = cluster.presentShards.count
         measure(index, cluster: &cluster)
         log(index, "Inserting into \(ProofScript.namespace.text), 100000 documents a batch")

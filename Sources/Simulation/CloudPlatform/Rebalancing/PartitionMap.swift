@@ -5,7 +5,7 @@ import SimKernel
 /// A key's partition is its hash modulo the number of partitions and never changes; only partitions move.
 package struct PartitionMap: Sendable {
     static let countLimit: Int64 = 4_096
-    static let standardCount = 1_024
+    static let defaultCount = 1_024
     /// The maximum number of keys per insert.
     static let insertLimit: Int64 = 1_000_000
     /// The maximum number of keys in total, so that numbers stay exact in the shell.
@@ -44,7 +44,7 @@ package struct PartitionMap: Sendable {
     /// The number of keys inserted without a partition key.
     private var numbered = 0
 
-    init(count: Int = PartitionMap.standardCount) {
+    init(count: Int = PartitionMap.defaultCount) {
         partitions = Array(repeating: Partition(), count: count)
     }
 
@@ -96,7 +96,7 @@ package struct PartitionMap: Sendable {
     }
 
     func hash(into trace: inout TraceHash) {
-        guard !owners.isEmpty || count != Self.standardCount else { return }
+        guard !owners.isEmpty || count != Self.defaultCount else { return }
         for partition in partitions {
             trace.combine(partition.keys)
             trace.combine(partition.bytes)

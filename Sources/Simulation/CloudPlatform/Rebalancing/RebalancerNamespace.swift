@@ -39,7 +39,7 @@ extension Platform {
         ) { (platform, call, _) throws(CommandError) in try platform.runRebalance(call) },
         .writes("stop", [], "Stops the current rebalance; partitions that have not moved stay where they are.") {
             (platform, _, _) throws(CommandError) in
-            guard platform.rebalancing.isUnderWay else {
+            guard platform.rebalancing.isInProgress else {
                 throw .illegalOperation("No rebalance is in progress.")
             }
             platform.stopRebalance(because: "stopped manually")

@@ -42,7 +42,7 @@ extension Platform {
 
     /// The last plan that the learner asked for, unless the store has changed since.
     var currentPreview: RingNotes.Preview? {
-        guard let preview = rebalancing.notes.preview, !rebalancing.isUnderWay, preview.keys == data.keys,
+        guard let preview = rebalancing.notes.preview, !rebalancing.isInProgress, preview.keys == data.keys,
             preview.settings == rebalancing.settings, preview.members == nodes.servingIDs, preview.owners == data.owners
         else { return nil }
         return preview

@@ -41,7 +41,7 @@ extension Platform {
             throw .illegalOperation(
                 "No link is cut\(what.isEmpty ? "" : " at " + what). regions.partitions() lists cuts.")
         }
-        for index in regions.stores.indices { compareSoon(store: index) }
+        for index in regions.stores.indices { scheduleAntiEntropy(store: index) }
         return partitionReply
     }
 

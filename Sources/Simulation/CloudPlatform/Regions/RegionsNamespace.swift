@@ -51,7 +51,7 @@ extension Platform {
                     .document($0.status(now: platform.now, network: platform.regions.network))
                 })
         },
-        ofStore("status", "Shows a store's leaders, clocks and lost writes.") { platform, store in
+        storeMethod("status", "Shows a store's leaders, clocks and lost writes.") { platform, store in
             .document(store.status(now: platform.now, network: platform.regions.network))
         },
         .writes(
@@ -62,10 +62,12 @@ extension Platform {
         .reads(
             "history", [storeName, keyName.optional], "Lists all writes, and the outcome of each.", #""cart", "basket""#
         ) { (platform, call, _) throws(CommandError) in try platform.history(call) },
-        ofStore("lost", "Lists acknowledged writes that were dropped, and the writes that replaced them.") { _, store in
+        storeMethod("lost", "Lists acknowledged writes that were dropped, and the writes that replaced them.") {
+            _, store in
             .array(store.lost().map { .document($0) })
         },
-        ofStore("converged", "Returns whether all leaders have the same data.") { _, store in .bool(store.converged) },
+        storeMethod("converged", "Returns whether all leaders have the same data.") { _, store in .bool(store.converged)
+        },
     ]
 
     private static let storedValues: [PlatformMethod] = [
@@ -119,7 +121,7 @@ extension Platform {
 
     // MARK: Kinds of methods
 
-    private static func ofStore(
+    private static func storeMethod(
         _ name: String, _ summary: String, _ view: @escaping @Sendable (Platform, MultiLeaderStore) -> BSONValue
     ) -> PlatformMethod {
         .reads(name, [storeName], summary, #""cart""#) { (platform, call, _) throws(CommandError) in

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// One instance of what is scaled, as its scaler sees it.
-struct InstanceFigures: Sendable {
+struct InstanceMetrics: Sendable {
     let name: String
     /// Whether it serves its share of the load; false while it is starting.
     var isReady = true
@@ -46,7 +46,7 @@ package struct ScalingMetrics: Sendable {
     let at: Micros
     /// The number of instances, including those that are starting and excluding those that are leaving.
     package let size: Int
-    let instances: [InstanceFigures]
+    let instances: [InstanceMetrics]
     /// No instance is starting or leaving.
     let isSettled: Bool
 

@@ -7,7 +7,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         package let name: String
         package let region: String
         package let rules: [SecurityGroup.Rule]
-        package let admitsYou: Bool
+        package let admitsLearner: Bool
     }
 
     package struct Host: Sendable, Equatable {
@@ -96,7 +96,8 @@ extension Platform {
         return CloudSnapshot(
             firewall: group.map {
                 CloudSnapshot.Firewall(
-                    name: $0.name, region: $0.region.name, rules: $0.inbound, admitsYou: $0.admitsWorkstation(port: 22))
+                    name: $0.name, region: $0.region.name, rules: $0.inbound,
+                    admitsLearner: $0.admitsWorkstation(port: 22))
             },
             host: host.map(cloudHost), project: project.map { cloudAccount($0, host) },
             cluster: managed.map { cloudDatabase($0, host) },

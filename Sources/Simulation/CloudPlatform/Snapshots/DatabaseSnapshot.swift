@@ -11,7 +11,7 @@ extension Platform {
         let (before, last) = database.recentCounts
         var snapshot = ReplicationSnapshot(group: database.replicaGroup(at: now))
         snapshot.clients = database.replicaClients
-        snapshot.supervision = ReplicationSnapshot.Supervision(
+        snapshot.failoverSettings = ReplicationSnapshot.FailoverSettings(
             isAutomatic: settings.failOver == .automatic, sentinels: settings.engine == .redis ? settings.sentinels : 0,
             runningSentinels: database.watch.phases.count, maxFailedChecks: settings.fall,
             standbys: settings.synchronous.isOff ? 0 : settings.synchronous.count)
@@ -78,20 +78,20 @@ extension ReplicatedDatabase {
     private func replicaLog(_ index: Int) -> ReplicaLog {
         let own = members[index]
         let writes = { (bytes: Int64) in Int(bytes / settings.writeBytes) }
-        var stretches: [ReplicaLog.Stretch] = []
+        var termSpans: [ReplicaLog.TermSpan] = []
         var (end, term) = (writes(own.position), own.timeline)
-        for fork in forks.suffix(ReplicaLog.maxStretches).reversed() where fork.timeline < own.timeline {
-            stretches.insert(ReplicaLog.Stretch(term: term, from: writes(fork.position), to: end), at: 0)
+        for fork in forks.suffix(ReplicaLog.maxTermSpans).reversed() where fork.timeline < own.timeline {
+            termSpans.insert(ReplicaLog.TermSpan(term: term, from: writes(fork.position), to: end), at: 0)
             (end, term) = (min(end, writes(fork.position)), fork.timeline)
         }
-        stretches.insert(ReplicaLog.Stretch(term: term, from: 0, to: end), at: 0)
+        termSpans.insert(ReplicaLog.TermSpan(term: term, from: 0, to: end), at: 0)
         let shared = min(own.position, common(with: own))
         let passedOn = members.filter { $0.id != primary && !$0.isCopying }.map { min($0.position, common(with: $0)) }
         let settled = min(shared, own.id == primary ? passedOn.max() ?? 0 : own.replayed)
         var log = ReplicaLog(
-            stretches: stretches, length: writes(own.position), shared: writes(shared), settled: writes(settled))
+            termSpans: termSpans, length: writes(own.position), shared: writes(shared), settled: writes(settled))
         if own.id == primary { log.atRisk = max(0, writes(counts.acknowledgedTo) - log.settled) }
-        if let place = rival(index) { log.atRisk = Int(rivals[place].acknowledged) }
+        if let place = stalePrimaryIndex(index) { log.atRisk = Int(stalePrimaries[place].acknowledged) }
         return log
     }
 
@@ -102,7 +102,7 @@ extension ReplicatedDatabase {
         writers.setting = settings.synchronous.isOff ? "asynchronous" : settings.synchronous.text
         writers.targets = Array(members.indices.filter { members[$0].leads.isUp }.prefix(1))
         writers.targets += members.indices.filter { index in
-            !writers.targets.contains(index) && rival(index).map { rivals[$0].clients > 0 } == true
+            !writers.targets.contains(index) && stalePrimaryIndex(index).map { stalePrimaries[$0].clients > 0 } == true
         }
         let isWaiting = last.acknowledged == before.acknowledged && waitingCommits > 0
         writers.status = last.failedWrites > before.failedWrites ? .failing : isWaiting ? .waiting : .served

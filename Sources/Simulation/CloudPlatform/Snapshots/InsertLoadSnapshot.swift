@@ -23,7 +23,7 @@ package struct InsertLoadSnapshot: Sendable, Equatable {
 }
 
 /// The cluster size that has been requested from Atlas.
-package struct AtlasOrder: Sendable, Equatable {
+package struct RequestedCluster: Sendable, Equatable {
     package let project: String
     package let cluster: String
     package let shards: Int
@@ -80,11 +80,11 @@ extension Platform {
     }
 
     /// Nil unless Atlas manages the cluster.
-    package func atlasOrder(present: [String]) -> AtlasOrder? {
+    package func requestedCluster(present: [String]) -> RequestedCluster? {
         guard let cluster = atlas.cluster else { return nil }
         var names = present
         while names.count < cluster.wantedShards { names.append(ShardNames.next(after: names)) }
-        return AtlasOrder(
+        return RequestedCluster(
             project: atlas.projects.first { $0.id == cluster.project }?.name ?? cluster.project, cluster: cluster.name,
             shards: cluster.wantedShards, pending: Array(names.dropFirst(present.count)))
     }

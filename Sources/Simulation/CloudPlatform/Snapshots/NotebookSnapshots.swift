@@ -11,7 +11,7 @@ package struct CapacitySnapshot: Sendable, Equatable {
 
     /// The result of `cost.usl`, priced like the measurements that it was fitted to.
     package struct Curve: Sendable, Equatable {
-        package let perHourOfOne: Double
+        package let unitCostPerHour: Double
         /// For the sizes 1, 2, 3 and so on.
         package let throughputs: [Double]
         package let limit: Double?
@@ -48,7 +48,7 @@ package struct HashingSnapshot: Sendable, Equatable {
     /// The share of the keys that move.
     package var movedOnJoin: Double?
     package var movedOnLeave: Double?
-    package var leaver: Int?
+    package var leavingNode: Int?
     /// The keys of each node.
     package var loads: [Int] = []
     package var imbalance: Double?
@@ -67,7 +67,7 @@ extension Platform {
         return CapacitySnapshot(
             measurements: notebook.measurements, curve: fittedCurve, servers: servers,
             perHour: rented(cluster).reduce(0) { $0 + $1.perHour },
-            nextTier: cluster.tierUpdate.flatMap { $0.isUnderWay ? $0.tier : nil })
+            nextTier: cluster.tierUpdate.flatMap { $0.isInProgress ? $0.tier : nil })
     }
 
     /// Nil unless a point of the fit is one of the measurements, which gives the price of a machine.
@@ -78,7 +78,7 @@ extension Platform {
         }
         guard let known else { return nil }
         return CapacitySnapshot.Curve(
-            perHourOfOne: known.perHour / known.size,
+            unitCostPerHour: known.perHour / known.size,
             throughputs: (1...CapacitySnapshot.Curve.maxSize).map { law.throughput(at: Double($0)) }, limit: law.limit)
     }
 
@@ -97,8 +97,8 @@ extension Platform {
             for result in notebook.hashings where result.kind == kind {
                 (snapshot.nodes, snapshot.virtualNodes) = (result.nodes, result.virtualNodes)
                 (snapshot.loads, snapshot.imbalance) = (result.loads, result.imbalance)
-                if let leaver = result.leaves {
-                    (snapshot.leaver, snapshot.movedOnLeave) = (leaver, result.share)
+                if let leavingNode = result.leaves {
+                    (snapshot.leavingNode, snapshot.movedOnLeave) = (leavingNode, result.share)
                 } else {
                     snapshot.movedOnJoin = result.share
                 }

@@ -30,7 +30,7 @@ package struct RegionalBalancing: Sendable, Equatable {
         package let targets: [Int]
         /// Requests in the last full second.
         package let rate: Int
-        package let failedLately: Int
+        package let recentlyFailed: Int
         package let p90Ms: Double?
         package let failed: Int64
     }
@@ -86,9 +86,9 @@ extension Platform {
             let member = global.members[position]
             return global.settings.policy == .weight ? member.isUp : member.balancer == client.resolved
         }
-        var second = FigureSum()
+        var second = RequestStatsSum()
         let log = client.log
-        let lastFull: FigureLog.Window? = log.end <= now ? log.current : log.windows.last
+        let lastFull: RequestStatsLog.Window? = log.end <= now ? log.current : log.windows.last
         if client.isRunning, let lastFull, now - lastFull.start <= 3 * log.width {
             second = log.recent(since: lastFull.start, now: now)
         }
@@ -97,7 +97,7 @@ extension Platform {
             name: client.settings.name,
             region: positions.position(of: client.settings.region ?? configuration.region.name),
             isRunning: client.isRunning, targets: targets, rate: Int(second.issued) / seconds,
-            failedLately: Int(second.failed) / seconds,
+            recentlyFailed: Int(second.failed) / seconds,
             p90Ms: second.latencies.percentile(90).map { Double($0) / 1_000 }, failed: client.failed)
     }
 }

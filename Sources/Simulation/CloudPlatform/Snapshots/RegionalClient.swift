@@ -43,7 +43,7 @@ struct RegionalClientSource {
 }
 
 /// The latencies of a client's recent answers, in milliseconds.
-private struct RecentAnswers {
+private struct RecentLatencies {
     var reads: [Double] = []
     var writes: [Double] = []
 
@@ -108,12 +108,12 @@ extension Platform {
         client.lastError = run.problems.last?.message
         let servers: [Int?] = run.served.map { members.position(ofHost: $0.host) }
         for (server, count) in zip(servers, run.tally.reads) { if let server { client.reads[server] += count } }
-        var answers = RecentAnswers()
-        for request in run.ended.suffix(RecentAnswers.maxCount).reversed() {
+        var answers = RecentLatencies()
+        for request in run.ended.suffix(RecentLatencies.maxCount).reversed() {
             let age: Micros = now - request.ended
-            if client.isRunning, age > RecentAnswers.latencyWindow { break }
+            if client.isRunning, age > RecentLatencies.latencyWindow { break }
             guard request.problem == nil else {
-                client.isFailing = client.isFailing || client.isRunning && age <= RecentAnswers.failureWindow
+                client.isFailing = client.isFailing || client.isRunning && age <= RecentLatencies.failureWindow
                 continue
             }
             answers.add(request.ended - request.started, isWrite: request.isWrite)
@@ -133,16 +133,16 @@ extension Platform {
         client.lastError = probe.failures.last?.message
         // A probe does not know which member answered, unless it must be the primary.
         let reader: Int? = (mode ?? .primary) == .primary ? members.firstIndex(where: \.isPrimary) : nil
-        var answers = RecentAnswers()
-        for operation in probe.operations.suffix(RecentAnswers.maxCount) {
+        var answers = RecentLatencies()
+        for operation in probe.operations.suffix(RecentLatencies.maxCount) {
             guard case .ended(let outcome, let time) = operation.state else { continue }
             let age: Micros = now - time
             let staleness: Double = operation.staleness?.inSeconds ?? 0
             client.maxAgeSeconds = max(client.maxAgeSeconds, staleness)
             if outcome != .success {
                 client.failed += 1
-                client.isFailing = client.isFailing || client.isRunning && age <= RecentAnswers.failureWindow
-            } else if !client.isRunning || age <= RecentAnswers.latencyWindow {
+                client.isFailing = client.isFailing || client.isRunning && age <= RecentLatencies.failureWindow
+            } else if !client.isRunning || age <= RecentLatencies.latencyWindow {
                 answers.add(time - operation.started, isWrite: operation.isWrite)
                 guard client.isRunning else { continue }
                 client.ageSeconds = max(client.ageSeconds, staleness)

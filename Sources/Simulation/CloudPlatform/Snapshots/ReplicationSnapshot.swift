@@ -3,7 +3,7 @@ package import ShardCluster
 /// A replica set or a database, with the clients that use it.
 package struct ReplicationSnapshot: Sendable, Equatable {
     /// The failover settings of a PostgreSQL or Redis database.
-    package struct Supervision: Sendable, Equatable {
+    package struct FailoverSettings: Sendable, Equatable {
         package var isAutomatic: Bool
         package var sentinels: Int
         package var runningSentinels: Int
@@ -31,7 +31,7 @@ package struct ReplicationSnapshot: Sendable, Equatable {
     package var group: ReplicaGroup
     /// The clients that are running or have just ended, oldest first.
     package var clients: [ReplicaClient] = []
-    package var supervision: Supervision?
+    package var failoverSettings: FailoverSettings?
     package var hardware: Hardware?
     /// Requests of the last second.
     package var answeredPerSecond = 0.0

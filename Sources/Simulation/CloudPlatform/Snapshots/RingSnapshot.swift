@@ -61,7 +61,9 @@ extension Platform {
         var followsPoints = false
         if !members.isEmpty, members.count * virtualNodes <= RingSnapshot.maxPoints {
             let ring = HashRing(nodes: members.map { KeyHash.of($0.name) }, virtualNodes: virtualNodes)
-            points = ring.points.map { RingSnapshot.Mark(position: Self.turn($0.position), node: members[$0.node].id) }
+            points = ring.points.map {
+                RingSnapshot.Mark(position: Self.ringFraction($0.position), node: members[$0.node].id)
+            }
             followsPoints = data.owners.indices.allSatisfy {
                 members[ring.node(of: ConsistentHashing.position(of: $0))].id == data.owners[$0]
             }
@@ -78,19 +80,19 @@ extension Platform {
             large: largePartitions(), lookup: lookup, moves: pendingMoves(slices))
     }
 
-    private static func turn(_ position: UInt64) -> Double { Double(position >> 11) * 0x1p-53 }
+    private static func ringFraction(_ position: UInt64) -> Double { Double(position >> 11) * 0x1p-53 }
 
     private func mark(of partition: Int) -> RingSnapshot.Mark? {
         guard data.owners.indices.contains(partition) else { return nil }
         return RingSnapshot.Mark(
-            position: Self.turn(ConsistentHashing.position(of: partition)), node: data.owners[partition])
+            position: Self.ringFraction(ConsistentHashing.position(of: partition)), node: data.owners[partition])
     }
 
     /// One partition for each slice of the ring. A slice without any takes that of the next slice.
     private func samplePartitions() -> [Int] {
         var found = [Int](repeating: -1, count: RingSnapshot.sliceCount)
         for partition in data.owners.indices {
-            found[Int(Self.turn(ConsistentHashing.position(of: partition)) * Double(found.count))] = partition
+            found[Int(Self.ringFraction(ConsistentHashing.position(of: partition)) * Double(found.count))] = partition
         }
         guard var next = found.first(where: { $0 >= 0 }) else { return [] }
         for slice in found.indices.reversed() {
@@ -137,7 +139,7 @@ extension Platform {
         if let preview = currentPreview {
             return summary(of: preview.plan.moves, preview.plan.strategy, underWay: nil, slices)
         }
-        guard rebalancing.isUnderWay, let run = rebalancing.current else { return nil }
+        guard rebalancing.isInProgress, let run = rebalancing.current else { return nil }
         let active = run.underWay.map { run.moves[$0.move] }
         return summary(of: active + run.schedule.waiting.map { run.moves[$0] }, run.strategy, underWay: active, slices)
     }

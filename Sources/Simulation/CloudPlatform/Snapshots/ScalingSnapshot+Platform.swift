@@ -104,14 +104,14 @@ extension Platform {
         switch target {
         case .database: now
         case .service(let name): runningClients(of: name).compactMap(loadEnd).max() ?? now
-        case .nodes: elastic.isRunning ? elastic.loadSince + .seconds(min(elastic.load.courseSeconds, 86_400)) : now
+        case .nodes: elastic.isRunning ? elastic.loadSince + .seconds(min(elastic.load.cycleSeconds, 86_400)) : now
         }
     }
 }
 
 extension ElasticLoad {
     /// How long it takes until the load repeats or stays the same.
-    fileprivate var courseSeconds: Double {
+    fileprivate var cycleSeconds: Double {
         switch self {
         case .steady: 0
         case .daily: 86_400
@@ -130,7 +130,7 @@ extension ScalingSnapshot.Controller {
         self.init(
             name: scaler.name, policy: scaler.policy.name, minimum: scaler.bounds.minimum,
             maximum: scaler.bounds.maximum, isSuspended: scaler.isSuspended, manualCount: manualCount,
-            actions: scaler.acts.suffix(limit).filter { $0.at > start }.map {
+            actions: scaler.actionHistory.suffix(limit).filter { $0.at > start }.map {
                 ScalingSnapshot.Action($0, scaler.policy)
             },
             failures: scaler.failures)

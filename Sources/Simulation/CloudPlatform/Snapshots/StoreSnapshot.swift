@@ -29,7 +29,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         /// The share of all keys that has moved.
         package let share: Double
         package let seconds: Double
-        package let isUnderWay: Bool
+        package let isInProgress: Bool
         package let failure: String?
     }
 
@@ -106,7 +106,7 @@ extension Platform {
         StoreSnapshot.Run(
             number: run.number, strategy: run.strategy.rawValue, planned: run.planned, moved: run.moved,
             share: Double(run.movedKeys) / Double(max(run.allKeys, 1)),
-            seconds: ((run.endedAt ?? now) - run.startedAt).inSeconds, isUnderWay: run.status == .inProgress,
+            seconds: ((run.endedAt ?? now) - run.startedAt).inSeconds, isInProgress: run.status == .inProgress,
             failure: run.failure)
     }
 
@@ -115,7 +115,7 @@ extension Platform {
         return StoreSnapshot.Rumour(
             newcomer: view.owner, seeds: nodes.seeds(of: view), knownBy: Set(nodes.nodesAware(view.owner)),
             exchanges: nodes.gossip.exchanges.map { StoreSnapshot.Link(from: $0.from, to: $0.to) },
-            isSpreading: nodes.gossip.isUnderWay)
+            isSpreading: nodes.gossip.isInProgress)
     }
 }
 

@@ -46,8 +46,8 @@ extension TrafficWorld {
                     TrafficSnapshot.Member(
                         server: servers[Int(member.server)].name, route: route, isUp: member.isUp,
                         isEligible: eligible.contains(Int32(place)),
-                        isTakenOut: !member.isUp && (member.check.downs > 0 || !servers[Int(member.server)].isRunning),
-                        checksAgainst: member.check.against))
+                        isEjected: !member.isUp && (member.check.downs > 0 || !servers[Int(member.server)].isRunning),
+                        contradictingChecks: member.check.against))
             }
         }
         return TrafficSnapshot.Balancer(
@@ -71,7 +71,8 @@ extension TrafficWorld {
             return TrafficSnapshot.Server(
                 name: server.name, state: TrafficSnapshot.Server.State(rawValue: server.state.rawValue) ?? .down,
                 workers: Int(server.workers), busy: Int(server.busy), queued: Int(server.queued), inService: working,
-                waiting: queueHead(of: server).map(kind), rate: recentRate(of: server), slowness: server.slowness,
+                waiting: queueHead(of: server).map(kind), rate: recentRate(of: server),
+                slowdownFactor: server.slowdownFactor,
                 isStalled: server.busy == server.workers && Double(now - server.lastStart) > stalledAfter,
                 isFailing: server.hasJustFailed(at: now) || working.contains(.abandoned),
                 sessions: Int(server.memory.sessions), lostSessions: Int(server.lostSessions))

@@ -23,7 +23,7 @@ package struct TrafficSnapshot: Sendable, Equatable {
         package let waiting: [Request]
         /// Requests per second in the last few seconds, including health checks.
         package let rate: Double
-        package let slowness: Double
+        package let slowdownFactor: Double
         /// All its workers have been busy with the same requests for unusually long.
         package let isStalled: Bool
         /// Requests have just failed here or timed out.
@@ -52,9 +52,9 @@ package struct TrafficSnapshot: Sendable, Equatable {
         /// Whether new requests can go to it.
         package let isEligible: Bool
         /// Whether health checks have taken it out. A new server is not up either, until it has passed some.
-        package let isTakenOut: Bool
+        package let isEjected: Bool
         /// Consecutive health checks that contradict `isUp`.
-        package let checksAgainst: Int
+        package let contradictingChecks: Int
     }
 
     package struct Balancer: Sendable, Equatable {

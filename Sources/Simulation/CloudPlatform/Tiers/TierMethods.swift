@@ -14,7 +14,8 @@ extension Platform {
             throw .illegalOperation(
                 "Cluster \(managed.name) is managed by Atlas. Change its instanceSize with atlas.updateCluster.")
         }
-        if cluster.tierUpdate?.isUnderWay != true, cluster.presentShards.allSatisfy({ isWhole($0.replicaSet, name) }) {
+        if cluster.tierUpdate?.isInProgress != true, cluster.presentShards.allSatisfy({ isWhole($0.replicaSet, name) })
+        {
             throw .illegalOperation("All members are already \(name).")
         }
         try cluster.beginTierUpdate(to: name)
@@ -49,7 +50,7 @@ enum TierDocuments {
 
     static func update(_ update: TierUpdate, in cluster: Cluster) -> BSONDocument {
         var document: BSONDocument = [
-            "instanceSize": .string(update.tier), "stateName": update.isUnderWay ? "UPDATING" : "IDLE",
+            "instanceSize": .string(update.tier), "stateName": update.isInProgress ? "UPDATING" : "IDLE",
             "began": .date(VirtualDate.ms(update.began)), "ended": date(update.ended),
         ]
         document.append("waitsFor", update.obstacle.map { .string($0) } ?? .null)

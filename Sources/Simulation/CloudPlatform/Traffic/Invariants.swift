@@ -2,11 +2,11 @@
 extension TrafficWorld {
     /// The first violated invariant; nil if all hold. It scans the whole state.
     package func brokenInvariant() -> String? {
-        brokenClient() ?? brokenServer() ?? brokenBalancer()
+        clientViolation() ?? serverViolation() ?? balancerViolation()
     }
 
     /// Checks that issued = answered + failed + in flight, in counters and slots, and that Little's law holds exactly.
-    private func brokenClient() -> String? {
+    private func clientViolation() -> String? {
         var calls = [Int64](repeating: 0, count: clients.count)
         var used = 0
         for request in requests.slots where request.state != .free {
@@ -23,7 +23,7 @@ extension TrafficWorld {
             guard calls[c] == client.inFlight else {
                 return "\(name): \(calls[c]) requests are on their way, \(client.inFlight) are counted"
             }
-            let error = client.littleError(now)
+            let error = client.littlesLawError(now)
             guard error == 0 else {
                 return "\(name): the integral of requests in flight is off their times by \(error)"
             }
@@ -36,7 +36,7 @@ extension TrafficWorld {
     }
 
     /// Checks that every arrival is done, failed or still held, and that nothing arrived after a server closed.
-    private func brokenServer() -> String? {
+    private func serverViolation() -> String? {
         var queued = [Int32](repeating: 0, count: servers.count)
         var busy = queued
         var blocked = queued
@@ -88,7 +88,7 @@ extension TrafficWorld {
     }
 
     /// Checks each balancer's connection counts against the actual open requests and connections.
-    private func brokenBalancer() -> String? {
+    private func balancerViolation() -> String? {
         for (b, balancer) in balancers.enumerated() {
             for (p, pool) in balancer.pools.enumerated() {
                 var open = [Int32](repeating: 0, count: servers.count)

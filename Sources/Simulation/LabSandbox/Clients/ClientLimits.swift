@@ -7,7 +7,7 @@ package import SimKernel
 extension Sandbox {
     /// Advances the clock. It stops early at the work limit, and does nothing while there is a `reasonToStopClock`.
     package mutating func advanceClock(to time: Micros) {
-        let end: Micros = min(time, start + configuration.lifeLimit + 1)
+        let end: Micros = min(time, start + configuration.maxLifetime + 1)
         guard end > now, reasonToStopClock == nil else { return }
         guard let next = nextEventTime, next <= end else { return advance(to: end) }
         let written: Int64 = cluster.writtenBytes
@@ -17,7 +17,7 @@ extension Sandbox {
 
     /// Set once the sandbox is too old, or a simulated load has written far more than the memory limit.
     package var reasonToStopClock: String? {
-        if now - start > configuration.lifeLimit { return tooOld.message }
+        if now - start > configuration.maxLifetime { return tooOld.message }
         guard memory.stored / 2 > configuration.memoryLimitBytes else { return nil }
         return tooLarge.message + " Its clock has stopped."
     }
@@ -25,7 +25,7 @@ extension Sandbox {
     /// `wait` for a client. The span may exceed `Limits.wait`: it is split into parts of that length, each with the
     /// work limit of one command.
     package mutating func waitForClient(_ span: Micros) throws(CommandError) {
-        guard now - start + span <= configuration.lifeLimit else { throw tooOld }
+        guard now - start + span <= configuration.maxLifetime else { throw tooOld }
         var remaining: Micros = span
         repeat {
             let part: Micros = min(remaining, Limits.wait)
@@ -48,7 +48,7 @@ extension Sandbox {
         let (result, isExhausted) = metered { (sandbox: inout Sandbox) -> Result<BSONValue, CommandError> in
             do throws(CommandError) { return .success(try body(&sandbox)) } catch { return .failure(error) }
         }
-        if isExhausted { throw .tooMuchWork }
+        if isExhausted { throw .workLimitExceeded }
         if case .failure(let error) = result, error.code == tooLarge.code { throw tooLarge }
         return try result.get()
     }
@@ -64,7 +64,7 @@ extension Sandbox {
 
     /// The error that prevents a command from starting; nil if it can start.
     mutating func refusal(of command: BSONDocument) -> CommandError? {
-        guard now - start <= configuration.lifeLimit else { return tooOld }
+        guard now - start <= configuration.maxLifetime else { return tooOld }
         // Writes must be accepted again as soon as documents are deleted.
         if memory.stored > configuration.memoryLimitBytes { measureMemory() }
         return (try? checkMemory(for: command)) == nil ? tooLarge : nil
@@ -73,7 +73,7 @@ extension Sandbox {
     private var tooOld: CommandError {
         CommandError(
             code: 262, codeName: "ExceededTimeLimit",
-            message: "The sandbox can be at most \(configuration.lifeLimit / .hours(24)) days old. Restart it.")
+            message: "The sandbox can be at most \(configuration.maxLifetime / .hours(24)) days old. Restart it.")
     }
 
     private var tooLarge: CommandError {

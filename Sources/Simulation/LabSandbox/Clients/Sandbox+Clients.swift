@@ -48,7 +48,7 @@ extension Sandbox {
         }
         switch outcome {
         case .reply(let reply, let latency):
-            let sent: BSONDocument = isExhausted ? CommandError.tooMuchWork.reply : reply
+            let sent: BSONDocument = isExhausted ? CommandError.workLimitExceeded.reply : reply
             return deliver(sent, after: latency, to: client, from: command.node)
         case .waiting(let operation):
             parked.append(ParkedCommand(client: client, node: command.node, state: .running(operation)))

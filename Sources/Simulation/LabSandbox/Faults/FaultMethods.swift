@@ -37,7 +37,7 @@ extension Sandbox {
         case "faults.isolate": return try isolate(try arguments.process(0), for: arguments.span(1))
         case "faults.loseRegion": return try loseRegion(try arguments.text(0, "a region"), for: arguments.span(1))
         case "faults.loseConfigMajority": return try loseConfigMajority(for: arguments.span(0))
-        case "faults.heal": return end { $0.isOfNetwork }
+        case "faults.heal": return end { $0.isNetworkFault }
         case "faults.clear": return end { _ in true }
         case "faults.list": return .array(cluster.network.faults.map { .document(document(of: $0)) })
         default: throw CommandError(code: 59, codeName: "CommandNotFound", message: "no such method: '\(method)'")
@@ -183,7 +183,7 @@ extension Sandbox {
 
 extension Fault {
     /// Whether the fault affects the links between nodes rather than a node itself.
-    fileprivate var isOfNetwork: Bool {
+    fileprivate var isNetworkFault: Bool {
         switch kind {
         case .partition, .packetLoss: true
         case .killed, .paused, .slowDisk, .fullDisk, .clockSkew: false

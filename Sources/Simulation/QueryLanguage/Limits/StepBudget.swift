@@ -40,7 +40,7 @@ package final class StepBudget {
                 message:
                     "operation exceeded time limit: it would examine more than \(limit) documents; narrow the filter")
         }
-        if let meter, meter.isExhausted { throw .tooMuchWork }
+        if let meter, meter.isExhausted { throw .workLimitExceeded }
     }
 
     package func take(_ steps: Int = 1) throws(CommandError) {

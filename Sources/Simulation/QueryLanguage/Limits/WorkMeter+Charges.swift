@@ -7,7 +7,7 @@ extension WorkMeter {
     package static func charge(_ units: Int) throws(CommandError) {
         guard units > 0, let meter = current else { return }
         meter.spend(units)
-        if meter.isExhausted { throw .tooMuchWork }
+        if meter.isExhausted { throw .workLimitExceeded }
     }
 
     /// Charges in advance for comparing each of `count` values with each of `others`.
@@ -24,7 +24,7 @@ extension WorkMeter {
     package static func charge(writing units: Int, addedBytes: Int = 0) throws(CommandError) {
         guard let meter = current else { return }
         meter.spend(units)
-        if meter.left < -writeOverdraft { throw .tooMuchWork }
+        if meter.left < -writeOverdraft { throw .workLimitExceeded }
         guard addedBytes > 64 else { return }
         guard addedBytes <= meter.freeBytes else { throw .outOfMemory }
         meter.freeBytes -= addedBytes
@@ -36,7 +36,7 @@ extension WorkMeter {
 
 extension CommandError {
     /// The input has used up its `WorkMeter`.
-    package static let tooMuchWork = CommandError(
+    package static let workLimitExceeded = CommandError(
         code: 262, codeName: "ExceededTimeLimit",
         message: "operation exceeded time limit: the input does too much work; split it into smaller parts")
 

@@ -181,9 +181,9 @@ extension MatchNode {
     }
 
     /// The fields whose conditions are checked on the keys because bounds are not exact.
-    package var fieldsLeftOpen: [String] {
+    package var fieldsWithInexactBounds: [String] {
         switch self {
-        case .all(let nodes): nodes.flatMap(\.fieldsLeftOpen)
+        case .all(let nodes): nodes.flatMap(\.fieldsWithInexactBounds)
         case .field(let field, let predicate):
             FieldBounds.bounds(of: predicate, hashed: false)?.isExact == true ? [] : [field.text]
         default: []

@@ -29,7 +29,7 @@ extension MatchNode {
             return true
         case .field(let path, let predicate):
             // Each condition decodes its field, which takes long in a large document.
-            if document.bytes.count > 4_096, WorkMeter.isExhausted { throw .tooMuchWork }
+            if document.bytes.count > 4_096, WorkMeter.isExhausted { throw .workLimitExceeded }
             return predicate.matches(document, at: path, position: &position)
         case .expression(let expression):
             return try expression.holds(for: document, constants)
@@ -92,15 +92,15 @@ extension MatchPredicate {
             }
         case .elementSatisfies(let predicates):
             return firstElement(value, offset: &offset) { element in
-                predicates.allSatisfy { $0.holdsWithin(element) }
+                predicates.allSatisfy { $0.matchesInElemMatch(element) }
             }
         case .not(let predicates):
-            return !predicates.allSatisfy { $0.holdsWithin(value) }
+            return !predicates.allSatisfy { $0.matchesInElemMatch(value) }
         }
     }
 
     /// For operators in `$elemMatch`, which test the element itself.
-    private func holdsWithin(_ value: BSONValue?) -> Bool {
+    private func matchesInElemMatch(_ value: BSONValue?) -> Bool {
         var ignored: Int?
         return holds(value, offset: &ignored)
     }

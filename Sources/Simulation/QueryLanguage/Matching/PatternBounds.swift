@@ -69,13 +69,13 @@ struct PatternPrefix: Sendable, Hashable {
                 continue
             }
             // An escaped letter or digit has a special meaning.
-            guard let escaped = rest.popFirst(), !Self.isWordly(escaped) else { return }
+            guard let escaped = rest.popFirst(), !Self.isASCIIAlphanumeric(escaped) else { return }
             found.append(escaped)
         }
         isWhole = !found.isEmpty
     }
 
-    private static func isWordly(_ scalar: Unicode.Scalar) -> Bool {
+    private static func isASCIIAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
         scalar.isASCII && (scalar.properties.isAlphabetic || scalar.properties.numericType != nil)
     }
 }

@@ -20,7 +20,7 @@ package struct TextSearch: Sendable {
 
     /// The offset of the first match that begins at or after `start` and ends at or before `end`. An empty needle
     /// matches anywhere, including at the end.
-    package func firstPlace(in bytes: [UInt8], from start: Int = 0, to end: Int? = nil) -> Int? {
+    package func firstMatchOffset(in bytes: [UInt8], from start: Int = 0, to end: Int? = nil) -> Int? {
         let end = end ?? bytes.count
         guard start + needle.count <= end else { return nil }
         if needle.isEmpty { return start }

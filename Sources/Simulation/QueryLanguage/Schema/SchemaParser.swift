@@ -93,12 +93,12 @@ struct SchemaParser {
         case "not": return .not(try schema(value, "$jsonSchema keyword 'not' must be an object"))
         case "enum": return .isIn(try array(keyword, value))
         case "type", "bsonType": return .type(try types(keyword, value))
-        case _ where Self.arrays.contains(keyword): return try testOfArrays(keyword, value)
-        default: return try testOfObjects(keyword, value)
+        case _ where Self.arrays.contains(keyword): return try arrayTest(keyword, value)
+        default: return try objectTest(keyword, value)
         }
     }
 
-    private func testOfArrays(_ keyword: String, _ value: BSONValue) throws(CommandError) -> SchemaTest? {
+    private func arrayTest(_ keyword: String, _ value: BSONValue) throws(CommandError) -> SchemaTest? {
         switch keyword {
         case "minItems": return .itemCount(.atLeast, try count(keyword, value))
         case "maxItems": return .itemCount(.atMost, try count(keyword, value))
@@ -129,7 +129,7 @@ struct SchemaParser {
         }
     }
 
-    private func testOfObjects(_ keyword: String, _ value: BSONValue) throws(CommandError) -> SchemaTest? {
+    private func objectTest(_ keyword: String, _ value: BSONValue) throws(CommandError) -> SchemaTest? {
         switch keyword {
         case "properties":
             return .properties(

@@ -5,14 +5,14 @@ extension SchemaTest {
     /// passes.
     func fault(of value: BSONValue) -> BSONDocument? {
         switch value {
-        case .array(let items): faultOfItems(items) ?? faultOfAny(value)
-        case .document(let document): faultOfProperties(document) ?? faultOfAny(value)
-        case .string(let text): faultOfText(text) ?? faultOfAny(value)
-        default: faultOfNumber(value) ?? faultOfAny(value)
+        case .array(let items): arrayViolation(items) ?? generalViolation(value)
+        case .document(let document): objectViolation(document) ?? generalViolation(value)
+        case .string(let text): stringViolation(text) ?? generalViolation(value)
+        default: numberViolation(value) ?? generalViolation(value)
         }
     }
 
-    private func faultOfNumber(_ value: BSONValue) -> BSONDocument? {
+    private func numberViolation(_ value: BSONValue) -> BSONDocument? {
         guard value.isNumber else { return nil }
         switch self {
         case .multipleOf(let divisor):
@@ -32,7 +32,7 @@ extension SchemaTest {
         return number.truncatingRemainder(dividingBy: divisor) == 0
     }
 
-    private func faultOfText(_ text: String) -> BSONDocument? {
+    private func stringViolation(_ text: String) -> BSONDocument? {
         switch self {
         case .length(let limit, let length):
             guard !limit.admits(text.unicodeScalars.count, length) else { return nil }
@@ -44,7 +44,7 @@ extension SchemaTest {
         }
     }
 
-    private func faultOfAny(_ value: BSONValue) -> BSONDocument? {
+    private func generalViolation(_ value: BSONValue) -> BSONDocument? {
         switch self {
         case .allOf(let schemas):
             guard schemas.contains(where: { !$0.accepts(value) }) else { return nil }
@@ -89,7 +89,7 @@ extension SchemaTest {
 // MARK: - Arrays and documents
 
 extension SchemaTest {
-    private func faultOfItems(_ items: [BSONValue]) -> BSONDocument? {
+    private func arrayViolation(_ items: [BSONValue]) -> BSONDocument? {
         switch self {
         case .itemCount(let limit, let count):
             guard !limit.admits(items.count, count) else { return nil }
@@ -136,7 +136,7 @@ extension SchemaTest {
         ]
     }
 
-    private func faultOfProperties(_ document: BSONDocument) -> BSONDocument? {
+    private func objectViolation(_ document: BSONDocument) -> BSONDocument? {
         switch self {
         case .properties(let properties):
             let reports = properties.compactMap { name, schema -> BSONValue? in

@@ -12,7 +12,7 @@ package enum Defragmentation: String, Sendable, Hashable {
 
 extension Cluster {
     /// Chunks below a quarter of the range size are moved to be merged.
-    private static let smallChunkPart: Int64 = 4
+    private static let smallChunkDivisor: Int64 = 4
 
     /// One balancer round of a collection that is being defragmented; returns the number of migrations started.
     mutating func defragment(_ name: Namespace, availableShards: inout [ShardID]) -> Int {
@@ -58,7 +58,7 @@ extension Cluster {
     func smallChunks(of entry: CollectionEntry) -> [(chunk: Chunk, to: ShardID)] {
         let chunks = Array(entry.chunks.chunks)
         let zones = catalog.zones(of: entry.namespace)
-        let small = catalog.rangeSizeBytes(entry) / Self.smallChunkPart
+        let small = catalog.rangeSizeBytes(entry) / Self.smallChunkDivisor
         var found: [(chunk: Chunk, to: ShardID)] = []
         for (index, chunk) in chunks.enumerated() where !chunk.jumbo {
             let zone = zones.zone(containing: chunk.range)

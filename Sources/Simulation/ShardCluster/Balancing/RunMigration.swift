@@ -142,7 +142,7 @@ extension Cluster {
                 "steady": .int64(0),
             ])
         log("moveChunk.to", on: migration.to, migration.namespace.text, details: stepDetails(migration, of: 8))
-        logByConfig("moveChunk.commit", migration.namespace.text, details: details)
+        logConfigChange("moveChunk.commit", migration.namespace.text, details: details)
         enter(.releasing(documents: share.count, bytes: share.bytes), migration, for: MigrationTimes.release)
         retryAfterCriticalSection()
     }

@@ -9,7 +9,7 @@ extension Cluster {
     }
 
     /// Adds an entry of the config servers to config.changelog.
-    mutating func logByConfig(_ what: String, _ namespace: String, details: BSONDocument) {
+    mutating func logConfigChange(_ what: String, _ namespace: String, details: BSONDocument) {
         log(what, server: configServers.members.first?.host ?? "", shard: "config", namespace, details)
     }
 

@@ -13,7 +13,7 @@ extension CommandError {
     /// This error with the label that makes drivers resume a change stream, if the server adds it for this code.
     var labelledForChangeStream: CommandError {
         // StaleShardVersion, FailedToSatisfyReadPreference, StaleEpoch, RetryChangeStream, StaleConfig.
-        let isResumable = RetryableErrors.ofDrivers.contains(code) || [63, 133, 150, 234, 13_388].contains(code)
+        let isResumable = RetryableErrors.driverCodes.contains(code) || [63, 133, 150, 234, 13_388].contains(code)
         return isResumable ? labelled(.resumableStream) : self
     }
 }

@@ -39,6 +39,6 @@ extension Cluster {
         stream.position = .after(clock.latest)
         // The next read selects members again.
         stream.sources = []
-        return TailCursor(id: entry.id, namespace: entry.namespace, isTimeless: false, tail: .changes(stream))
+        return TailCursor(id: entry.id, namespace: entry.namespace, hasNoTimeout: false, tail: .changes(stream))
     }
 }

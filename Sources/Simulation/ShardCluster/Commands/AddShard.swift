@@ -45,7 +45,7 @@ extension Cluster {
         let id =
             request.initiated.map { attach($0, as: request.shard) }
             ?? join(makeReplicaSet(named: request.replicaSet), as: request.shard, at: now)
-        logByConfig(
+        logConfigChange(
             "addShard", "",
             details: ["name": .string(request.shard), "host": .string(self[id].replicaSet.connectionString)])
         answer(operation, success(["shardAdded": .string(request.shard)]), latency: CommandCosts.roundTrip)

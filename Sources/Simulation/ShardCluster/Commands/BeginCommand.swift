@@ -37,7 +37,7 @@ extension Cluster {
                 try request.readSession()
                 if let session = request.session { sessionCache.use(session.id, at: now) }
             }
-            if generic.contains(.concern) { try requirePast(request.readConcern) }
+            if generic.contains(.concern) { try requireNotInFuture(request.readConcern) }
             applyConcernDefaults(to: &request)
             if definition.isWrite, !isWritable(request.node) { throw .notWritablePrimary("not primary") }
             let limit = generic.contains(.timeLimit) ? try Self.timeLimit(request.document) : defaultTimeLimit(request)
@@ -95,7 +95,7 @@ extension Cluster {
     /// Refuses a read at a cluster time that is still in the future.
     ///
     /// - Throws: InvalidOptions (72).
-    private func requirePast(_ concern: ReadConcern) throws(CommandError) {
+    private func requireNotInFuture(_ concern: ReadConcern) throws(CommandError) {
         guard let time = concern.afterClusterTime ?? concern.atClusterTime, clock.latest < time else { return }
         let name = concern.afterClusterTime == nil ? "atClusterTime" : "afterClusterTime"
         throw .invalidOptions(

@@ -89,7 +89,7 @@ extension Cluster {
     /// - Parameter isReplaced: A rename takes the collection's place, and change streams report only that.
     mutating func dropCollection(_ name: Namespace, isReplaced: Bool = false) {
         let sharded = catalog.collections[name] != nil
-        if sharded { logByConfig("dropCollection.start", name.text, details: [:]) }
+        if sharded { logConfigChange("dropCollection.start", name.text, details: [:]) }
         catalog.collections[name] = nil
         if !querySamplers.isEmpty { querySamplers[name] = nil }
         indexUses[name] = nil
@@ -106,7 +106,7 @@ extension Cluster {
                 as: isReplaced ? nil : .definition(event))
             if sharded { replicateNow(on: shard) }
         }
-        if sharded { logByConfig("dropCollection", name.text, details: [:]) }
+        if sharded { logConfigChange("dropCollection", name.text, details: [:]) }
     }
 
     fileprivate func collectionStatistics(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {

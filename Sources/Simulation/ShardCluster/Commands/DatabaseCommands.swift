@@ -120,7 +120,7 @@ extension Cluster {
         recordCatalogChange(DefinitionChange(kind: .dropDatabase), of: Namespace(name, ""))
         if rules.dropsUnusedZoneRanges { catalog.zones.removeAll { $0.namespace.database == name } }
         catalog.removeDatabase(name)
-        logByConfig("dropDatabase", name, details: [:])
+        logConfigChange("dropDatabase", name, details: [:])
         return .reply(success(), latency: CommandCosts.drop)
     }
 

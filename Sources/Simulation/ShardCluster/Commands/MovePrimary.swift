@@ -38,7 +38,7 @@ extension Cluster {
         let share = unsharded(in: database, on: entry.primary)
         let operation = operations.open(.movingPrimary(database: database, to: target))
         movingPrimaries.append(MovingPrimary(database: database, operation: operation))
-        logByConfig("movePrimary.start", database, details: primaryDetails(from: entry.primary, to: target))
+        logConfigChange("movePrimary.start", database, details: primaryDetails(from: entry.primary, to: target))
         let span = MigrationTimes.clone(documents: share.count, bytes: share.bytes)
         events.schedule(.movePrimaryCopied(operation), at: now + span)
         return .waiting(operation)
@@ -84,7 +84,7 @@ extension Cluster {
             recordCollectionChange(of: name, "movePrimary", on: source)
         }
         catalog.setPrimary(of: database, to: target)
-        logByConfig("movePrimary", database, details: primaryDetails(from: source, to: target))
+        logConfigChange("movePrimary", database, details: primaryDetails(from: source, to: target))
         answer(operation, success())
     }
 

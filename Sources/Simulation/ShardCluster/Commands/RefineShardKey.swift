@@ -45,7 +45,7 @@ extension Cluster {
         let details: BSONDocument = [
             "oldShardKey": .document(old.pattern.document), "newShardKey": .document(pattern.document),
         ]
-        logByConfig("refineCollectionShardKey.start", name.text, details: details)
+        logConfigChange("refineCollectionShardKey.start", name.text, details: details)
         let chunks = old.chunks.chunks.map { chunk in
             var chunk = chunk
             chunk.range = extended(chunk.range)
@@ -77,6 +77,6 @@ extension Cluster {
                     bytes: orphan.bytes, deleteAt: orphan.deleteAt)
             }
         }
-        logByConfig("refineCollectionShardKey.end", name.text, details: details)
+        logConfigChange("refineCollectionShardKey.end", name.text, details: details)
     }
 }

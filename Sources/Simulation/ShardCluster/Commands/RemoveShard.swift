@@ -24,7 +24,7 @@ extension Cluster {
         }
         try requireNoZoneDepends(on: id)
         shards[id.slot].state = .draining(since: now)
-        logByConfig("removeShard.start", "", details: ["shard": .string(self[id].name)])
+        logConfigChange("removeShard.start", "", details: ["shard": .string(self[id].name)])
         let remaining = remaining(on: id)
         let reply: BSONDocument = [
             "msg": "draining started successfully", "state": "started", "shard": .string(self[id].name),
@@ -60,7 +60,7 @@ extension Cluster {
         shards[id.slot].state = .removed
         shards[id.slot].collections = NamespaceMap()
         shards[id.slot].orphans = []
-        logByConfig("removeShard", "", details: ["shard": .string(self[id].name)])
+        logConfigChange("removeShard", "", details: ["shard": .string(self[id].name)])
         let reply: BSONDocument = [
             "msg": "removeshard completed successfully", "state": "completed", "shard": .string(self[id].name),
         ]

@@ -103,7 +103,7 @@ extension Cluster {
                 message: "Could not find in-progress resharding operation to commit")
         }
         let operation = operations.open(.resharding)
-        resharding?.commitsSoon = true
+        resharding?.isCommitForced = true
         resharding?.waiting.append(operation)
         return .waiting(operation)
     }

@@ -66,7 +66,7 @@ extension Cluster {
         since: BSONTimestamp
     ) throws(CommandError) {
         guard let stored = self[primary].collections[name] else { return }
-        logByConfig(
+        logConfigChange(
             "shardCollection.start", name.text,
             details: [
                 "shardKey": .document(pattern.document), "collection": .string(name.text),
@@ -82,7 +82,7 @@ extension Cluster {
             recordCollectionChange(of: name, "create", on: shard)
         }
         catalog.collections[name] = entry
-        logByConfig(
+        logConfigChange(
             "shardCollection.end", name.text,
             details: ["version": .string("\(chunks.version.major)|\(chunks.version.minor)||\(generation.epoch.hex)")])
     }

@@ -45,7 +45,7 @@ struct ShardKeyIndexes {
         guard try !isSupported() else { return }
         throw .invalidOptions(
             "Please create an index that starts with the proposed shard key before \(purpose.rawValue)"
-                + (optionFaults.isEmpty ? "" : "  " + optionFaults))
+                + (optionProblems.isEmpty ? "" : "  " + optionProblems))
     }
 
     /// Shards can enforce uniqueness only within a shard key.
@@ -63,7 +63,7 @@ struct ShardKeyIndexes {
         !index.sparse && index.special == nil && index.collation.isSimple && pattern.isExactPrefix(of: index.key)
     }
 
-    private var optionFaults: String {
+    private var optionProblems: String {
         stored.indexes.filter { $0.sparse || !$0.collation.isSimple && pattern.isExactPrefix(of: $0.key) }.map {
             let reason = $0.sparse ? "Index key is sparse." : "Index has a non-simple collation."
             return "Index name: \"\($0.name)\" cannot be used for sharding because [ \(reason) ]"

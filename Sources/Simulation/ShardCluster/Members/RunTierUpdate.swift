@@ -8,7 +8,7 @@ extension Cluster {
     ///
     /// - Throws: ConflictingOperationInProgress (117) while another change is under way.
     package mutating func beginTierUpdate(to tier: String) throws(CommandError) {
-        if let present = tierUpdate, present.isUnderWay {
+        if let present = tierUpdate, present.isInProgress {
             throw CommandError(
                 code: 117, codeName: "ConflictingOperationInProgress",
                 message: "The cluster is being updated to \(present.tier).")
@@ -19,7 +19,7 @@ extension Cluster {
     }
 
     mutating func runTierUpdate() {
-        guard let update = tierUpdate, update.isUnderWay else { return }
+        guard let update = tierUpdate, update.isInProgress else { return }
         switch update.phase {
         case .choosing: chooseMember(update)
         case .replacing(let shard, let member): startOnNewTier(member, on: shard, tier: update.tier)
@@ -27,16 +27,16 @@ extension Cluster {
         case .waitingForSuccessor(let shard, let member): stepDownForUpdate(member, on: shard)
         case .handingOver(let shard, let member):
             handOff(from: member, in: .shard(shard))
-            go(to: .electing(shard, member), after: TierUpdateTimes.fastPollInterval)
+            advanceTierUpdate(to: .electing(shard, member), after: TierUpdateTimes.fastPollInterval)
         case .electing(let shard, let member):
             guard let primary = self[shard].replicaSet.primary, primary != member else {
-                return go(to: .electing(shard, member), after: TierUpdateTimes.fastPollInterval)
+                return advanceTierUpdate(to: .electing(shard, member), after: TierUpdateTimes.fastPollInterval)
             }
             stop(member, on: shard)
         }
     }
 
-    private mutating func go(to phase: TierUpdate.Phase, after span: Micros) {
+    private mutating func advanceTierUpdate(to phase: TierUpdate.Phase, after span: Micros) {
         tierUpdate?.phase = phase
         events.schedule(.tierUpdate, at: now + span)
     }
@@ -61,7 +61,7 @@ extension Cluster {
         guard !old.isEmpty else {
             shards[shard.slot].replicaSet.tier = update.tier
             for index in set.members.indices { shards[shard.slot].replicaSet.members[index].tier = nil }
-            return go(to: .choosing, after: 0)
+            return advanceTierUpdate(to: .choosing, after: 0)
         }
         if let unavailable = set.members.first(where: { $0.isConfigured && !$0.isServing }) {
             return wait(for: "\(unavailable.host) is \(unavailable.role.state.name): no other member may be stopped.")
@@ -81,13 +81,13 @@ extension Cluster {
         note(\.stopped)
         kill(member, in: .shard(shard))
         let span = generator.int(in: TierUpdateTimes.machineSeconds)
-        go(to: .replacing(shard, member), after: .seconds(span))
+        advanceTierUpdate(to: .replacing(shard, member), after: .seconds(span))
     }
 
     private mutating func startOnNewTier(_ member: Int, on shard: ShardID, tier: String) {
         shards[shard.slot].replicaSet.members[member].tier = tier
         restart(member, in: .shard(shard))
-        go(to: .returning(shard, member, since: now), after: TierUpdateTimes.pollInterval)
+        advanceTierUpdate(to: .returning(shard, member, since: now), after: TierUpdateTimes.pollInterval)
     }
 
     private mutating func awaitReturn(of member: Int, on shard: ShardID, since: Micros) {
@@ -101,7 +101,7 @@ extension Cluster {
         }
         note(\.returned)
         tierUpdate?.obstacle = nil
-        go(to: .choosing, after: TierUpdateTimes.settling)
+        advanceTierUpdate(to: .choosing, after: TierUpdateTimes.settling)
     }
 
     /// Whether a member is up and at most a second behind the primary.
@@ -114,7 +114,9 @@ extension Cluster {
 
     private mutating func stepDownForUpdate(_ member: Int, on shard: ShardID) {
         let set = SetRef.shard(shard)
-        guard self[set].members[member].isPrimary else { return go(to: .choosing, after: TierUpdateTimes.pollInterval) }
+        guard self[set].members[member].isPrimary else {
+            return advanceTierUpdate(to: .choosing, after: TierUpdateTimes.pollInterval)
+        }
         disturb(set)
         let own = self[set].members[member].applied
         let hasSuccessor = self[set].members.indices.contains { other in
@@ -122,7 +124,7 @@ extension Cluster {
                 && self[set].members[other].applied >= own
         }
         guard hasSuccessor else {
-            return go(to: .waitingForSuccessor(shard, member), after: TierUpdateTimes.fastPollInterval)
+            return advanceTierUpdate(to: .waitingForSuccessor(shard, member), after: TierUpdateTimes.fastPollInterval)
         }
         let host = self[set].members[member].host
         tierUpdate?.steps.append(TierUpdate.Step(shard: shard, host: host))
@@ -130,7 +132,7 @@ extension Cluster {
         self[set].members[member].election.frozenUntil = now + TierUpdateTimes.stepDown
         stepDown(member, in: set, because: "replSetStepDown")
         let span = generator.int(in: TierUpdateTimes.handOverMs)
-        go(to: .handingOver(shard, member), after: .milliseconds(span))
+        advanceTierUpdate(to: .handingOver(shard, member), after: .milliseconds(span))
     }
 
     private mutating func note(_ moment: WritableKeyPath<TierUpdate.Step, Micros?>) {

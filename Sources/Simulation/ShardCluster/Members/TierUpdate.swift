@@ -36,7 +36,7 @@ package struct TierUpdate: Sendable, Hashable {
     package internal(set) var steps: [Step] = []
     var phase = Phase.choosing
 
-    package var isUnderWay: Bool { ended == nil }
+    package var isInProgress: Bool { ended == nil }
 }
 
 /// Times of a rolling update (Docs/reference/Models.md).

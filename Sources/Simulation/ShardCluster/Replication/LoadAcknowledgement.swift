@@ -115,5 +115,5 @@ extension WriteConcern {
 
 extension CommandError {
     /// Whether a driver retries a write after this error.
-    fileprivate var isRetryable: Bool { RetryableErrors.ofDrivers.contains(code) }
+    fileprivate var isRetryable: Bool { RetryableErrors.driverCodes.contains(code) }
 }

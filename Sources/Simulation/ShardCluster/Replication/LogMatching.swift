@@ -2,7 +2,7 @@ extension Cluster {
     /// Checks Raft's log matching. Compares only the last 64 entries before the histories diverge, which is cheap
     /// enough for every election.
     mutating func checkLogMatching(on shard: ShardID) {
-        for fault in self[shard].logMatchingFaults(depth: 64) { electionLog.note(fault) }
+        for fault in self[shard].logMatchingViolations(depth: 64) { electionLog.note(fault) }
     }
 }
 
@@ -10,7 +10,7 @@ extension Shard {
     /// Violations of Raft's log matching: two histories with a common entry must be identical up to it.
     ///
     /// - Parameter depth: the number of entries to compare before the common one, not counting shared blocks.
-    func logMatchingFaults(depth: Int = .max) -> [String] {
+    func logMatchingViolations(depth: Int = .max) -> [String] {
         let all = [history] + branches
         var faults: [String] = []
         for (index, one) in all.enumerated() {

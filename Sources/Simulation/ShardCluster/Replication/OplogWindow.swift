@@ -28,7 +28,7 @@ extension Cluster {
     mutating func stopIfTooStale(_ member: Int, for source: Int, on shard: ShardID) -> Bool {
         let (applied, history) = read(.shard(shard)) { ($0.members[member].applied, $0.members[source].history) }
         guard !shards[shard.slot].read(history, { $0.oplog.covers(from: applied) }), rules.keepsStaleMembersRecovering,
-            tierUpdate?.isUnderWay != true
+            tierUpdate?.isInProgress != true
         else { return false }
         if case .secondary = self[shard].replicaSet.members[member].role {
             shards[shard.slot].replicaSet.members[member].role = .recovering

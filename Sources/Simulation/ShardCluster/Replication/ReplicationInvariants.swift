@@ -1,12 +1,12 @@
 extension Cluster {
     /// Violations of two rules: no member has entries that its set's history lacks, and every later primary has all
     /// committed entries.
-    func replicationFaults() -> [String] {
-        shards.indices.filter { shards[$0].state != .removed }.flatMap { replicationFaults(shards[$0]) }
+    func replicationViolations() -> [String] {
+        shards.indices.filter { shards[$0].state != .removed }.flatMap { replicationViolations(shards[$0]) }
     }
 
-    private func replicationFaults(_ shard: Shard) -> [String] {
-        guard shard.replicaSet.isDisturbed else { return calmFaults(shard) }
+    private func replicationViolations(_ shard: Shard) -> [String] {
+        guard shard.replicaSet.isDisturbed else { return calmViolations(shard) }
         var faults: [String] = []
         let known = shard.branches.map(\.id) + [shard.history.id]
         if Set(known).count != known.count { faults.append("\(shard.name): two histories of one number") }
@@ -22,10 +22,10 @@ extension Cluster {
                 faults.append("\(member.host): a committed entry is not in the acting history")
             }
         }
-        return faults + shard.logMatchingFaults()
+        return faults + shard.logMatchingViolations()
     }
 
-    private func calmFaults(_ shard: Shard) -> [String] {
+    private func calmViolations(_ shard: Shard) -> [String] {
         shard.replicaSet.members.filter { $0.isDataBearing && $0.applied < shard.history.tip }.map {
             "\($0.host): behind in a calm set"
         }

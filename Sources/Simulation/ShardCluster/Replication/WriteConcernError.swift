@@ -7,7 +7,7 @@ extension Cluster {
     func failed(_ write: PendingWrite, by error: CommandError) -> BSONDocument {
         if write.isRead || error.code == 6 || error.code == 89 { return error.reply }
         var reply = Self.adding(error, ["writeConcern": .document(write.concern.document)], to: write.reply)
-        if write.isRetryable, RetryableErrors.ofDrivers.contains(error.code) {
+        if write.isRetryable, RetryableErrors.driverCodes.contains(error.code) {
             reply.append("errorLabels", .array([.string(CommandError.Label.retryableWrite.rawValue)]))
         }
         return reply

@@ -70,7 +70,7 @@ extension Cluster {
         "A mongod without --replSet keeps no data in this sandbox: start it with --replSet, or talk to a router")
 
     /// Whether a node has access control.
-    func asksForLogin(_ node: NodeAddress) -> Bool {
+    func requiresLogin(_ node: NodeAddress) -> Bool {
         guard servers.isInUse else { return topology.authorization }
         return server(at: node).map { servers.processes[$0].line.auth } ?? false
     }

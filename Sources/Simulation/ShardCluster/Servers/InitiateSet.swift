@@ -37,7 +37,7 @@ extension Cluster {
                     + "under the new configuration with {version: \(configuration.version), term: 0} for replica set "
                     + name)
         }
-        try requireAnswers(for: configuration, by: index)
+        try requireReachableEmptyMembers(for: configuration, by: index)
         try begin(configuration, initiator: initiator, isConfig: isConfig)
         var reply: BSONDocument =
             isDefault
@@ -99,7 +99,9 @@ extension Cluster {
     }
 
     /// All members of a new set must be reachable and empty.
-    private func requireAnswers(for configuration: ConfigurationDocument, by index: Int) throws(CommandError) {
+    private func requireReachableEmptyMembers(for configuration: ConfigurationDocument, by index: Int)
+        throws(CommandError)
+    {
         let own = servers.processes[index]
         var failures: [String] = []
         for entry in configuration.entries where entry.host != own.name {

@@ -45,7 +45,7 @@ extension Cluster {
 
     /// Whether a shard may know a statement of a command: the command was sent before, names its statements, or its
     /// session has sent newer ones.
-    func mayKnow(_ session: SessionInfo) -> Bool {
+    func mayHaveExecuted(_ session: SessionInfo) -> Bool {
         guard let number = session.number, session.statements.isEmpty else { return true }
         return shards.indices.contains { (shards[$0].sessions[session.id]?.number ?? -1) >= number }
     }
@@ -132,10 +132,10 @@ extension History {
 }
 
 extension Oplog {
-    enum Knowledge { case present, truncated, absent }
+    enum EntryPresence { case present, truncated, absent }
 
     /// Whether the oplog has an entry. Entries older than its first one count as truncated if it has dropped any.
-    func knows(_ point: OpTime) -> Knowledge {
+    func knows(_ point: OpTime) -> EntryPresence {
         if let first, point < first.optime { return hasDropped ? .truncated : .absent }
         return contains(point) ? .present : .absent
     }

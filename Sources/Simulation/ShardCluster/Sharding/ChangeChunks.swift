@@ -33,7 +33,7 @@ extension Cluster {
         guard let after = catalog.collections[name]?.chunks.chunks, !points.isEmpty else { return }
         let parts = after[index...(index + points.count)]
         for (number, part) in parts.enumerated() where parts.count > 2 {
-            logByConfig(
+            logConfigChange(
                 "multi-split", name.text,
                 details: [
                     "before": .document(logged(before)), "number": .integer(number + 1), "of": .integer(parts.count),
@@ -41,7 +41,7 @@ extension Cluster {
                 ])
         }
         if parts.count == 2 {
-            logByConfig(
+            logConfigChange(
                 "split", name.text,
                 details: [
                     "before": .document(logged(before)), "left": .document(logged(after[index])),
@@ -58,7 +58,7 @@ extension Cluster {
         let version = catalog.collections[name]?.chunks.version ?? .none
         changeChunks(of: name) { [rules] chunks, _ in chunks.merge(run, keepsJumbo: rules.flagsJumboLikeServer) }
         let merged = catalog.collections[name]?.chunks.version ?? .none
-        logByConfig(
+        logConfigChange(
             what, name.text,
             details: [
                 "merged": .array(chunks[run].map { .document(logged($0)) }),

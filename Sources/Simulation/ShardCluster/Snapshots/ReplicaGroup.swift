@@ -41,7 +41,7 @@ package struct ReplicaGroup: Sendable, Equatable {
         package var writes: Int
         package var acknowledged: Int
         /// Where the discarded entries were in the member's log, and their term; nil if it still has them.
-        package var removed: ReplicaLog.Stretch?
+        package var removed: ReplicaLog.TermSpan?
 
         package init(member: String, age: Double, writes: Int, acknowledged: Int) {
             (self.member, self.age, self.writes, self.acknowledged) = (member, age, writes, acknowledged)
@@ -115,7 +115,7 @@ package struct ReplicaMember: Sendable, Equatable {
 
 /// A member's log. Positions count entries from the beginning, including those that are no longer stored.
 package struct ReplicaLog: Sendable, Equatable {
-    package struct Stretch: Sendable, Equatable {
+    package struct TermSpan: Sendable, Equatable {
         package var term: Int
         package var positions: Range<Int>
 
@@ -124,10 +124,10 @@ package struct ReplicaLog: Sendable, Equatable {
         }
     }
 
-    package static let maxStretches = 8
+    package static let maxTermSpans = 8
 
     /// The last few terms, oldest first.
-    package var stretches: [Stretch]
+    package var termSpans: [TermSpan]
     package var length: Int
     /// The position up to which this log matches that of the newest primary.
     package var shared: Int
@@ -137,11 +137,11 @@ package struct ReplicaLog: Sendable, Equatable {
     /// Acknowledged writes after `settled`.
     package var atRisk = 0
 
-    package init(stretches: [Stretch], length: Int, shared: Int, settled: Int) {
-        (self.stretches, self.length, self.shared, self.settled) = (stretches, length, shared, settled)
+    package init(termSpans: [TermSpan], length: Int, shared: Int, settled: Int) {
+        (self.termSpans, self.length, self.shared, self.settled) = (termSpans, length, shared, settled)
     }
 
     package func term(at position: Int) -> Int {
-        (stretches.last { $0.positions.lowerBound <= position } ?? stretches.first)?.term ?? 1
+        (termSpans.last { $0.positions.lowerBound <= position } ?? termSpans.first)?.term ?? 1
     }
 }

@@ -22,9 +22,9 @@ extension Shard {
     }
 
     /// The entries that a rollback removed, at the positions that they had.
-    func removedStretch(of rollback: RollbackRecord) -> ReplicaLog.Stretch {
+    func removedSpan(of rollback: RollbackRecord) -> ReplicaLog.TermSpan {
         let start = history.oplog.position(of: rollback.commonPoint)
-        return ReplicaLog.Stretch(term: Int(rollback.top.term), from: start, to: start + rollback.entries)
+        return ReplicaLog.TermSpan(term: Int(rollback.top.term), from: start, to: start + rollback.entries)
     }
 
     private func replicaLog(of index: Int) -> ReplicaLog? {
@@ -32,11 +32,11 @@ extension Shard {
         guard !member.isArbiter, member.applied != .none else { return nil }
         let oplog = history(of: index).oplog
         let length = oplog.position(of: member.applied)
-        var stretches: [ReplicaLog.Stretch] = []
+        var termSpans: [ReplicaLog.TermSpan] = []
         var end = length
-        while stretches.count < ReplicaLog.maxStretches, let last = oplog.optime(at: end) {
+        while termSpans.count < ReplicaLog.maxTermSpans, let last = oplog.optime(at: end) {
             let start = oplog.position(of: OpTime(timestamp: BSONTimestamp(raw: 0), term: last.term))
-            stretches.insert(ReplicaLog.Stretch(term: Int(last.term), from: start, to: end), at: 0)
+            termSpans.insert(ReplicaLog.TermSpan(term: Int(last.term), from: start, to: end), at: 0)
             end = start
         }
         var shared = length
@@ -44,7 +44,7 @@ extension Shard {
             let stored = min(max(oplog.dropped, history.oplog.dropped), length)..<length
             shared = stored.partitioningIndex { oplog.optime(at: $0 + 1) != history.oplog.optime(at: $0 + 1) }
         }
-        return ReplicaLog(stretches: stretches, length: length, shared: shared, settled: shared)
+        return ReplicaLog(termSpans: termSpans, length: length, shared: shared, settled: shared)
     }
 }
 

@@ -19,7 +19,7 @@ extension Cluster {
         group.majority = set.majority
         group.election = lastElection(of: set, among: indices)
         group.loss = lastLoss(on: shard)
-        if let update = tierUpdate, update.isUnderWay {
+        if let update = tierUpdate, update.isInProgress {
             group.update = ReplicaGroup.Update(tier: update.tier, isBlocked: update.obstacle != nil)
         }
         group.nextHost = HostNames.member(set.members.count, of: set.name, port: HostNames.shardPort)
@@ -92,7 +92,7 @@ extension Cluster {
     }
 
     private func replicaState(of member: Member, _ index: Int, on shard: ShardID) -> ReplicaMember.State {
-        if member.isDown, let update = tierUpdate, update.isUnderWay, update.obstacle == nil,
+        if member.isDown, let update = tierUpdate, update.isInProgress, update.obstacle == nil,
             let step = update.steps.last, step.host == member.host, step.returned == nil
         {
             return .replacing
@@ -158,7 +158,7 @@ extension Cluster {
         var loss = ReplicaGroup.Loss(
             member: memberName(rollback.host, in: self[shard].replicaSet), age: (now - rollback.at).inSeconds,
             writes: rollback.writes, acknowledged: rollback.acknowledged)
-        loss.removed = self[shard].removedStretch(of: rollback)
+        loss.removed = self[shard].removedSpan(of: rollback)
         return loss
     }
 }

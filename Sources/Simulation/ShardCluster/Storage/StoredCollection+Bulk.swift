@@ -55,11 +55,11 @@ extension StoredCollection {
     }
 
     private mutating func materialise(numbers: [Int64]) throws(CommandError) -> [RecordID] {
-        var places: [BulkPlace] = []
+        var places: [BulkPosition] = []
         for number in numbers {
             for (index, run) in bulk.runs.enumerated() {
                 guard let (batch, rank) = run.place(of: number) else { continue }
-                places.append(BulkPlace(run: index, batch: batch, rank: rank))
+                places.append(BulkPosition(run: index, batch: batch, rank: rank))
                 break
             }
         }

@@ -112,7 +112,7 @@ extension StoredCollection {
         var item = generated?.next()
         while true {
             if let next = item, let indexing,
-                entry.map({ Self.comes(next, before: $0.key, indexing, reverse: reverse) }) ?? true
+                entry.map({ Self.sorts(next, before: $0.key, indexing, reverse: reverse) }) ?? true
             {
                 keys &+= 1
                 let document = next.run.document(rank: next.place.rank, batch: next.place.batch)
@@ -131,7 +131,7 @@ extension StoredCollection {
         }
     }
 
-    private static func comes(
+    private static func sorts(
         _ item: BulkStream.Item, before key: IndexKey, _ indexing: BulkIndexing, reverse: Bool
     ) -> Bool {
         let own = indexing.indexKey(key: item.key, number: item.number)

@@ -45,7 +45,7 @@ extension Cluster {
             throw .badValue("maxTimeMS can only be used with getMore for tailable, awaitData cursors")
         }
         if let error = failureAfterCheckout(request) { throw tail.labelled(error) }
-        var cursor = TailCursor(id: entry.id, namespace: entry.namespace, isTimeless: entry.isTimeless, tail: tail)
+        var cursor = TailCursor(id: entry.id, namespace: entry.namespace, hasNoTimeout: entry.hasNoTimeout, tail: tail)
         let count = count.flatMap { $0 == 0 ? nil : $0 } ?? .max
         let batch = try nextBatch(of: &cursor, count: count)
         if batch.isReady || !tail.awaitsData {
@@ -53,7 +53,7 @@ extension Cluster {
                 reply(batch, as: "nextBatch", of: cursor), latency: min(CommandCosts.roundTrip, limit ?? .max))
         }
         var marker = cursor.entry(at: now)
-        marker.isTimeless = true
+        marker.hasNoTimeout = true
         cursors.insert(marker)
         let operation = operations.open(.awaitingData)
         awaitedBatches.waiters.append(AwaitedBatches.Waiter(operation: operation, cursor: cursor, count: count))

@@ -72,7 +72,7 @@ extension Cluster {
             query: query, position: position)
         return try openCursor(
             .capped(tail), namespace: name.text, count: try Self.batchSize(arguments) ?? CrudLimits.firstBatch,
-            isTimeless: try arguments.bool("noCursorTimeout") ?? false)
+            hasNoTimeout: try arguments.bool("noCursorTimeout") ?? false)
     }
 
     /// - Throws: BadValue (2), OperationNotSupportedInTransaction (263).

@@ -67,11 +67,11 @@ extension Cluster {
 
     /// Replies with a tail's first batch.
     mutating func openCursor(
-        _ tail: Tail, namespace: String, count: Int, isTimeless: Bool = false
+        _ tail: Tail, namespace: String, count: Int, hasNoTimeout: Bool = false
     ) throws(CommandError) -> CommandOutcome {
         var tail = tail
         let batch = try read(&tail, count: count)
-        let cursor = TailCursor(id: newCursorID(), namespace: namespace, isTimeless: isTimeless, tail: tail)
+        let cursor = TailCursor(id: newCursorID(), namespace: namespace, hasNoTimeout: hasNoTimeout, tail: tail)
         return .reply(reply(batch, as: "firstBatch", of: cursor), latency: CommandCosts.roundTrip)
     }
 
@@ -95,13 +95,13 @@ extension Cluster {
 struct TailCursor: Sendable {
     let id: Int64
     let namespace: String
-    let isTimeless: Bool
+    let hasNoTimeout: Bool
     var tail: Tail
 
     func entry(at now: Micros) -> OpenCursor {
         OpenCursor(
             id: id, namespace: namespace, origin: .tail(tail), pending: [], readCount: 0, isExhausted: false,
             lastUsed: now,
-            isTimeless: isTimeless)
+            hasNoTimeout: hasNoTimeout)
     }
 }

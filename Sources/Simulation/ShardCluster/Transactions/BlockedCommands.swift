@@ -22,19 +22,19 @@ extension Cluster {
         do throws(CommandError) {
             let outcome = try definition.run(&self, request)
             guard conflictsWithTransaction else {
-                if request.traits.contains(.readsDocuments) { logOutside(.outsideRead, request) }
+                if request.traits.contains(.readsDocuments) { logNonTransactional(.outsideRead, request) }
                 return outcome
             }
         } catch {
             guard conflictsWithTransaction || error.isBlocked else { throw error }
         }
         restore(before)
-        logOutside(.outsideBlocked, request)
+        logNonTransactional(.outsideBlocked, request)
         return .waiting(block(request))
     }
 
     /// Logs a command from outside of transactions. Background loads are omitted, because they would fill the log.
-    private mutating func logOutside(_ message: TransactionLog.Message, _ request: CommandRequest) {
+    private mutating func logNonTransactional(_ message: TransactionLog.Message, _ request: CommandRequest) {
         if request.client != .trusted { transactions.log.append(message) }
     }
 

@@ -223,7 +223,7 @@ extension Cluster {
                 log(.commit(participant.shard), of: serial)
                 transactions.spans.note(serial, at: self[participant.shard].oplog.lastOptime.timestamp)
             } catch {
-                transactionFaults.append("a prepared transaction could not be committed: \(error.message)")
+                transactionViolations.append("a prepared transaction could not be committed: \(error.message)")
             }
         }
         let awaitsAcks = awaitsAcknowledgements(transaction, home: home)

@@ -34,7 +34,7 @@ extension Cluster {
         if let name = data["appName"]?.string, clients[request.client].application != name, rules.failsByApplication {
             return nil
         }
-        let (takesEffect, isOver) = failPoints[place].strike()
+        let (takesEffect, isOver) = failPoints[place].evaluate()
         if isOver { failPoints.remove(at: place) }
         guard takesEffect else { return nil }
         var failure = FailedCommand()
@@ -93,7 +93,7 @@ extension Cluster {
             return nil
         }
         let code = failPoints[place].data["errorCode"]?.int64.flatMap(Int32.init(exactly:)) ?? 1
-        let (takesEffect, isOver) = failPoints[place].strike()
+        let (takesEffect, isOver) = failPoints[place].evaluate()
         if isOver { failPoints.remove(at: place) }
         guard takesEffect else { return nil }
         return CommandError(

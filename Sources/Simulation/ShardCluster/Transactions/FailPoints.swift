@@ -20,13 +20,13 @@ struct FailPoint: Sendable, Hashable {
     /// Fails a getMore and closes its cursor.
     static let failGetMore = "failGetMoreAfterCursorCheckout"
     /// The fail points that hang a two-phase commit's coordinator. Routers do not have them.
-    static let ofCoordinators = [
+    static let coordinatorNames = [
         "hangBeforeWaitingForParticipantListWriteConcern", "hangBeforeSendingPrepare",
         "hangBeforeWaitingForDecisionWriteConcern", "hangBeforeSendingCommit", "hangBeforeSendingAbort",
     ]
 
     /// Evaluates the fail point once. Returns whether it triggers, and whether it is now exhausted.
-    mutating func strike() -> (takesEffect: Bool, isOver: Bool) {
+    mutating func evaluate() -> (takesEffect: Bool, isOver: Bool) {
         if skips > 0 {
             skips -= 1
             return (false, false)
@@ -48,7 +48,7 @@ extension Cluster {
         let isRouter = if case .router = request.node { topology.sharded } else { false }
         guard
             name == FailPoint.failCommand || name == FailPoint.failGetMore
-                || !isRouter && FailPoint.ofCoordinators.contains(name)
+                || !isRouter && FailPoint.coordinatorNames.contains(name)
         else {
             throw CommandError(code: 266, codeName: "FailPointSetFailed", message: "\(name) not found")
         }
@@ -102,7 +102,7 @@ extension Cluster {
         }
         let host = self[shard].replicaSet.members[primary].host
         guard let place = failPoints.firstIndex(where: { $0.host == host && $0.name == name }) else { return false }
-        let (takesEffect, isOver) = failPoints[place].strike()
+        let (takesEffect, isOver) = failPoints[place].evaluate()
         if isOver { failPoints.remove(at: place) }
         return takesEffect
     }

@@ -65,9 +65,9 @@ extension CommandError {
         if session.isTransaction {
             if Self.transient.contains(code) { return labelled(.transient) }
             if !request.traits.contains(.controlsTransaction) {
-                return RetryableErrors.ofDrivers.contains(code) ? labelled(.transient) : self
+                return RetryableErrors.driverCodes.contains(code) ? labelled(.transient) : self
             }
         }
-        return RetryableErrors.ofDrivers.contains(code) ? labelled(.retryableWrite) : self
+        return RetryableErrors.driverCodes.contains(code) ? labelled(.retryableWrite) : self
     }
 }

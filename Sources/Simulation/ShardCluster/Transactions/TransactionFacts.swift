@@ -89,7 +89,7 @@ extension Cluster {
 
     /// Violated invariants: a lock without a transaction, an outcome that differs by shard.
     func transactionInvariants() -> [String] {
-        var faults = transactionFaults
+        var faults = transactionViolations
         for transaction in transactions.all where transaction.isOver {
             let states = transaction.participants.map(\.state)
             if states.contains(.prepared) || states.contains(.inProgress) {

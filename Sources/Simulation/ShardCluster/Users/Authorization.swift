@@ -6,7 +6,7 @@ extension Cluster {
     ///
     /// - Throws: Unauthorized (13).
     func authorize(_ request: CommandRequest) throws(CommandError) {
-        guard asksForLogin(request.node), request.client != .trusted else { return }
+        guard requiresLogin(request.node), request.client != .trusted else { return }
         var request = request
         if request.name == "explain", let inner = request.target.document, let name = inner.firstKey {
             request = CommandRequest(
@@ -27,7 +27,7 @@ extension Cluster {
         let privileges = users.privileges(of: names.flatMap { users.user($0)?.roles ?? [] })
         for (action, resource) in requirements(privilege, request) {
             guard privileges.contains(where: { $0.allows(action, on: resource) }) else {
-                if asksAboutItself(request, names) { continue }
+                if isOwnUsersInfo(request, names) { continue }
                 throw .unauthorized(
                     "not authorized on \(request.database) to execute command "
                         + ExtendedJSON.relaxed(.document(request.document)))
@@ -55,7 +55,7 @@ extension Cluster {
     }
 
     /// Whether the command is a usersInfo for the client's own user, which needs no privilege.
-    private func asksAboutItself(_ request: CommandRequest, _ names: [AccountName]) -> Bool {
+    private func isOwnUsersInfo(_ request: CommandRequest, _ names: [AccountName]) -> Bool {
         request.name == "usersInfo"
             && names.contains { $0.name == request.target.string && $0.database == request.database }
     }

@@ -44,9 +44,9 @@ enum BuiltInRoles {
     static let dataActions = ["listCollections", "dbStats", "dbHash", "dropDatabase"]
 
     /// Roles that exist in every database.
-    static let ofEveryDatabase = ["dbAdmin", "dbOwner", "read", "readWrite", "userAdmin"]
+    static let databaseRoleNames = ["dbAdmin", "dbOwner", "read", "readWrite", "userAdmin"]
     /// Roles that exist in admin only.
-    static let ofAdmin = [
+    static let adminRoleNames = [
         "backup", "clusterAdmin", "clusterManager", "clusterMonitor", "dbAdminAnyDatabase", "directShardOperations",
         "hostManager",
         "readAnyDatabase", "readWriteAnyDatabase", "restore", "root", "userAdminAnyDatabase",
@@ -54,10 +54,10 @@ enum BuiltInRoles {
 
     /// A built-in role's privileges; nil if the database has no such role.
     static func privileges(of role: AccountName) -> [Privilege]? {
-        ofDatabase(role) ?? (role.database == "admin" ? ofAdmin(role.name) : nil)
+        databaseRolePrivileges(role) ?? (role.database == "admin" ? adminRolePrivileges(role.name) : nil)
     }
 
-    private static func ofDatabase(_ role: AccountName) -> [Privilege]? {
+    private static func databaseRolePrivileges(_ role: AccountName) -> [Privilege]? {
         let all = Resource.collection(database: role.database, name: "")
         switch role.name {
         case "read": return [Privilege(resource: all, actions: reading)]
@@ -70,7 +70,7 @@ enum BuiltInRoles {
         }
     }
 
-    private static func ofAdmin(_ name: String) -> [Privilege]? {
+    private static func adminRolePrivileges(_ name: String) -> [Privilege]? {
         let everything = Resource.collection(database: "", name: "")
         let cluster = Resource.cluster
         switch name {
@@ -99,7 +99,7 @@ enum BuiltInRoles {
         case "directShardOperations": return [Privilege(resource: cluster, actions: ["issueDirectShardOperations"])]
         case "hostManager": return [Privilege(resource: cluster, actions: hosting)]
         case "clusterAdmin":
-            return ["clusterManager", "clusterMonitor", "hostManager"].flatMap { ofAdmin($0) ?? [] }
+            return ["clusterManager", "clusterMonitor", "hostManager"].flatMap { adminRolePrivileges($0) ?? [] }
                 + [Privilege(resource: everything, actions: ["dropDatabase"])]
         case "backup":
             return [Privilege(resource: everything, actions: ["find", "listCollections", "listIndexes"])]
@@ -112,7 +112,7 @@ enum BuiltInRoles {
                 "readWriteAnyDatabase", "dbAdminAnyDatabase", "userAdminAnyDatabase", "clusterAdmin", "restore",
                 "backup", "directShardOperations",
             ]
-            return parts.flatMap { ofAdmin($0) ?? [] } + systemCollections
+            return parts.flatMap { adminRolePrivileges($0) ?? [] } + systemCollections
         default: return nil
         }
     }

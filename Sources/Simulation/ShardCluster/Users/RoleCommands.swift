@@ -156,7 +156,8 @@ extension Cluster {
         if request.target.int64 == 1 {
             names = users.roles.map(\.name).filter { $0.database == request.database }
             if try arguments.bool("showBuiltinRoles") == true {
-                let builtIn = BuiltInRoles.ofEveryDatabase + (request.database == "admin" ? BuiltInRoles.ofAdmin : [])
+                let builtIn =
+                    BuiltInRoles.databaseRoleNames + (request.database == "admin" ? BuiltInRoles.adminRoleNames : [])
                 names += builtIn.map { AccountName($0, request.database) }
             }
         } else {

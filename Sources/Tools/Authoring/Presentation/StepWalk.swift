@@ -83,7 +83,9 @@ private struct Player {
     mutating func handle(_ input: Input) {
         inputs.append((session, input))
         var inForks: [String] = []
-        let spectator = Spectator(seesTime: false) { [scene] _, sandbox in inForks += scene.subjects(in: copy sandbox) }
+        let spectator = Spectator(observesTime: false) { [scene] _, sandbox in
+            inForks += scene.subjects(in: copy sandbox)
+        }
         _ = session.handle(input, spectator: spectator)
         subjects.formUnion(inForks + scene.subjects(in: session.state.sandbox))
     }

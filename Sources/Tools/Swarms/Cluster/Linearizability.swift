@@ -55,14 +55,14 @@ struct LinearizabilityCheck {
     }
 
     static func verdict(on history: [RegisterOperation], initially value: Int64) -> Verdict {
-        let relevant = withoutUnseen(history)
+        let relevant = withoutUnobservedWrites(history)
         if relevant.isEmpty { return .linearizable }
         var check = LinearizabilityCheck(relevant)
         return check.search(from: value)
     }
 
     /// A write with an unknown outcome whose value was never read changes nothing.
-    private static func withoutUnseen(_ history: [RegisterOperation]) -> [RegisterOperation] {
+    private static func withoutUnobservedWrites(_ history: [RegisterOperation]) -> [RegisterOperation] {
         var seen = Set<Int64>()
         for case .read(let value) in history.map(\.kind) { seen.insert(value) }
         return history.filter { operation in

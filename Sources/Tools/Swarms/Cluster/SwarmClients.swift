@@ -25,7 +25,7 @@ struct SwarmClient: Sendable {
 }
 
 extension Swarm {
-    private static let retryPause: Micros = .milliseconds(200)
+    private static let retryDelay: Micros = .milliseconds(200)
 
     /// Sends the next command of a client that is ready, or handles the reply to its last one.
     mutating func serve(_ client: Int) {
@@ -80,7 +80,7 @@ extension Swarm {
             return
         }
         clients[client].state = .pausing(next)
-        clients[client].readyAt = cluster.now + (next.attempts > 1 ? Self.retryPause : 0)
+        clients[client].readyAt = cluster.now + (next.attempts > 1 ? Self.retryDelay : 0)
     }
 
     /// A client's next job, drawn with the plan's percentages; nil once the faults have stopped.

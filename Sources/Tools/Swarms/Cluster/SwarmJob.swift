@@ -103,6 +103,6 @@ enum SwarmOutcome: Sendable, Hashable {
 
     var isRetryable: Bool {
         guard case .failed(let code) = self else { return false }
-        return RetryableErrors.ofPersistentClients.contains(Int32(truncatingIfNeeded: code))
+        return RetryableErrors.persistentClientCodes.contains(Int32(truncatingIfNeeded: code))
     }
 }

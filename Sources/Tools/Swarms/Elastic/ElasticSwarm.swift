@@ -110,7 +110,7 @@ package struct ElasticSwarm {
             report.requests += client.issued
             report.answered += client.answered
         }
-        report.decisions = platform.scaling.scalers.reduce(0) { $0 + $1.acts.count }
+        report.decisions = platform.scaling.scalers.reduce(0) { $0 + $1.actionHistory.count }
         report.moves = platform.rebalancing.totalMoved
         report.time = platform.now
         var hash = TraceHash()

@@ -53,8 +53,8 @@ extension ElasticSwarm {
         let steps = Int(Self.settling / .minutes(1))
         for _ in 0..<steps where report.violations.isEmpty { pass(.minutes(1)) }
         // Over a slow link, moving all partitions may take hours, and no node is removed before that.
-        for _ in 0..<24 where platform.rebalancing.isUnderWay && report.violations.isEmpty { pass(.minutes(30)) }
-        if platform.rebalancing.isUnderWay { violate("the rebalance never ends") }
+        for _ in 0..<24 where platform.rebalancing.isInProgress && report.violations.isEmpty { pass(.minutes(30)) }
+        if platform.rebalancing.isInProgress { violate("the rebalance never ends") }
         for _ in 0..<steps where report.violations.isEmpty { pass(.minutes(1)) }
         guard report.violations.isEmpty else { return }
         for client in platform.traffic.clients where client.inFlight != 0 {
@@ -82,7 +82,7 @@ extension ElasticSwarm {
             }
         }
         if report.injectedBugs.contains(.twoOwners), !hasInjected, let first = platform.data.owners.first,
-            let other = platform.nodes.nodes.first(where: { $0.id != first }), platform.rebalancing.isUnderWay
+            let other = platform.nodes.nodes.first(where: { $0.id != first }), platform.rebalancing.isInProgress
         {
             hasInjected = true
             platform.data.give(0, to: other.id)

@@ -114,7 +114,7 @@ import Testing
         for step in 0..<10_000 {
             let beyond = generator.unit() < 0.8
             streak = beyond ? streak + 1 : 0
-            state = rule.next(state, isBeyond: beyond, at: .seconds(Int64(step * 10)))
+            state = rule.next(state, isBreached: beyond, at: .seconds(Int64(step * 10)))
             #expect((state.name == "firing") == (streak >= 4))
             #expect((state.name == "pending") == (1...3).contains(streak))
         }

@@ -59,7 +59,7 @@ import Testing
             ])
         for _ in 0..<120 {
             world.wait(.milliseconds(100))
-            #expect(world.platform.poolFaults() == [])
+            #expect(world.platform.poolViolations() == [])
         }
         let figures = try figures(&world, "r")
         #expect(figures["errors"] == [])
@@ -118,7 +118,7 @@ import Testing
                 "slow": ["share": 1.0, "takes": "2s"],
             ])
         world.wait(.seconds(30))
-        #expect(world.platform.poolFaults() == [])
+        #expect(world.platform.poolViolations() == [])
         let pool = try #require(
             world.platform.pools.clients[2].pools.first { $0.counts.checkedOut > 0 })
         #expect(pool.inUse == 15 && pool.connections.count == 15 && pool.counts.peakInUse == 15)
@@ -141,7 +141,7 @@ import Testing
         world.wait(.seconds(1))
         for member in 0..<2 { world.cluster.inject(.killed([.member(.shard(ShardID(0)), member)]), named: "kill") }
         world.wait(.seconds(30))
-        #expect(world.platform.poolFaults() == [])
+        #expect(world.platform.poolViolations() == [])
         let figures = try figures(&world, "r")
         #expect(figures["waiting"] == 0)
         let errors = figures["errors"]?.array?.compactMap(\.document) ?? []
@@ -166,7 +166,7 @@ import Testing
             .killed([.member(.shard(ShardID(0)), primary)]), named: "kill", for: .seconds(20))
         for _ in 0..<700 {
             world.wait(.milliseconds(100))
-            #expect(world.platform.poolFaults() == [])
+            #expect(world.platform.poolViolations() == [])
         }
         let figures = try figures(&world, "r")
         #expect(figures["waiting"] == 0)
@@ -196,7 +196,7 @@ import Testing
                 ])
         }
         world.wait(.seconds(30))
-        #expect(world.platform.poolFaults() == [])
+        #expect(world.platform.poolViolations() == [])
         #expect(try number(try figures(&world, "read"), "lostReads") > 20)
         for name in ["primary", "causal"] {
             let figures = try figures(&world, name)
@@ -250,7 +250,7 @@ import Testing
         #expect(world.platform.pools.clients[0].pools.contains { $0.connections.count > 10 })
         world.wait(.seconds(90))
         #expect(world.platform.pools.clients[0].pools.allSatisfy { $0.connections.count == 3 })
-        #expect(world.platform.poolFaults() == [])
+        #expect(world.platform.poolViolations() == [])
     }
 
     @Test func routersChooseTheMember() throws {
@@ -286,7 +286,7 @@ import Testing
         try world.call(
             "pools.run", ["name": "r", "pool": "hasty", "clients": 20, "readWork": "150ms", "duration": "5s"])
         world.wait(.seconds(4))
-        #expect(!world.platform.poolFaults().isEmpty)
+        #expect(!world.platform.poolViolations().isEmpty)
     }
 
     @Test func rejectsInvalidArguments() throws {

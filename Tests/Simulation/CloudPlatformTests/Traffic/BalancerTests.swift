@@ -122,7 +122,7 @@ import Testing
         }
         try world.start(TrafficScene.clients(rate: 10) { $0.timeout = Self.second })
         world.advance(to: 10 * Self.second)
-        world.servers[2].slowness = 10_000
+        world.servers[2].slowdownFactor = 10_000
         world.advance(to: 60 * Self.second)
         #expect(world.notices.contains { $0.kind == .backendHealth } == isRequest)
         let late = try #require(try world.figures(of: "users", from: 30 * Self.second).success)

@@ -139,9 +139,9 @@ import Testing
         settings.timeout = nil
         try world.start(settings)
         world.advance(to: 10 * Self.second + 500_000)
-        world.servers[0].slowness = 50
+        world.servers[0].slowdownFactor = 50
         world.advance(to: 12 * Self.second)
-        world.servers[0].slowness = 1
+        world.servers[0].slowdownFactor = 1
         world.advance(to: 30 * Self.second)
         let records = try world.takeRecords(of: "users")
         #expect(records.map(\.intended) == (0..<Int64(records.count)).map { $0 * Self.second })

@@ -120,7 +120,7 @@ import Testing
             case (1, let server?):
                 if own.count > 2 { world.drain(server: server, grace: chance.int(in: 0...1) * 500_000) }
             case (2, _): if own.count < 8 { _ = try world.addServers(1, to: "web") }
-            case (3, let server?): world.servers[server].slowness = chance.below(2) == 0 ? 5 : 1
+            case (3, let server?): world.servers[server].slowdownFactor = chance.below(2) == 0 ? 5 : 1
             case (4, _):
                 var settings = world.balancers[0].settings
                 settings.algorithm = BalancingAlgorithm.allCases[Int(chance.below(7))]

@@ -33,12 +33,12 @@ import Testing
 
     /// An idle cursor is closed after its timeout, unless noCursorTimeout was set.
     @Test mutating func cursorsTimeOutUnlessDisabled() throws {
-        for isTimeless in [false, true] {
-            let reply = harness.run(["find": "c", "batchSize": 2, "noCursorTimeout": .bool(isTimeless)], in: "t")
+        for hasNoTimeout in [false, true] {
+            let reply = harness.run(["find": "c", "batchSize": 2, "noCursorTimeout": .bool(hasNoTimeout)], in: "t")
             let id = try #require(reply.value(at: ["cursor", "id"]))
             harness.wait(seconds: 3_600)
             let more = harness.run(["getMore": id, "collection": "c", "batchSize": 2], in: "t")
-            #expect(more["code"]?.int64 == (isTimeless ? nil : 43))
+            #expect(more["code"]?.int64 == (hasNoTimeout ? nil : 43))
         }
     }
 

@@ -42,7 +42,7 @@ struct RaftSafetyTests {
             var other = Oplog()
             for (place, entry) in entries.enumerated() where place != lost { other.append(entry) }
             harness.cluster.shards[slot].branches[0].oplog = other
-            let faults = harness.cluster.replicationFaults()
+            let faults = harness.cluster.replicationViolations()
             #expect(faults.contains { $0.contains("two members have") }, "without entry \(lost): \(faults)")
             harness.cluster.checkLogMatching(on: harness.shard)
             #expect(harness.cluster.electionLog.violations.contains { $0.contains("two members have") })
@@ -54,7 +54,8 @@ struct RaftSafetyTests {
             other.append(place == 5 ? changed : entry)
         }
         harness.cluster.shards[slot].branches[0].oplog = other
-        #expect(harness.cluster.replicationFaults().contains { $0.hasSuffix("not the same at \(entries[5].optime)") })
+        #expect(
+            harness.cluster.replicationViolations().contains { $0.hasSuffix("not the same at \(entries[5].optime)") })
     }
 
     /// The comparison skips shared blocks, and finds a difference in others.

@@ -12,7 +12,7 @@ enum PlatformField: String, CaseIterable {
     case serviceOrigins = "service-origins"
 
     /// In the order of the form.
-    static let ofNewPlatform: [PlatformField] = [.issuer, .clientID] + changeable
+    static let newPlatformFields: [PlatformField] = [.issuer, .clientID] + changeable
     static let changeable: [PlatformField] = [
         .name, .authURL, .tokenURL, .jwksURL, .deployments, .serviceOrigins, .audience,
     ]

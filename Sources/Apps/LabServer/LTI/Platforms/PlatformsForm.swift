@@ -20,7 +20,7 @@ struct PlatformsForm {
         case .add:
             var platform = LearningPlatform(
                 name: "", issuer: "", clientID: "", authURL: "", tokenURL: "", jwksURL: "", deployments: [])
-            for field in PlatformField.ofNewPlatform { field.read(from: request.fields, into: &platform) }
+            for field in PlatformField.newPlatformFields { field.read(from: request.fields, into: &platform) }
             try classes.register(platform, clock: request.now)
             return .seeOther(PlatformsPage.path, notice: Change.platformAdded)
         case .save:

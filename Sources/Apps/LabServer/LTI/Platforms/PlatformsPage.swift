@@ -63,7 +63,7 @@ struct PlatformsPage {
 
     private var newPlatform: Markup {
         let isRefused: Bool = request.fields["do"] == Action.add.rawValue
-        let inputs: [Markup] = PlatformField.ofNewPlatform.map {
+        let inputs: [Markup] = PlatformField.newPlatformFields.map {
             $0.input(isRefused ? request.fields[$0.rawValue] ?? "" : "")
         }
         return .box(

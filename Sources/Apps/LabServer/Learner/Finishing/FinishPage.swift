@@ -53,7 +53,7 @@ struct FinishPage {
             \(gradePanel)
             \(showsRules ? rules(in: section) : nil)
             <div class="panels">\(scene)\(steps)</div>
-            \(session.isFinished ? whatComesNext(in: section) : nil)
+            \(session.isFinished ? nextSteps(in: section) : nil)
             \(session.isFinished && !showsRules ? concepts : nil)
             """)
     }
@@ -85,13 +85,13 @@ struct FinishPage {
             return "<a class=\"button main\" href=\"\(url: address.path())\">Continue</a>\(if: canDownload, download)"
         }
         return """
-            \(onward(in: section).map { "<a class=\"button main\" href=\"\(url: $0.path)\">\($0.label)</a>" })
+            \(nextLink(in: section).map { "<a class=\"button main\" href=\"\(url: $0.path)\">\($0.label)</a>" })
             \(if: canDownload, download)
             <a class="button" href="\(url: address.path())">Back to the lab</a>
             """
     }
 
-    private func onward(in section: CourseSection?) -> (label: String, path: String)? {
+    private func nextLink(in section: CourseSection?) -> (label: String, path: String)? {
         guard let overview else { return nil }
         if let section, section.isDone, let course = section.course { return ("See course results", course.pagePath()) }
         return overview.next(after: address.lab, in: section).map { ("Next lab", $0.lab.address.path()) }
@@ -175,7 +175,7 @@ struct FinishPage {
         return rows.isEmpty ? nil : SiteFrame.panel("What you learned", "<dl class=\"learned\">\(rows)</dl>")
     }
 
-    private func whatComesNext(in section: CourseSection?) -> Markup? {
+    private func nextSteps(in section: CourseSection?) -> Markup? {
         if let section, section.isDone, let course = section.course {
             return """
                 <section class="feature card course-done">

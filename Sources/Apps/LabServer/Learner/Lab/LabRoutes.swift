@@ -42,7 +42,9 @@ struct LabRoutes: Sendable {
     private func add(to router: SiteRouter, at path: String) {
         router.get(path, for: .signedIn) { try await show(visit($0, $1), query: $0.query) }
         router.post(path, for: .signedIn) { try await act(visit($0, $1), $0, $1) }
-        router.get("\(path)/film", for: .signedIn) { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
+        router.get("\(path)/film", for: .signedIn) {
+            try await playbackResponse(visit($0, $1), run: $0.query.number("run") ?? 0)
+        }
         router.get("\(path)/complete", for: .signedIn) {
             try await complete(visit($0, $1), line: $0.query["line"] ?? "")
         }
@@ -199,7 +201,7 @@ struct LabRoutes: Sendable {
         }
     }
 
-    private func film(_ visit: Visit, run: Int) async throws -> Response {
+    private func playbackResponse(_ visit: Visit, run: Int) async throws -> Response {
         let live = try await visit.attempt.view().live
         guard let playable = live.shown.playable, let run = playable.run(at: run) else {
             throw SiteError(.notFound, "There is no animation for the last input.")

@@ -24,12 +24,12 @@ struct StepButtons {
         }
         let isCheckDue =
             hasEnded ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
-        let onward = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
+        let nextButton = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
         return """
             \(if: !session.step.isReading && page.limits.allowsHints && !session.hasGivenUp(step: session.stepNumber), hint)
             <button name="do" value="undo">Undo</button>
             \(restart)
-            \(if: hasEnded || !isCheckDue, onward)
+            \(if: hasEnded || !isCheckDue, nextButton)
             \(if: isCheckDue, button("Check", .check, isMain: true))
             """
     }

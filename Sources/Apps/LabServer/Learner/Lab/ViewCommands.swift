@@ -30,7 +30,7 @@ struct ViewCommands: Sendable {
 
     private static let surface = Surface(width: 76)
 
-    private var handingIn: String {
+    private var submitInstructions: String {
         isInClass
             ? "Your work is already handed in, so this file is only a copy."
             : "To hand in your work, give this file to your instructor."
@@ -45,7 +45,7 @@ struct ViewCommands: Sendable {
         case "submit" where hasExam: ViewOutput(lines: ["Your work is already handed in."])
         case "submit" where !isPreview && session.journal.header.isGraded:
             ViewOutput(
-                lines: ["\(handingIn) It holds your best attempt."],
+                lines: ["\(submitInstructions) It holds your best attempt."],
                 link: ("Download submission", SubmissionRoutes.labPart))
         case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
         case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])

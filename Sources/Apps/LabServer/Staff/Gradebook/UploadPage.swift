@@ -53,14 +53,14 @@ struct UploadPage {
             let help = HelpSummary.text(ofOtherAttempts: result.help)
             facts += [
                 ("Points", "\(best.points) of \(best.maxPoints)"), ("Reached", reached),
-                ("Before the due date", pointsInTime(result)), ("Help taken", help.isEmpty ? "None" : help),
+                ("Before the due date", pointsByDeadline(result)), ("Help taken", help.isEmpty ? "None" : help),
                 ("Started", best.isFromHome ? "At home, not in this class" : "In this class"),
             ]
         }
         return facts.compactMap { term, value in value.map { (term, $0) } }
     }
 
-    private func pointsInTime(_ result: UploadResult) -> String? {
+    private func pointsByDeadline(_ result: UploadResult) -> String? {
         guard let lab = result.lab, let deadline = schedule.deadline(of: lab, for: upload.person ?? 0) else {
             return nil
         }

@@ -89,7 +89,9 @@ struct RegradePage {
         """
     }
 
-    private func outcome(_ gains: [GradeDifference], moves: Int, stays: [LabRegrade.Stay], isPreview: Bool) -> Markup {
+    private func outcome(_ gains: [GradeDifference], moves: Int, stays: [LabRegrade.UnmovedAttempt], isPreview: Bool)
+        -> Markup
+    {
         let head: Markup = "<th scope=\"col\">Learner</th><th scope=\"col\">Reason</th>"
         let rows: [Markup] = stays.map { stay in
             let path: String = request.address.work(of: stay.work.person, lab: lab, attempt: stay.work.attempt.id)

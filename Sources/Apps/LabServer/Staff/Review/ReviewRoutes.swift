@@ -21,7 +21,7 @@ struct ReviewRoutes: Sendable {
 
     func add(to router: SiteRouter) {
         router.get(ReviewAddress.route, for: .assistant) { try await show($0, $1) }
-        router.get("\(ReviewAddress.route)/film", for: .assistant) { try await film($0, $1) }
+        router.get("\(ReviewAddress.route)/film", for: .assistant) { try await playbackResponse($0, $1) }
         router.get("\(ReviewAddress.route)/output", for: .assistant) { request, context in
             try await replay(work(request, context), context).live.output(ofInput: request.query.number("n"))
         }
@@ -68,7 +68,7 @@ struct ReviewRoutes: Sendable {
         return .page(markup)
     }
 
-    private func film(_ request: Request, _ context: SiteContext) async throws -> Response {
+    private func playbackResponse(_ request: Request, _ context: SiteContext) async throws -> Response {
         let query = request.query
         let live = try await replay(work(request, context), context).live
         guard let playable = live.shown.playable, let run = playable.run(at: query.number("run") ?? 0) else {

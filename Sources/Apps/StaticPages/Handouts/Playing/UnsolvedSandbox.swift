@@ -19,7 +19,7 @@ struct UnsolvedSandbox {
 
     /// - Parameter solved: The session that has just entered the next step, with the earlier ones solved.
     mutating func enter(stepOf solved: Session) -> StepView {
-        isExact = isExact && solved.plan.steps.prefix(solved.stepNumber - 1).allSatisfy(\.hidesNothing)
+        isExact = isExact && solved.plan.steps.prefix(solved.stepNumber - 1).allSatisfy(\.showsWholeSolution)
         if isExact {
             session = solved
             return StepView(solved, verdicts: solved.currentVerdicts)
@@ -46,7 +46,7 @@ struct UnsolvedSandbox {
 
 extension StepPlan {
     /// Whether the printed commands are the whole solution, and nothing is asked about their result.
-    fileprivate var hidesNothing: Bool {
+    fileprivate var showsWholeSolution: Bool {
         guard quizzes.isEmpty, blanks.isEmpty else { return false }
         return solutions.first.map { $0.isOwn && !commands.isEmpty } ?? true
     }

@@ -18,7 +18,7 @@ enum ProseSyntax: LabRule {
             let isWeb = url.hasPrefix("https://") || url.hasPrefix("http://")
             let notWeb = (message: "A resource's `url` must be an http or https URL", remedy: "Start it with https://")
             guard let mistake = links.mistake(in: url) ?? (isWeb ? nil : notWeb) else { continue }
-            let offset = TextPlaces(LabText(url, line: 1), in: findings.source)[0]
+            let offset = TextOffsetMap(LabText(url, line: 1), in: findings.source)[0]
             findings.report(.link, at: offset, mistake.message, mistake.remedy)
         }
     }
@@ -28,9 +28,9 @@ enum ProseSyntax: LabRule {
         var footnotes = FootnoteLint()
         for text in texts where text.mayNeedLint && !findings.isFull {
             let notes = ProseNotes(text)
-            var places: TextPlaces?
+            var places: TextOffsetMap?
             func place(_ offset: Int) -> Int {
-                let known = places ?? TextPlaces(text, in: findings.source)
+                let known = places ?? TextOffsetMap(text, in: findings.source)
                 places = known
                 return known[offset]
             }

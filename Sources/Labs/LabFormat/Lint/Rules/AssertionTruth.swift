@@ -24,7 +24,7 @@ struct AssertionTruth {
             isSame(left, right) ? true : nil
         case .binary(.greaterEqual, let left, let right): isCount(left) && isZero(right) ? true : nil
         case .binary(.lessEqual, let left, let right): isCount(right) && isZero(left) ? true : nil
-        case .call(let callee, _, _): givesArray(callee) ? true : nil
+        case .call(let callee, _, _): returnsArray(callee) ? true : nil
         default: nil
         }
     }
@@ -67,7 +67,7 @@ struct AssertionTruth {
     }
 
     /// Even an empty array is truthy, so `.length` was forgotten.
-    private func givesArray(_ callee: Expression) -> Bool {
+    private func returnsArray(_ callee: Expression) -> Bool {
         guard case .member(_, let name, _, _) = callee.kind else { return false }
         return ["filter", "map", "flatMap", "toArray"].contains(name)
     }

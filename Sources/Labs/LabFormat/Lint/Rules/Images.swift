@@ -28,7 +28,7 @@ struct Images: LabRule {
         for text in texts where !findings.isFull {
             let (images, broken) = (text.images, BrokenImages.all(in: text.markdown))
             guard !images.isEmpty || !broken.isEmpty else { continue }
-            let places = TextPlaces(text, in: source)
+            let places = TextOffsetMap(text, in: source)
             for image in images where !findings.isFull {
                 let offset = places[image.offset]
                 rule.check(image, at: offset, isWarning: !wasChecked || rule.wasAccepted(image, in: text, at: offset))

@@ -70,9 +70,9 @@ struct VariableUses {
 
     private mutating func prose(_ text: LabText) {
         guard text.markdown.containsBytes(of: "${") else { return }
-        var places: TextPlaces?
+        var places: TextOffsetMap?
         for occurrence in VariableSyntax.occurrences(in: text.bytesWithoutCodeBlocks) {
-            if !declared.contains(occurrence.name) { places = places ?? TextPlaces(text, in: linted.source) }
+            if !declared.contains(occurrence.name) { places = places ?? TextOffsetMap(text, in: linted.source) }
             use(occurrence.name, at: places?[occurrence.range.lowerBound] ?? 0)
         }
     }

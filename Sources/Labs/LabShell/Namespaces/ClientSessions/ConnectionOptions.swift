@@ -11,7 +11,7 @@ struct ConnectionOptions: Sendable, Hashable {
     var readPreference: BSONDocument?
 
     /// The default transaction options, which a session or `startTransaction` can override.
-    var ofTransactions: BSONDocument {
+    var transactionDefaults: BSONDocument {
         var options = BSONDocument()
         if let readConcern { options.append("readConcern", .document(readConcern)) }
         if let writeConcern { options.append("writeConcern", .document(writeConcern)) }

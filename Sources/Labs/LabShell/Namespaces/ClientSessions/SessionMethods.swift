@@ -35,7 +35,7 @@ extension Machine {
                 ShellError(
                     "MongoCompatibilityError", "Transactions are not supported in snapshot sessions", at: call.span))
         }
-        var all = self.options(of: session.home).ofTransactions
+        var all = self.options(of: session.home).transactionDefaults
         for (key, value) in session.defaults { all[key] = value }
         for (key, value) in options { all[key] = value }
         guard all["writeConcern"]?.document?["w"]?.int64 != 0 else {
@@ -127,7 +127,7 @@ extension Machine {
         guard case .error(var error) = interruption, let code = error.code else { return interruption }
         let isUnknown =
             error.name == "MongoWriteConcernError"
-            ? ![79, 100].contains(code) : code == 50 || RetryableErrors.ofDrivers.contains(code)
+            ? ![79, 100].contains(code) : code == 50 || RetryableErrors.driverCodes.contains(code)
         if isUnknown, !error.labels.contains("UnknownTransactionCommitResult") {
             error.labels.append("UnknownTransactionCommitResult")
         }

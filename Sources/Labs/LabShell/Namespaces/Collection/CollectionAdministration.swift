@@ -17,7 +17,7 @@ extension Machine {
             names.append(name)
             var specification: BSONDocument = ["key": .document(key), "name": .string(name)]
             for (option, value) in options
-            where option != "name" && !CollectionOptions.ofCreateIndexesCommand.contains(option) {
+            where option != "name" && !CollectionOptions.createIndexesCommandOptions.contains(option) {
                 specification[option] = value
             }
             specifications.append(.document(specification))
@@ -25,7 +25,7 @@ extension Machine {
         var command: BSONDocument = [
             "createIndexes": .string(collection.name), "indexes": .array(specifications),
         ]
-        for (option, value) in options where CollectionOptions.ofCreateIndexesCommand.contains(option) {
+        for (option, value) in options where CollectionOptions.createIndexesCommandOptions.contains(option) {
             command[option] = value
         }
         if !call[2].isNullish { command["commitQuorum"] = try bson(of: call[2], at: call.span) }

@@ -128,5 +128,5 @@ enum CollectionOptions {
         "commitQuorum", .other("a number or a string"), "Which members must be ready before the index is complete.")
 
     /// Options of `createIndex` that belong to the command and not to the index.
-    static let ofCreateIndexesCommand: Set<String> = ["maxTimeMS", "comment", "writeConcern", "commitQuorum"]
+    static let createIndexesCommandOptions: Set<String> = ["maxTimeMS", "comment", "writeConcern", "commitQuorum"]
 }

@@ -21,7 +21,7 @@ private func change(
 
 /// A method that takes the user or role name from the `subject` field of its argument, as in db.createUser({user:
 /// ...}).
-private func making(_ name: String, subject: String, _ summary: String, example: String) -> Method {
+private func creationMethod(_ name: String, subject: String, _ summary: String, example: String) -> Method {
     Method(name, [.document(subject), writeConcern], .writes, summary, example: example) {
         (machine, call) throws(Interruption) in
         let given = try machine.bsonDocument(call[0], at: call.span)
@@ -48,7 +48,7 @@ private func updating(_ name: String, _ summary: String, example: String) -> Met
 }
 
 let userMethods: [Method] = [
-    making(
+    creationMethod(
         "createUser", subject: "user", "Adds a user with a password and roles.",
         example: "db.createUser({ user: \"ada\", pwd: \"secret\", roles: [\"readWrite\"] })"),
     updating("updateUser", "Changes a user.", example: "db.updateUser(\"ada\", { roles: [\"read\"] })"),
@@ -94,7 +94,7 @@ let userMethods: [Method] = [
 ]
 
 let roleMethods: [Method] = [
-    making(
+    creationMethod(
         "createRole", subject: "role", "Adds a role with privileges and inherited roles.",
         example:
             "db.createRole({ role: \"clerk\", privileges: [{ resource: { db: \"shop\", collection: \"orders\" }, actions: [\"find\"] }], roles: [] })"

@@ -49,7 +49,7 @@ extension Machine {
             return world.run(command, database: database, on: node, every: second, from: world.now + second, report)
         }
         return world.run(command, database: database, on: node, every: monitor.every, from: monitor.next) { sandbox in
-            self.look(at: copy sandbox)
+            self.runMonitor(at: copy sandbox)
         }
     }
 
@@ -58,15 +58,15 @@ extension Machine {
         _ span: Micros, _ wait: (inout Machine, Micros) throws(Interruption) -> Void
     ) throws(Interruption) {
         let end = world.now.addingReportingOverflow(span).partialValue
-        while let next = monitor?.next, let simulation = world.simulation, !isOnCopy, next <= end, !stop.isMade {
+        while let next = monitor?.next, let simulation = world.simulation, !isOnCopy, next <= end, !stop.isRequested {
             try wait(&self, max(next - world.now, 0))
-            look(at: simulation.copy)
+            runMonitor(at: simulation.copy)
         }
         try wait(&self, monitor == nil ? span : max(end - world.now, 0))
     }
 
     /// Calls the monitor on a copy of the cluster, so that it can't disturb the command.
-    private mutating func look(at sandbox: Sandbox) {
+    private mutating func runMonitor(at sandbox: Sandbox) {
         guard var current = monitor else { return }
         current.next = sandbox.now + current.every
         monitor = current

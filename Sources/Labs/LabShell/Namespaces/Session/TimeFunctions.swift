@@ -48,7 +48,7 @@ extension Machine {
             throw .error(ShellError(error, at: place))
         }
         // No time passes after a stop, so a caller that waits in a loop would never end.
-        if stop.isMade { throw .error(.limit("Stopped.", at: place, remedy: "")) }
+        if stop.isRequested { throw .error(.limit("Stopped.", at: place, remedy: "")) }
     }
 }
 

@@ -16,7 +16,7 @@ extension SandboxPointer {
         let event = max(start.events, eventCount - Self.maxEntries)
         let parts: [[String]] = [
             elections(recent, cluster), newPrimaries(since: event), rollbacks(since: start.time, cluster),
-            losses(since: start.events), replication(since: start.stores), lasting(cluster),
+            losses(since: start.events), replication(since: start.stores), activeFaults(cluster),
             over(recent, cluster, since: event),
             hasCluster && !start.hasCluster ? ["the cluster is ready"] : [],
         ]
@@ -85,7 +85,7 @@ extension SandboxPointer {
     }
 
     /// Processes that are down or paused, and other faults that are still active.
-    private func lasting(_ cluster: Cluster) -> [String] {
+    private func activeFaults(_ cluster: Cluster) -> [String] {
         let (down, paused) = stopped
         let nodes = cluster.allMembers + cluster.routers.indices.map { .router($0) }
         let dead = nodes.filter { !cluster.isRunning($0) }.map(cluster.shortName)

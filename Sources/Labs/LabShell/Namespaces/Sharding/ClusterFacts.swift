@@ -59,7 +59,7 @@ extension Machine {
     }
 
     /// The number of documents per shard: from the shards' counters, or from explaining a find if there is a filter.
-    fileprivate mutating func whereDocuments(_ call: Call) throws(Interruption) -> BSONDocument {
+    fileprivate mutating func documentCountsByShard(_ call: Call) throws(Interruption) -> BSONDocument {
         let name = try namespace(call[0], at: call.span)
         let filter = try bsonDocument(call[1], at: call.span)
         var result = BSONDocument()
@@ -149,7 +149,7 @@ let clusterTable = platformTable(
             example: "cluster.where(\"shop.orders\", { customer: 5 })"
         ) {
             (machine, call) throws(Interruption) in
-            machine.value(of: .document(try machine.whereDocuments(call)), plain: true)
+            machine.value(of: .document(try machine.documentCountsByShard(call)), plain: true)
         },
         Method(
             "migrations", [.document("window").optional], .reads, "Finished migrations, oldest first.",

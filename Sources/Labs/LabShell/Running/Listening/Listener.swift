@@ -13,14 +13,14 @@ struct Listeners: Sendable {
     static let chainLimit = 1_000
 
     private(set) var all: [Listener] = []
-    private(set) var made = 0
+    private(set) var createdCount = 0
     /// How many of the sandbox's events have been dispatched to listeners.
     var notifiedCount = 0
 
     mutating func add(_ event: String, _ function: Value) -> Int {
-        made += 1
-        all.append(Listener(id: made, event: event, function: function))
-        return made
+        createdCount += 1
+        all.append(Listener(id: createdCount, event: event, function: function))
+        return createdCount
     }
 
     /// False if no listener has this number.
@@ -34,5 +34,7 @@ struct Listeners: Sendable {
         all.compactMap { if case .object(let reference) = $0.function { reference } else { nil } }
     }
 
-    func isUnchanged(since other: Listeners) -> Bool { made == other.made && all.count == other.all.count }
+    func isUnchanged(since other: Listeners) -> Bool {
+        createdCount == other.createdCount && all.count == other.all.count
+    }
 }

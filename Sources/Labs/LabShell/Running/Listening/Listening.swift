@@ -18,7 +18,7 @@ extension Machine {
         let known = world.eventCount
         while state.client.listeners.notifiedCount < world.eventCount {
             guard state.client.listeners.notifiedCount < known + Listeners.chainLimit else {
-                throw .error(Self.endlessListeners(at: span))
+                throw .error(Self.listenerLoopError(at: span))
             }
             let event = world.event(state.client.listeners.notifiedCount)
             state.client.listeners.notifiedCount += 1
@@ -30,7 +30,7 @@ extension Machine {
         }
     }
 
-    private static func endlessListeners(at span: SourceSpan) -> ShellError {
+    private static func listenerLoopError(at span: SourceSpan) -> ShellError {
         .limit(
             "Listeners caused more than \(Listeners.chainLimit) events in a row.", at: span,
             remedy: "Check whether a listener triggers its own event. Remove it with events.off(number).")

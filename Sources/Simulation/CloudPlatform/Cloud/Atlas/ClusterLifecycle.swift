@@ -144,13 +144,13 @@ extension Platform {
     /// Starts the rolling update to the requested tier, or checks whether it has finished.
     mutating func watchTier(cluster: inout Cluster) {
         guard let changed = atlas.cluster, changed.state == .updating else { return }
-        let isUnderWay = cluster.tierUpdate?.isUnderWay == true
-        if !isUnderWay, cluster.topology.tier == changed.wantedTier.name {
+        let isInProgress = cluster.tierUpdate?.isInProgress == true
+        if !isInProgress, cluster.topology.tier == changed.wantedTier.name {
             hardware.setTier(changed.wantedTier)
             atlas.cluster?.tier = changed.wantedTier
             return scheduleUpdate()
         }
-        if !isUnderWay { try? cluster.beginTierUpdate(to: changed.wantedTier.name) }
+        if !isInProgress { try? cluster.beginTierUpdate(to: changed.wantedTier.name) }
         queue.schedule(.tierReady, at: now + Self.tierPoll)
     }
 

@@ -18,10 +18,10 @@ package struct EC2: Sendable {
     }
 
     func index(of idOrName: String) throws(CommandError) -> Int {
-        if let index = instances.lastIndex(where: { $0.answersTo(idOrName) && $0.state != .terminated }) {
+        if let index = instances.lastIndex(where: { $0.hasIDOrName(idOrName) && $0.state != .terminated }) {
             return index
         }
-        guard let index = instances.lastIndex(where: { $0.answersTo(idOrName) }) else {
+        guard let index = instances.lastIndex(where: { $0.hasIDOrName(idOrName) }) else {
             throw .ec2("InvalidInstanceID.NotFound", "The instance ID '\(idOrName)' does not exist")
         }
         return index

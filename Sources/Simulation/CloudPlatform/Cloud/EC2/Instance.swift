@@ -34,7 +34,7 @@ package struct Instance: Sendable, Hashable {
         }
     }
 
-    func answersTo(_ idOrName: String) -> Bool {
+    func hasIDOrName(_ idOrName: String) -> Bool {
         id == idOrName || name == idOrName
     }
 

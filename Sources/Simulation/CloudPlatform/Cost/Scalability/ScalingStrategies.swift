@@ -63,11 +63,11 @@ struct ScalingStrategies: Sendable {
         ]
     }
 
-    private static func value(_ way: Strategy?) -> BSONValue {
-        guard let way else { return .null }
+    private static func value(_ strategy: Strategy?) -> BSONValue {
+        guard let strategy else { return .null }
         return [
-            "size": .string(way.size.name), "machines": .number(Int64(way.machines)),
-            "throughput": .double(way.throughput), "perHour": .dollars(way.perHour),
+            "size": .string(strategy.size.name), "machines": .number(Int64(strategy.machines)),
+            "throughput": .double(strategy.throughput), "perHour": .dollars(strategy.perHour),
         ]
     }
 }

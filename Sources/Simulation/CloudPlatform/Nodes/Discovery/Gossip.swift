@@ -16,9 +16,9 @@ package struct Gossip: Sendable {
     private var generator: Generator
     private(set) var rounds = 0
     /// Whether a round is scheduled. Rounds pause while all views agree.
-    var isUnderWay = false
+    var isInProgress = false
     /// The round after which views began to differ; nil while all running members agree.
-    var differSince: Int?
+    var divergedSinceRound: Int?
     /// Nodes that are gone but that some node still considers members.
     private(set) var departed: [(id: Int, name: String)] = []
     /// Who contacted whom in the last round. Only scenes read it, so it is not part of the hash.
@@ -148,6 +148,6 @@ package struct Gossip: Sendable {
         guard isUsed else { return }
         for view in views { view.hash(into: &trace) }
         trace.combine(UInt64(rounds))
-        trace.combine(isUnderWay ? UInt64(1) : 0)
+        trace.combine(isInProgress ? UInt64(1) : 0)
     }
 }

@@ -8,7 +8,7 @@ package struct MemberView: Sendable {
     let owner: Int
     /// Names or `address:port`, as given. Empty for a node that joined through the operator's list.
     let seeds: [String]
-    private(set) var heardOf = NodeSet()
+    private(set) var seenNodes = NodeSet()
     private(set) var gone = NodeSet()
 
     init(of owner: Int, seeds: [String] = []) {
@@ -16,26 +16,26 @@ package struct MemberView: Sendable {
         self.seeds = seeds
     }
 
-    func knows(_ id: Int) -> Bool { heardOf.contains(id) && !gone.contains(id) }
+    func knows(_ id: Int) -> Bool { seenNodes.contains(id) && !gone.contains(id) }
 
     /// The nodes that the owner considers members, including itself.
-    var members: [Int] { heardOf.ids.filter { !gone.contains($0) } }
+    var members: [Int] { seenNodes.ids.filter { !gone.contains($0) } }
 
-    mutating func add(_ id: Int) { heardOf.insert(id) }
+    mutating func add(_ id: Int) { seenNodes.insert(id) }
 
     mutating func remove(_ id: Int) { gone.insert(id) }
 
     mutating func merge(_ other: MemberView) {
-        heardOf.formUnion(other.heardOf)
+        seenNodes.formUnion(other.seenNodes)
         gone.formUnion(other.gone)
     }
 
-    func agrees(with other: MemberView) -> Bool { heardOf == other.heardOf && gone == other.gone }
+    func agrees(with other: MemberView) -> Bool { seenNodes == other.seenNodes && gone == other.gone }
 
     func hash(into trace: inout TraceHash) {
         trace.combine(UInt64(owner))
         for seed in seeds { trace.combine(seed) }
-        heardOf.hash(into: &trace)
+        seenNodes.hash(into: &trace)
         gone.hash(into: &trace)
     }
 }

@@ -26,16 +26,16 @@ extension Platform {
         guard nodes.gossip.isUsed else { return }
         let book = nodes
         let agree = nodes.gossip.agree(where: book.gossips)
-        if !agree, nodes.gossip.differSince == nil { nodes.gossip.differSince = nodes.gossip.rounds }
-        guard !nodes.gossip.isUnderWay, !agree || nodes.nodes.contains(where: { $0.isJoining && $0.isRunning }) else {
+        if !agree, nodes.gossip.divergedSinceRound == nil { nodes.gossip.divergedSinceRound = nodes.gossip.rounds }
+        guard !nodes.gossip.isInProgress, !agree || nodes.nodes.contains(where: { $0.isJoining && $0.isRunning }) else {
             return
         }
-        nodes.gossip.isUnderWay = true
+        nodes.gossip.isInProgress = true
         queue.schedule(.gossip, at: now + Gossip.interval)
     }
 
     mutating func gossip() {
-        nodes.gossip.isUnderWay = false
+        nodes.gossip.isInProgress = false
         let book = nodes
         var entries: [(newcomer: Int, seed: Int)] = []
         for node in book.nodes where node.isJoining && node.isRunning {
@@ -56,8 +56,8 @@ extension Platform {
         guard let index = nodes.index(of: id) else { return }
         let wasHealthy = nodes.isHealthy
         nodes.nodes[index].isJoining = false
-        if nodes.gossip.differSince == nil { nodes.gossip.differSince = nodes.gossip.rounds - 1 }
-        welcome(nodes.nodes[index], by: nodes.node(seed)?.name, wasHealthy: wasHealthy)
+        if nodes.gossip.divergedSinceRound == nil { nodes.gossip.divergedSinceRound = nodes.gossip.rounds - 1 }
+        completeJoin(nodes.nodes[index], by: nodes.node(seed)?.name, wasHealthy: wasHealthy)
     }
 
     private mutating func publish(_ viewUpdate: Gossip.ViewUpdate) {
@@ -72,8 +72,8 @@ extension Platform {
 
     private mutating func reportAgreement() {
         let book = nodes
-        guard let since = nodes.gossip.differSince, nodes.gossip.agree(where: book.gossips) else { return }
-        nodes.gossip.differSince = nil
+        guard let since = nodes.gossip.divergedSinceRound, nodes.gossip.agree(where: book.gossips) else { return }
+        nodes.gossip.divergedSinceRound = nil
         notify(
             .membersAgree,
             [
@@ -90,7 +90,7 @@ extension Platform {
         for node in book.nodes where node.isJoining && (node.isActive || data.held(by: node.id) > 0) {
             violations.append("\(node.name) belongs to the store and no seed has answered it")
         }
-        guard !book.gossip.isUnderWay, book.memberIDs.allSatisfy(book.gossips) else { return violations }
+        guard !book.gossip.isInProgress, book.memberIDs.allSatisfy(book.gossips) else { return violations }
         for node in book.nodes where !node.isJoining && book.gossip.view(of: node.id)?.members != book.memberIDs {
             violations.append("gossip is idle but \(node.name) does not know who is a member")
         }

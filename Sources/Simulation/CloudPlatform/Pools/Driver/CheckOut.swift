@@ -55,7 +55,7 @@ extension Platform {
     mutating func finishConnection(_ client: Int, _ id: UInt32, cluster: Cluster) {
         guard let place = pools.clients[client].pools.firstIndex(where: { $0.connection(id) != nil }) else { return }
         let server = pools.clients[client].pools[place].server
-        guard hears(pools.clients[client].specification, pools.clients[client].servers[server], cluster) else {
+        guard canCommunicate(pools.clients[client].specification, pools.clients[client].servers[server], cluster) else {
             pools.clients[client].pools[place].close(id)
             record(.closed, client, place, id, "error")
             return forget(server, of: client, because: "connection failed")

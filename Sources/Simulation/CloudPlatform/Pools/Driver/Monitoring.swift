@@ -39,14 +39,14 @@ extension Platform {
 
     private mutating func schedule(beatOf client: Int, at time: Micros) {
         pools.clients[client].beat &+= 1
-        pools.clients[client].nextBeat = time
+        pools.clients[client].nextHeartbeat = time
         queue.schedule(.pool(.beat(client: Int32(client), number: pools.clients[client].beat)), at: time)
     }
 
     /// A request is waiting for a server, so the driver checks again as soon as it may.
     mutating func requestImmediateCheck(_ client: Int) {
         let soon = now + PoolSettings.minHeartbeatInterval
-        if pools.clients[client].nextBeat > soon || pools.clients[client].nextBeat <= now {
+        if pools.clients[client].nextHeartbeat > soon || pools.clients[client].nextHeartbeat <= now {
             schedule(beatOf: client, at: soon)
         }
     }
@@ -88,7 +88,7 @@ extension Platform {
     }
 
     /// After a reply shows that a server's state has changed, pauses its pools (without clearing) and rechecks it.
-    mutating func doubt(_ server: Int, of client: Int) {
+    mutating func recheckServer(_ server: Int, of client: Int) {
         pools.clients[client].servers[server].kind = .unknown
         for place in pools.clients[client].pools(ofServer: server) { pools.clients[client].pools[place].pause() }
         requestImmediateCheck(client)

@@ -13,7 +13,7 @@ package struct PooledClient: Sendable {
     var isClosed = false
     /// The number of the next heartbeat. Scheduled heartbeats with an older number are ignored.
     var beat: UInt32 = 0
-    var nextBeat: Micros = 0
+    var nextHeartbeat: Micros = 0
     var isIdleCheckDue = false
     var nextConnection: UInt32 = 1
     var sessions = ProbeSessions()

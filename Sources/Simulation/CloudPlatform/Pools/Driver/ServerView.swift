@@ -49,13 +49,13 @@ extension Platform {
     }
 
     /// Whether a client and a server can reach each other.
-    func hears(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Bool {
+    func canCommunicate(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Bool {
         hasCluster && cluster.reaches(.client, server.node)
             && regions.network.connects(client.region, cluster.region(of: server.node))
     }
 
     /// The one-way latency between a client and a server.
-    func way(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Micros {
+    func oneWayLatency(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> Micros {
         RegionLatency.oneWay(from: client.region, to: cluster.region(of: server.node))
     }
 
@@ -63,8 +63,8 @@ extension Platform {
     func describeServer(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> ServerView {
         var view = server
         view.kind = .unknown
-        guard hears(client, server, cluster) else { return view }
-        view.roundTrip = 2 * way(client, server, cluster)
+        guard canCommunicate(client, server, cluster) else { return view }
+        view.roundTrip = 2 * oneWayLatency(client, server, cluster)
         guard case .member(let set, let index) = server.node else {
             view.kind = .mongos
             return view

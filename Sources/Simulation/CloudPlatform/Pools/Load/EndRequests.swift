@@ -65,7 +65,7 @@ extension Platform {
         }
         if client.servers[server].kind != .mongos {
             switch StateChange(code: error.code) {
-            case .changed?: doubt(server, of: entry.client)
+            case .changed?: recheckServer(server, of: entry.client)
             case .shuttingDown?: forget(server, of: entry.client, because: "the server is shutting down")
             case nil: break
             }
@@ -130,7 +130,7 @@ extension Platform {
             if reads { pause = 0 }
         }
         // Without a pause, an immediate error would cause an endless loop at the same instant.
-        if problem != nil { pause = max(pause, Self.errorPause) }
+        if problem != nil { pause = max(pause, Self.errorHandlingTime) }
         queue.schedule(.pool(.due(run: Int32(run), user: Int32(entry.user))), at: now + max(1, pause))
     }
 
@@ -142,5 +142,5 @@ extension Platform {
     }
 
     /// The time that an application spends handling an error before its user's next request.
-    private static let errorPause: Micros = .milliseconds(10)
+    private static let errorHandlingTime: Micros = .milliseconds(10)
 }

@@ -50,7 +50,7 @@ package struct PoolRun: Sendable {
     private var presence: Micros = 0
     private var accounted: Micros = 0
     /// The total duration of the requests that have ended.
-    private var timesEnded: Micros = 0
+    private var endedRequestTime: Micros = 0
     /// Requests that are neither answered nor failed.
     var open: Int64 { issued - Int64(ended.count) }
 
@@ -78,8 +78,8 @@ package struct PoolRun: Sendable {
     }
 
     /// The difference between the integral of `open` and the total time of all requests, including open ones.
-    func littleError(openTimes: Micros, at now: Micros) -> Micros {
-        presence + (now - accounted) * open - timesEnded - openTimes
+    func littlesLawError(openTimes: Micros, at now: Micros) -> Micros {
+        presence + (now - accounted) * open - endedRequestTime - openTimes
     }
 
     mutating func nextNumber() -> Int64 {
@@ -104,7 +104,7 @@ package struct PoolRun: Sendable {
 
     mutating func end(_ entry: Ended) {
         account(entry.ended)
-        timesEnded += entry.ended - entry.started
+        endedRequestTime += entry.ended - entry.started
         ended.append(entry)
         tally.add(entry)
         if entry.problem != nil { failed += 1 }

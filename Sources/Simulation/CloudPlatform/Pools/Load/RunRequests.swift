@@ -85,7 +85,7 @@ extension Platform {
     private mutating func arrive(_ request: Int, cluster: inout Cluster) {
         let client = pools.clients[pools.requests[request].client]
         let server = client.servers[client.pools[pools.requests[request].pool].server]
-        guard hears(client.specification, server, cluster) else {
+        guard canCommunicate(client.specification, server, cluster) else {
             guard hasCluster, cluster.isResponsive(server.node) || !isGone(server, cluster) else {
                 return broken(request, server)
             }
@@ -162,7 +162,7 @@ extension Platform {
             end = pools.stations[station].read(generator.exponential(mean: mean) * factor, at: now)
         }
         // A long scan shares the disk with other operations, so it blocks only its own connection.
-        if pools.requests[request].isSlow { end += .seconds(specification.slowWork) }
+        if pools.requests[request].isSlow { end += .seconds(specification.slowWorkSeconds) }
         guard end > now else { return settle(request, cluster: &cluster) }
         pools.requests[request].phase = .reading
         schedule(stepOf: request, at: end)
@@ -174,7 +174,7 @@ extension Platform {
     }
 
     /// The interval between polls for the cluster's reply.
-    private static let pollPause: Micros = .milliseconds(1)
+    private static let replyPollInterval: Micros = .milliseconds(1)
 
     /// The member has done its work; the reply goes back as soon as the cluster gives it.
     private mutating func settle(_ request: Int, cluster: inout Cluster) {
@@ -183,17 +183,17 @@ extension Platform {
         let server = client.servers[client.pools[pools.requests[request].pool].server]
         if let operation = pools.requests[request].operation {
             guard let (reply, latency) = cluster.poll(operation) else {
-                guard hears(client.specification, server, cluster) || !isGone(server, cluster) else {
+                guard canCommunicate(client.specification, server, cluster) || !isGone(server, cluster) else {
                     return broken(request, server)
                 }
                 pools.requests[request].phase = .waiting
-                return schedule(stepOf: request, at: now + Self.pollPause)
+                return schedule(stepOf: request, at: now + Self.replyPollInterval)
             }
             pools.requests[request].operation = nil
             pools.requests[request].reply = reply
             pools.requests[request].ready = now + max(0, latency - cluster.pathDelay(from: .client, to: server.node))
         }
-        guard hears(client.specification, server, cluster) else {
+        guard canCommunicate(client.specification, server, cluster) else {
             guard !isGone(server, cluster) else { return broken(request, server) }
             pools.requests[request].phase = .unheard
             return
@@ -204,7 +204,7 @@ extension Platform {
         pools.requests[request].phase = .returning
         schedule(
             stepOf: request,
-            at: max(now, pools.requests[request].ready) + way(client.specification, server, cluster))
+            at: max(now, pools.requests[request].ready) + oneWayLatency(client.specification, server, cluster))
     }
 
     mutating func leaveStation(_ request: Int) {

@@ -33,9 +33,9 @@ package struct RunSpecification: Sendable, Hashable {
     let keys: Int
     let readWork: Work
     let writeWork: Work
-    /// The share of reads that spend an extra `slowWork` seconds on the disk.
+    /// The share of reads that spend an extra `slowWorkSeconds` seconds on the disk.
     let slowShare: Double
-    let slowWork: Double
+    let slowWorkSeconds: Double
     let duration: Micros
     /// Whether each write also appends its number to its document, so that lost writes can be detected.
     var tracksWrites = false
@@ -63,7 +63,7 @@ extension Platform {
         else {
             throw Names.inUse("run", name)
         }
-        let (reads, writes) = try poolsOf(options)
+        let (reads, writes) = try readAndWritePools(options)
         let share = try options.number("writeShare") ?? 0
         let readsOwn = try options.bool("readYourWrites") ?? false
         guard !readsOwn || options.value("writeShare") == nil else {
@@ -95,11 +95,11 @@ extension Platform {
             causal: causal, namespace: try Namespace(parsing: try options.string("collection") ?? "app.items"),
             keys: Int(try options.integer("keys") ?? 100),
             readWork: try work("read", options), writeWork: try work("write", options),
-            slowShare: try slow?.number("share") ?? 0, slowWork: takes?.inSeconds ?? 0, duration: duration)
+            slowShare: try slow?.number("share") ?? 0, slowWorkSeconds: takes?.inSeconds ?? 0, duration: duration)
     }
 
     /// `pool` for both, or `reads` and `writes`.
-    private func poolsOf(_ options: Options) throws(CommandError) -> (reads: Int, writes: Int) {
+    private func readAndWritePools(_ options: Options) throws(CommandError) -> (reads: Int, writes: Int) {
         if let name = try options.string("pool") {
             guard options.value("reads") == nil, options.value("writes") == nil else {
                 throw .badValue("\(options.owner): pool cannot be combined with reads or writes.")

@@ -11,7 +11,7 @@ struct MemberStation: Sendable, Hashable {
     private var disk = ServerQueue(servers: 1)
     /// The number of operations in progress.
     private(set) var active = 0
-    private(set) var most = 0
+    private(set) var peakActive = 0
 
     /// The slowdown for each active operation beyond the core count: context switches, cold caches and locks.
     static let contention = 0.005
@@ -25,7 +25,7 @@ struct MemberStation: Sendable, Hashable {
     /// Queues an operation for a core, and returns when it will finish there.
     mutating func compute(_ work: Double, at now: Micros) -> Micros {
         active += 1
-        most = max(most, active)
+        peakActive = max(peakActive, active)
         let crowd = 1 + Self.contention * Double(max(0, active - cores))
         return processor.accept(at: now, service: .seconds(work * crowd))
     }

@@ -36,9 +36,9 @@ extension Platform {
         let load = Options(run, of: options.owner, RunSpecification.options)
         try load.refuseUndeclared()
         let open = try runSpecification(load)
-        guard Int64(sizes.count) * open.duration <= Self.comparedLimit else {
+        guard Int64(sizes.count) * open.duration <= Self.maxComparisonDuration else {
             throw .badValue(
-                "\(options.owner): all sizes together can run for at most \(Self.comparedLimit / 60_000_000) minutes. Shorten duration."
+                "\(options.owner): all sizes together can run for at most \(Self.maxComparisonDuration / 60_000_000) minutes. Shorten duration."
             )
         }
         var rows: [BSONValue] = []
@@ -48,7 +48,7 @@ extension Platform {
         return .array(rows)
     }
 
-    private static let comparedLimit: Micros = .minutes(30)
+    private static let maxComparisonDuration: Micros = .minutes(30)
 
     private func measure(
         _ size: Int, of client: ClientSpecification, _ run: RunSpecification, cluster: Cluster
@@ -59,7 +59,7 @@ extension Platform {
         try world.prepareCollection(run, cluster: &cluster)
         let index = world.startRun(run)
         world.advance(to: world.pools.runs[index].ends, cluster: &cluster)
-        let figures = RunFigures(world.pools.runs[index], window: Window(), now: world.now)
+        let figures = RunStatistics(world.pools.runs[index], window: Window(), now: world.now)
         let latency = figures.latencies { _ in true }
         let waits = figures.spans(world.pools.runs[index].ended.map(\.waited))
         return [
@@ -88,6 +88,7 @@ extension RunSpecification {
         RunSpecification(
             name: name, reads: reads == old ? client : reads, writes: writes == old ? client : writes, pace: pace,
             writeShare: writeShare, readsOwnWrites: readsOwnWrites, causal: causal, namespace: namespace, keys: keys,
-            readWork: readWork, writeWork: writeWork, slowShare: slowShare, slowWork: slowWork, duration: duration)
+            readWork: readWork, writeWork: writeWork, slowShare: slowShare, slowWorkSeconds: slowWorkSeconds,
+            duration: duration)
     }
 }

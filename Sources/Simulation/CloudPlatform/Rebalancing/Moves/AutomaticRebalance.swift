@@ -22,7 +22,7 @@ extension Platform {
     /// changed, and after a failure it waits for the heartbeat timeout, so that dead nodes are detected first.
     mutating func rebalanceAutomatically() {
         let settings = rebalancing.settings
-        guard settings.automatic, !rebalancing.isUnderWay, !data.isEmpty, nodes.isHealthy else { return }
+        guard settings.automatic, !rebalancing.isInProgress, !data.isEmpty, nodes.isHealthy else { return }
         if let last = rebalancing.current, last.status == .failed, let ended = last.endedAt,
             now - ended <= NodeRegistry.timeout
         {

@@ -26,7 +26,7 @@ package struct RebalancerState: Sendable {
         }
     }
 
-    package var isUnderWay: Bool { !runs.isEmpty && runs[runs.count - 1].status == .inProgress }
+    package var isInProgress: Bool { !runs.isEmpty && runs[runs.count - 1].status == .inProgress }
 
     mutating func begin(_ run: Rebalance) {
         if runs.count == Self.historyLimit { runs.removeFirst() }
@@ -39,8 +39,8 @@ package struct RebalancerState: Sendable {
         return tickets
     }
 
-    func movesUnderWay(of node: Int) -> Int {
-        guard isUnderWay, let run = runs.last else { return 0 }
+    func activeMoveCount(of node: Int) -> Int {
+        guard isInProgress, let run = runs.last else { return 0 }
         return run.underWay.reduce(0) {
             let move = run.moves[$1.move]
             return $0 + ($1.left == nil && (move.from == node || move.to == node) ? 1 : 0)

@@ -7,7 +7,7 @@ import SimKernel
 extension Platform {
     /// - Throws: ConflictingOperationInProgress (117).
     func checkNoRebalance() throws(CommandError) {
-        guard !rebalancing.isUnderWay else {
+        guard !rebalancing.isInProgress else {
             throw .conflictingOperationInProgress(
                 "A rebalance is in progress. Wait until rebalancer.status().status is no longer IN_PROGRESS.")
         }
@@ -113,7 +113,7 @@ extension Platform {
 
     /// Stops the current rebalance and marks it as failed.
     mutating func stopRebalance(because reason: String) {
-        guard rebalancing.isUnderWay else { return }
+        guard rebalancing.isInProgress else { return }
         failRebalance(because: reason)
     }
 

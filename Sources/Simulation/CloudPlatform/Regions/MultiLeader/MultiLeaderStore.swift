@@ -21,7 +21,7 @@ struct MultiLeaderStore: Sendable {
     private(set) var lostCount = 0
     var post = MessageQueue()
     /// When the next anti-entropy comparison is scheduled, if any.
-    var comparesAt: Micros?
+    var nextAntiEntropyAt: Micros?
     /// Revisions at which two sites were last found equal.
     var compared: [[Int]]
 

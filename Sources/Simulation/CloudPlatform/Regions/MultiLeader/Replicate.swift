@@ -16,7 +16,7 @@ extension Platform {
     private mutating func send(store index: Int, key: Int, from: Int, to: Int, ways: Int64) {
         guard let state = regions.stores[index].sites[from].state(key) else { return }
         let (home, there) = (regions.stores[index].sites[from].region, regions.stores[index].sites[to].region)
-        guard regions.network.connects(home, there) else { return compareSoon(store: index) }
+        guard regions.network.connects(home, there) else { return scheduleAntiEntropy(store: index) }
         let bytes = regions.stores[index].bytes(of: state, key: key)
         noteTraffic(bytes, from: home, to: there, for: regions.stores[index].name)
         let number = regions.stores[index].post.send(MessageQueue.Message(from: from, to: to, key: key, state: state))
@@ -29,14 +29,14 @@ extension Platform {
         guard let message = regions.stores[index].post.take(number) else { return }
         let home = regions.stores[index].sites[message.from].region
         let there = regions.stores[index].sites[message.to].region
-        guard regions.network.connects(home, there) else { return compareSoon(store: index) }
+        guard regions.network.connects(home, there) else { return scheduleAntiEntropy(store: index) }
         regions.stores[index].join(message.state, key: message.key, at: message.to, now: now)
     }
 
     /// Schedules a comparison unless one is already scheduled.
-    mutating func compareSoon(store index: Int) {
-        guard regions.stores[index].comparesAt == nil else { return }
-        regions.stores[index].comparesAt = now + Self.antiEntropyDelay
+    mutating func scheduleAntiEntropy(store index: Int) {
+        guard regions.stores[index].nextAntiEntropyAt == nil else { return }
+        regions.stores[index].nextAntiEntropyAt = now + Self.antiEntropyDelay
         queue.schedule(.regionComparison(store: index), at: now + Self.antiEntropyDelay)
     }
 
@@ -44,18 +44,18 @@ extension Platform {
     /// one and a half round trips later, including updates from third leaders. It repeats until no connected pair
     /// differs; a cut pair is compared again when its link heals.
     mutating func compareLeaders(store index: Int) {
-        regions.stores[index].comparesAt = nil
+        regions.stores[index].nextAntiEntropyAt = nil
         var found = false
         for from in regions.stores[index].sites.indices {
             for to in regions.stores[index].sites.indices where from != to {
                 if compare(store: index, from: from, to: to) { found = true }
             }
         }
-        if found { compareSoon(store: index) }
+        if found { scheduleAntiEntropy(store: index) }
     }
 
     private mutating func compare(store index: Int, from: Int, to: Int) -> Bool {
-        let lacking = lackedKeys(store: index, from: from, to: to)
+        let lacking = outdatedKeys(store: index, from: from, to: to)
         for key in lacking ?? [] { send(store: index, key: key, from: from, to: to, ways: 3) }
         if lacking?.isEmpty == true {
             regions.stores[index].compared[from][2 * to] = regions.stores[index].sites[from].revision
@@ -65,7 +65,7 @@ extension Platform {
     }
 
     /// The keys for which `to` lacks updates of `from`; nil if they are disconnected, or unchanged since last equal.
-    private func lackedKeys(store index: Int, from: Int, to: Int) -> [Int]? {
+    private func outdatedKeys(store index: Int, from: Int, to: Int) -> [Int]? {
         let store = regions.stores[index]
         let (giver, taker) = (store.sites[from], store.sites[to])
         guard regions.network.connects(giver.region, taker.region) else { return nil }

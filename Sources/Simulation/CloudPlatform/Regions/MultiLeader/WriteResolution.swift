@@ -29,14 +29,14 @@ extension MultiLeaderStore {
     /// The outcome of every write from `first` on, in write order. Linear in the number of those writes.
     func fates(from first: Int = 0) -> [WriteResolution] {
         switch policy {
-        case .lastWriterWins: return registerFates(from: first)
-        case .versionVectors, .set: return dottedFates(from: first)
+        case .lastWriterWins: return registerResolutions(from: first)
+        case .versionVectors, .set: return dottedResolutions(from: first)
         case .counter: return Array(repeating: .visible, count: writes.count - first)
         }
     }
 
     /// A write is lost if a leader dropped it and no write that had seen it replaced it.
-    private func registerFates(from first: Int) -> [WriteResolution] {
+    private func registerResolutions(from first: Int) -> [WriteResolution] {
         let shown = shownWrites()
         return (first..<writes.count).map { index in
             if let drop = writes[index].dropped, !writes[index].isReplaced {
@@ -71,7 +71,7 @@ extension MultiLeaderStore {
     }
 
     /// Nothing is lost: what no leader shows was replaced or removed by a write that had seen it.
-    private func dottedFates(from first: Int) -> [WriteResolution] {
+    private func dottedResolutions(from first: Int) -> [WriteResolution] {
         let shown = shownWrites()
         return (first..<writes.count).map { shown.contains($0) || writes[$0].kind == .remove ? .visible : .overwritten }
     }

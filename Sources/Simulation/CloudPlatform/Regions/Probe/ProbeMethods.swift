@@ -37,7 +37,7 @@ extension Platform {
     }
 
     mutating func figures(_ probe: Probe, _ window: Window, cluster: inout Cluster) -> BSONDocument {
-        let figures = ProbeFigures(probe, window: window)
+        let figures = ProbeStatistics(probe, window: window)
         var document = heading(probe)
         for (key, value) in figures.counts() { document.append(key, value) }
         document.append("errors", figures.errors(probe.failures))

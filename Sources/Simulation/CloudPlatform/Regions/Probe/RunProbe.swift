@@ -6,7 +6,7 @@ import SimKernel
 /// A probe's operations, from the client to the target and back.
 extension Platform {
     /// The interval between polls for the cluster's reply.
-    private static let pollPause: Micros = .milliseconds(5)
+    private static let replyPollInterval: Micros = .milliseconds(5)
 
     mutating func startProbe(_ specification: ProbeSpecification) -> Int {
         let log = regions.log(of: specification.target)
@@ -36,15 +36,15 @@ extension Platform {
             Probe.Operation(isWrite: writes, key: key, started: now, number: number, state: .sent(leader: leader)))
         let operation = regions.probes[index].operations.count - 1
         switch route {
-        case .leader(_, let way), .cluster(let way):
-            queue.schedule(.probeArrival(probe: index, operation: operation), at: now + way)
+        case .leader(_, let oneWay), .cluster(let oneWay):
+            queue.schedule(.probeArrival(probe: index, operation: operation), at: now + oneWay)
         case .nowhere: giveUp(index, operation, .networkTimeout(specification.timeout))
         }
     }
 
     private enum Route {
-        case leader(Int, way: Micros)
-        case cluster(way: Micros)
+        case leader(Int, oneWay: Micros)
+        case cluster(oneWay: Micros)
         case nowhere
     }
 
@@ -55,15 +55,15 @@ extension Platform {
         case .collection:
             let home = configuration.region.name
             guard network.connects(specification.region, home) else { return .nowhere }
-            return .cluster(way: network.oneWay(specification.region, home))
+            return .cluster(oneWay: network.oneWay(specification.region, home))
         case .store(let store):
-            var best: (site: Int, way: Micros)?
+            var best: (site: Int, oneWay: Micros)?
             for (site, leader) in regions.stores[store].sites.enumerated()
             where network.connects(specification.region, leader.region) {
-                let way = network.oneWay(specification.region, leader.region)
-                if way < best?.way ?? .max { best = (site, way) }
+                let oneWay = network.oneWay(specification.region, leader.region)
+                if oneWay < best?.oneWay ?? .max { best = (site, oneWay) }
             }
-            return best.map { .leader($0.site, way: $0.way) } ?? .nowhere
+            return best.map { .leader($0.site, oneWay: $0.oneWay) } ?? .nowhere
         }
     }
 
@@ -86,7 +86,7 @@ extension Platform {
     /// Completes an answered operation, polls again, or times out.
     mutating func answerProbe(_ index: Int, operation: Int, cluster: inout Cluster) {
         if regions.probes[index].waits(operation, at: now, for: cluster) {
-            return queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.pollPause)
+            return queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.replyPollInterval)
         }
         let entry = regions.probes[index].operations[operation]
         let specification = regions.probes[index].specification
@@ -116,7 +116,7 @@ extension Platform {
         case .reply(let reply, let latency): finish(index, operation, reply, latency: latency)
         case .waiting(let waiting):
             regions.probes[index].operations[operation].state = .waiting(waiting)
-            queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.pollPause)
+            queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.replyPollInterval)
         }
     }
 
@@ -144,8 +144,8 @@ extension Platform {
         else { return false }
         regions.probes[index].operations[operation].isRetry = true
         regions.probes[index].operations[operation].state = .sent(leader: nil)
-        let way = regions.network.oneWay(specification.region, configuration.region.name)
-        queue.schedule(.probeArrival(probe: index, operation: operation), at: now + latency + 2 * way)
+        let oneWay = regions.network.oneWay(specification.region, configuration.region.name)
+        queue.schedule(.probeArrival(probe: index, operation: operation), at: now + latency + 2 * oneWay)
         return true
     }
 

@@ -42,7 +42,7 @@ extension Platform {
         let reads = ended.filter { !$0.isWrite }
         let good = reads.filter { $0.problem == nil }
         let quick = good.filter { ($0.ended - $0.started).inSeconds * 1_000 <= quickMs }.count
-        let figures = RunFigures(run, window: window, now: now)
+        let figures = RunStatistics(run, window: window, now: now)
         let client = pools.clients[run.specification.reads].specification
         var document: BSONDocument = [
             "region": .string(RegionLatency.atlasName(place.region)), "users": .number(Int64(place.users)),

@@ -19,7 +19,7 @@ struct RegionUsers: Sendable {
     let log: Int
 
     static let limit = 64
-    static let placeLimit = 12
+    static let maxRegions = 12
     /// An answer counts as quick within this many milliseconds.
     static let quick = 100.0
 
@@ -104,8 +104,8 @@ extension Platform {
         guard let users = try options.options("users"), !users.document.isEmpty else {
             throw .badValue("\(options.owner) needs users: their number by region, such as { EU_WEST_1: 20 }.")
         }
-        guard users.document.count <= RegionUsers.placeLimit else {
-            throw .badValue("\(options.owner): users can list at most \(RegionUsers.placeLimit) regions.")
+        guard users.document.count <= RegionUsers.maxRegions else {
+            throw .badValue("\(options.owner): users can list at most \(RegionUsers.maxRegions) regions.")
         }
         let common = try options.string("uri")
         let own = try options.options("uris")

@@ -53,7 +53,7 @@ extension Platform {
         var at: Micros = -bounds.interval
         var decisions: [BSONValue] = []
         for (number, row) in rows.enumerated() {
-            at = try moment(row, after: at, interval: bounds.interval, isFirst: number == 0)
+            at = try parseTime(row, after: at, interval: bounds.interval, isFirst: number == 0)
             let observed = try scriptedScalingMetrics(row, at: at, size: &size)
             _ = scaler.follow(observed)
             let decision = scaler.decide(observed)
@@ -65,14 +65,14 @@ extension Platform {
                     size = decision.wanted
                 }
             }
-            var document = (decision.action == .none ? decision : scaler.acts.last ?? decision).document
+            var document = (decision.action == .none ? decision : scaler.actionHistory.last ?? decision).document
             document.append("atSeconds", .double(at.inSeconds))
             decisions.append(.document(document))
         }
         return .array(decisions)
     }
 
-    private func moment(
+    private func parseTime(
         _ row: Options, after last: Micros, interval: Micros, isFirst: Bool
     ) throws(CommandError) -> Micros {
         guard let value = row.value("at") else { return last + interval }
@@ -90,9 +90,9 @@ extension Platform {
         }
         if let count = try row.integer("size") { size = Int(count) }
         if row.value("instances") != nil { size = given.count }
-        var instances: [InstanceFigures] = []
+        var instances: [InstanceMetrics] = []
         for number in 0..<size {
-            var instance = InstanceFigures("i\(number + 1)")
+            var instance = InstanceMetrics("i\(number + 1)")
             if given.indices.contains(number) {
                 let one = given[number]
                 instance.isReady = try one.bool("ready") ?? true

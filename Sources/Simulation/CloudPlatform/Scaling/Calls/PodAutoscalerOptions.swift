@@ -7,7 +7,7 @@ import SimKernel
 extension ScalerOptions {
     private static let maxWindow: Micros = .hours(1)
     private static let maxPeriod: Micros = .minutes(30)
-    private static let limitLimit = 10
+    private static let maxListEntries = 10
 
     func podAutoscaler(_ old: PodAutoscalerRule?) throws(CommandError) -> PodAutoscalerRule {
         var rule: PodAutoscalerRule
@@ -15,7 +15,7 @@ extension ScalerOptions {
         if options.value("metrics") == nil {
             rule = old ?? PodAutoscalerRule(metrics: [.init(metric: .cpu, target: .utilisation(80))])
         } else {
-            guard !rows.isEmpty, rows.count <= Self.limitLimit else {
+            guard !rows.isEmpty, rows.count <= Self.maxListEntries else {
                 throw .badValue("\(options.owner): metrics needs one to ten metrics.")
             }
             var metrics: [PodAutoscalerRule.Metric] = []
@@ -70,7 +70,7 @@ extension ScalerOptions {
         }
         guard given.value("policies") != nil else { return rates }
         let rows = try given.documents("policies")
-        guard !rows.isEmpty, rows.count <= Self.limitLimit else {
+        guard !rows.isEmpty, rows.count <= Self.maxListEntries else {
             throw .badValue("\(given.owner): policies needs one to ten limits.")
         }
         rates.limits = []

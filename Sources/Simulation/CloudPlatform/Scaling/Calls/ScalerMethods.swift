@@ -139,7 +139,7 @@ extension Platform {
             "ready": observed.map { .number(Int64($0.instances.reduce(0) { $0 + ($1.isReady ? 1 : 0) })) } ?? .null,
             "suspended": .bool(scaler.isSuspended), "underWay": .bool(scaler.activity != nil),
             "failures": .number(Int64(scaler.failures)), "evaluations": .number(Int64(scaler.evaluations)),
-            "actions": .number(Int64(scaler.acts.count)),
+            "actions": .number(Int64(scaler.actionHistory.count)),
             "last": scaler.recent.last.map { .document($0.document) } ?? .null,
             "violations": .array(scaler.violations.map { .string($0) }),
         ]

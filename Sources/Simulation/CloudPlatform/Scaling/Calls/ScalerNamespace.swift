@@ -11,9 +11,9 @@ extension Platform {
     package static let scalerNamespace = PlatformNamespace(
         "scaler", "Policies that decide how many instances there are, and each decision with its reason",
         roundsFigures: true,
-        settingUp + observing)
+        scalerSetupMethods + scalerStatusMethods)
 
-    private static let settingUp: [PlatformMethod] = [
+    private static let scalerSetupMethods: [PlatformMethod] = [
         .writes(
             "create", [name, options], "Creates a scaler for a target with a policy.",
             #""web", { target: "nodes", policy: "AUTOMATIC", min: 2, max: 8 }"#
@@ -54,7 +54,7 @@ extension Platform {
         MethodOption("diskGB", .integer(1...65_536), "Disk of a node, in GB."),
     ]
 
-    private static let observing: [PlatformMethod] = [
+    private static let scalerStatusMethods: [PlatformMethod] = [
         .reads("list", [], "Lists all scalers with their status.") { (platform, _, _) throws(CommandError) in
             .array(platform.scaling.scalers.map { .document(platform.status(of: $0)) })
         },
@@ -62,7 +62,7 @@ extension Platform {
             (platform, call, _) throws(CommandError) in
             .document(platform.status(of: platform.scaling.scalers[try platform.scalerIndex(call)]))
         },
-        decisions("history", "Lists its decisions to act, with reason, figures and outcome.") { $0.acts },
+        decisions("history", "Lists its decisions to act, with reason, figures and outcome.") { $0.actionHistory },
         decisions("decisions", "Lists its last evaluations, including those that changed nothing.") { $0.recent },
         .reads(
             "decide", [.options(ScalerOptions.all + scriptOptions)],

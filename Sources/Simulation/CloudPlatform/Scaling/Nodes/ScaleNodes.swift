@@ -4,10 +4,10 @@ import SimKernel
 /// The nodes of the elastic store as a target of scalers.
 extension Platform {
     var nodeScalingMetrics: ScalingMetrics {
-        var instances: [InstanceFigures] = []
+        var instances: [InstanceMetrics] = []
         instances.reserveCapacity(nodes.nodes.count + scaling.provider.launches.count)
         for node in nodes.nodes where !node.isLeaving {
-            var figures = InstanceFigures(node.name)
+            var figures = InstanceMetrics(node.name)
             figures.isReady = node.isRunning && node.isActive
             figures.cores = Double(node.cpus)
             figures.memoryGiB = Double(node.memoryBytes) / 0x1p30
@@ -23,7 +23,7 @@ extension Platform {
             instances.append(figures)
         }
         for launch in scaling.provider.launches {
-            var figures = InstanceFigures(launch.name)
+            var figures = InstanceMetrics(launch.name)
             figures.isReady = false
             instances.append(figures)
         }
@@ -44,7 +44,7 @@ extension Platform {
             return "a sandbox can have at most \(NodeRegistry.limit) nodes"
         }
         if let problem = scaling.provider.take(missing) { return problem }
-        for node in leaving { keep(node: node.id) }
+        for node in leaving { cancelNodeRemoval(node: node.id) }
         for _ in 0..<missing {
             scaling.provider.ordered += 1
             let id = scaling.provider.ordered
@@ -94,7 +94,7 @@ extension Platform {
             guard going.count < nodes.nodes.filter({ !$0.isLeaving }).count else {
                 return "the last node cannot be removed"
             }
-            guard !rebalancing.isUnderWay else { return "a rebalance is under way" }
+            guard !rebalancing.isInProgress else { return "a rebalance is under way" }
             if let silent = going.first(where: { !$0.isActive && data.held(by: $0.id) > 0 }) {
                 return "\(silent.name) does not answer and holds partitions"
             }
@@ -127,6 +127,6 @@ extension Platform {
     mutating func abandonNodesResize() {
         scaling.provider.release(scaling.provider.launches.count)
         scaling.provider.launches = []
-        for node in nodes.nodes where node.isLeaving { keep(node: node.id) }
+        for node in nodes.nodes where node.isLeaving { cancelNodeRemoval(node: node.id) }
     }
 }

@@ -22,8 +22,8 @@ struct PodAutoscalerRule: ScalingRule {
     /// The default for pods that specify no resources. If it is empty too, the instance's size is used.
     var resources = ContainerResources()
     var tolerance = 0.1
-    var up = ScalingRates.standardUp
-    var down = ScalingRates.standardDown
+    var up = ScalingRates.defaultScaleUp
+    var down = ScalingRates.defaultScaleDown
     /// Past recommendations within the longer of the two stabilisation windows.
     private var recommendations: [(at: Micros, count: Int)] = []
 

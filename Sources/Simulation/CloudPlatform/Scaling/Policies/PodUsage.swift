@@ -27,13 +27,13 @@ struct PodUsage {
                 missing += 1
                 continue
             }
-            reported.append(isUtilisation ? Self.ofRequest(value, metric.metric, instance, resources) : value)
+            reported.append(isUtilisation ? Self.percentOfRequest(value, metric.metric, instance, resources) : value)
         }
     }
 
     /// Converts a percentage of the instance's size to a percentage of the pod's request.
-    private static func ofRequest(
-        _ percent: Double, _ metric: ScalingMetric, _ instance: InstanceFigures,
+    private static func percentOfRequest(
+        _ percent: Double, _ metric: ScalingMetric, _ instance: InstanceMetrics,
         _ common: ContainerResources
     ) -> Double {
         let resources = instance.resources ?? common

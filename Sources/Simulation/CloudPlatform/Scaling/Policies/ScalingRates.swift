@@ -25,12 +25,12 @@ struct ScalingRates: Sendable, Hashable {
     var limits: [Limit]
     var choice = Choice.most
 
-    static let standardUp = ScalingRates(
+    static let defaultScaleUp = ScalingRates(
         window: 0,
         limits: [
             Limit(kind: .pods, value: 4, period: .seconds(15)), Limit(kind: .percent, value: 100, period: .seconds(15)),
         ])
-    static let standardDown = ScalingRates(
+    static let defaultScaleDown = ScalingRates(
         window: .seconds(300), limits: [Limit(kind: .percent, value: 100, period: .seconds(15))])
 
     /// The largest size allowed now, based on the size at the start of each period. Fractions are rounded up.

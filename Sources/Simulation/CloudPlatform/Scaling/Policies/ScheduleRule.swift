@@ -14,7 +14,7 @@ struct ScheduleRule: ScalingRule {
     static let dayNames = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"]
     /// The weekday of 2026-01-01, when virtual time begins: Thursday.
     private static let firstDay = 4
-    private static let minutesADay: Int64 = 1_440
+    private static let minutesPerDay: Int64 = 1_440
 
     /// At least one.
     var entries: [Entry]
@@ -35,8 +35,8 @@ struct ScheduleRule: ScalingRule {
         var last: (began: Int64, entry: Entry)?
         for entry in entries {
             for back in 0...7 as ClosedRange<Int64> {
-                let day = now / Self.minutesADay - back
-                let began = day * Self.minutesADay + Int64(entry.minute)
+                let day = now / Self.minutesPerDay - back
+                let began = day * Self.minutesPerDay + Int64(entry.minute)
                 let weekday = Int((day + Int64(Self.firstDay)) % 7 + 7) % 7
                 guard began <= now, entry.days.isEmpty || entry.days.contains(weekday) else { continue }
                 if began > last?.began ?? .min { last = (began, entry) }

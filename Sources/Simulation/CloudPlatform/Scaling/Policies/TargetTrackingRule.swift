@@ -13,7 +13,7 @@ struct TargetTrackingRule: ScalingRule {
 
     static let highDatapoints = 3
     static let lowDatapoints = 15
-    static let lowPart = 0.9
+    static let lowFraction = 0.9
 
     mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
         -> ScalingRecommendation
@@ -52,7 +52,7 @@ struct TargetTrackingRule: ScalingRule {
 
     private var isLow: Bool {
         datapoints.count >= Self.lowDatapoints
-            && datapoints.allSatisfy { $0.map { $0 < target * Self.lowPart } ?? false }
+            && datapoints.allSatisfy { $0.map { $0 < target * Self.lowFraction } ?? false }
     }
 
     func hash(into trace: inout TraceHash) {

@@ -16,12 +16,12 @@ struct CapacityProvider: Sendable {
         var diskGB: Int64 = 100
     }
 
-    static let standardStart: Micros = .minutes(1)
+    static let defaultStartTime: Micros = .minutes(1)
 
     /// How many more instances it can provide; nil for no limit.
     var available: Int?
     /// The time from requesting a node until it joins.
-    var startTime = CapacityProvider.standardStart
+    var startTime = CapacityProvider.defaultStartTime
     var shape = Shape()
     var launches: [Launch] = []
     /// The number of nodes ever requested.
@@ -43,7 +43,7 @@ struct CapacityProvider: Sendable {
     mutating func release(_ count: Int) { available = available.map { $0 + count } }
 
     func hash(into trace: inout TraceHash) {
-        guard available != nil || ordered > 0 || startTime != Self.standardStart || shape != Shape() else { return }
+        guard available != nil || ordered > 0 || startTime != Self.defaultStartTime || shape != Shape() else { return }
         for number in [Int64(available ?? -1), startTime, Int64(ordered), Int64(shape.cpus)] { trace.combine(number) }
         for launch in launches { trace.combine(launch.dueAt) }
     }

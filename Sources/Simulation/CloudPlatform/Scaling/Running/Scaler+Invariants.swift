@@ -6,7 +6,7 @@ extension Scaler {
         var broken: [String] = []
         var lastUp: Micros?
         var last: Micros?
-        for act in acts {
+        for act in actionHistory {
             if act.bounds.clamped(act.wanted) != act.wanted {
                 broken.append("\(name) wanted \(act.wanted) at \(act.at), outside of its bounds")
             }

@@ -3,7 +3,7 @@ import SimKernel
 /// A policy for a target, with its history and its action in progress. It only decides; the platform resizes.
 package struct Scaler: Sendable {
     /// The maximum number of actions kept in the history.
-    static let actLimit = 1_000
+    static let maxActionHistory = 1_000
     /// The maximum number of evaluations kept, including those without an action.
     static let recentLimit = 240
 
@@ -31,7 +31,7 @@ package struct Scaler: Sendable {
     /// Incremented on reconfiguration, so that evaluations scheduled earlier are ignored.
     var incarnation = 0
     var past = ScalingHistory()
-    package private(set) var acts: [ScalingDecision] = []
+    package private(set) var actionHistory: [ScalingDecision] = []
     private(set) var recent: [ScalingDecision] = []
     private(set) var evaluations = 0
     /// The size at the last evaluation, and the size its policy wanted within the bounds, even if it could not act.
@@ -74,13 +74,13 @@ package struct Scaler: Sendable {
             bounds: bounds,
             restoresBounds: restoresBounds, baseInCooldown: base)
         evaluations += 1
-        Self.keep(decision, in: &recent, limit: Self.recentLimit)
+        Self.appendBounded(decision, in: &recent, limit: Self.recentLimit)
         switch decision.action {
         case .up: counts.up += 1
         case .down: counts.down += 1
         case .none: return decision
         }
-        Self.keep(decision, in: &acts, limit: Self.actLimit)
+        Self.appendBounded(decision, in: &actionHistory, limit: Self.maxActionHistory)
         return decision
     }
 
@@ -117,7 +117,7 @@ package struct Scaler: Sendable {
         return false
     }
 
-    private static func keep(_ decision: ScalingDecision, in list: inout [ScalingDecision], limit: Int) {
+    private static func appendBounded(_ decision: ScalingDecision, in list: inout [ScalingDecision], limit: Int) {
         if list.count == limit { list.removeFirst(limit / 4) }
         list.append(decision)
     }
@@ -126,12 +126,12 @@ package struct Scaler: Sendable {
 
     /// Records that the last decision has started to be carried out.
     mutating func begin() {
-        guard let decision = acts.last else { return }
+        guard let decision = actionHistory.last else { return }
         let change = ScalingHistory.Change(at: decision.at, from: decision.from, to: decision.wanted)
         activity = Activity(
             change: change, deadline: decision.at &+ bounds.startTimeout, lastUp: past.lastUp, lastDown: past.lastDown)
         past.record(change)
-        acts[acts.count - 1].outcome = .started
+        actionHistory[actionHistory.count - 1].outcome = .started
     }
 
     /// Records that the last decision was refused, or that a started action timed out. It starts no cooldown and is
@@ -140,12 +140,14 @@ package struct Scaler: Sendable {
         failures += 1
         counts.failed += 1
         retryAt = now + policy.backOff(failures: failures)
-        if let last = acts.indices.last, acts[last].outcome == nil {
+        if let last = actionHistory.indices.last, actionHistory[last].outcome == nil {
             // Only the new decision failed. Any change in progress continues.
-            acts[last].outcome = .failed(reason)
+            actionHistory[last].outcome = .failed(reason)
             return
         }
-        if let begun = acts.lastIndex(where: { $0.outcome == .started }) { acts[begun].outcome = .failed(reason) }
+        if let begun = actionHistory.lastIndex(where: { $0.outcome == .started }) {
+            actionHistory[begun].outcome = .failed(reason)
+        }
         if let activity, !actsAtAnyTime {
             past.revert(activity.change, up: activity.lastUp, down: activity.lastDown)
         }
@@ -167,7 +169,9 @@ package struct Scaler: Sendable {
     }
 
     private mutating func complete(at now: Micros) {
-        for index in acts.indices.reversed() where acts[index].outcome == .started { acts[index].outcome = .completed }
+        for index in actionHistory.indices.reversed() where actionHistory[index].outcome == .started {
+            actionHistory[index].outcome = .completed
+        }
         // Amazon counts a cooldown from the end of the activity.
         if case .targetTracking = policy, let change = activity?.change {
             let last = ScalingHistory.Change(at: now, from: change.from, to: change.to)
@@ -183,10 +187,10 @@ package struct Scaler: Sendable {
         trace.combine(target.text)
         policy.hash(into: &trace)
         bounds.hash(into: &trace)
-        for number in [evaluations, failures, acts.count, isSuspended ? 1 : 0] { trace.combine(Int64(number)) }
+        for number in [evaluations, failures, actionHistory.count, isSuspended ? 1 : 0] { trace.combine(Int64(number)) }
         trace.combine(retryAt)
         trace.combine(activity?.deadline ?? -1)
-        if let last = acts.last {
+        if let last = actionHistory.last {
             trace.combine(last.at)
             trace.combine(Int64(last.wanted))
         }

@@ -17,7 +17,7 @@ extension Platform {
         let staying = servers.filter { $0.state != .draining }
         let resources = traffic.services[place].settings.resources
         let instances = staying.map { server in
-            var figures = InstanceFigures(server.name)
+            var figures = InstanceMetrics(server.name)
             figures.isReady = server.state == .up
             figures.cores = server.cores
             figures.resources = resources.isEmpty ? nil : resources

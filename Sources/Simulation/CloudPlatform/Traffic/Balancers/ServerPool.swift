@@ -27,7 +27,7 @@ package struct ServerPool: Sendable {
     /// The index in `members` for each server index; -1 for a server that is not a member.
     private var places: [Int32] = []
     /// The round-robin position, which is also where the search for the fewest connections starts.
-    private var turn = 0
+    private var roundRobinIndex = 0
     private var ring: HashRing?
     /// Open requests of all members.
     private var open: Int32 = 0
@@ -114,7 +114,7 @@ package struct ServerPool: Sendable {
         case .roundRobin: place = next()
         case .weighted: place = weighted()
         case .random: place = Int(eligible[Int(generator.below(UInt64(count)))])
-        case .leastConnections: place = fewest()
+        case .leastConnections: place = pickLeastConnections()
         case .twoChoices: place = twoChoices()
         case .ipHash: place = Int(eligible[Int(key % UInt64(count))])
         case .consistentHash: place = onRing(key, slack: slack)
@@ -125,9 +125,9 @@ package struct ServerPool: Sendable {
 
     @inline(__always)
     private mutating func next() -> Int {
-        if turn >= eligible.count { turn = 0 }
-        let place = Int(eligible[turn])
-        turn &+= 1
+        if roundRobinIndex >= eligible.count { roundRobinIndex = 0 }
+        let place = Int(eligible[roundRobinIndex])
+        roundRobinIndex &+= 1
         return place
     }
 
@@ -146,18 +146,18 @@ package struct ServerPool: Sendable {
     }
 
     /// Least connections. Ties are broken by round robin.
-    private mutating func fewest() -> Int {
+    private mutating func pickLeastConnections() -> Int {
         let count = eligible.count
-        if turn >= count { turn = 0 }
-        var best = Int(eligible[turn])
-        var at = turn
-        var index = turn
+        if roundRobinIndex >= count { roundRobinIndex = 0 }
+        var best = Int(eligible[roundRobinIndex])
+        var at = roundRobinIndex
+        var index = roundRobinIndex
         for _ in 1..<max(count, 1) {
             index = index &+ 1 == count ? 0 : index &+ 1
             let place = Int(eligible[index])
             if members[place].connections < members[best].connections { (best, at) = (place, index) }
         }
-        turn = at &+ 1
+        roundRobinIndex = at &+ 1
         return best
     }
 
@@ -201,7 +201,7 @@ package struct ServerPool: Sendable {
     }
 
     func hash(into trace: inout TraceHash) {
-        trace.combine(Int64(turn))
+        trace.combine(Int64(roundRobinIndex))
         for member in members {
             trace.combine(UInt64(UInt32(bitPattern: member.server)))
             trace.combine(Int64(member.weight))

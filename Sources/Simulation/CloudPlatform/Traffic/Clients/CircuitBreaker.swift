@@ -40,7 +40,7 @@ struct CircuitBreaker: Sendable {
         case .closed: return true
         case .open:
             guard now &- since >= settings.open else { break }
-            become(.halfOpen, at: now)
+            transition(.halfOpen, at: now)
             sent = 1
             return true
         case .halfOpen:
@@ -61,12 +61,12 @@ struct CircuitBreaker: Sendable {
             guard failures.count >= settings.minimum,
                 Double(failed) >= settings.threshold * Double(failures.count)
             else { return }
-            become(.open, at: now)
+            transition(.open, at: now)
         case .halfOpen:
             judged += 1
             if isFailure { failed += 1 }
             guard judged >= settings.probes else { return }
-            become(Double(failed) >= settings.threshold * Double(judged) ? .open : .closed, at: now)
+            transition(Double(failed) >= settings.threshold * Double(judged) ? .open : .closed, at: now)
         }
     }
 
@@ -81,7 +81,7 @@ struct CircuitBreaker: Sendable {
         if isFailure { failed += 1 }
     }
 
-    private mutating func become(_ other: State, at now: Micros) {
+    private mutating func transition(_ other: State, at now: Micros) {
         state = other
         since = now
         changes &+= 1

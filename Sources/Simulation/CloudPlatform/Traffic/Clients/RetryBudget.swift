@@ -7,7 +7,7 @@ import SimKernel
 struct RetryBudget: Sendable, Hashable {
     /// The initial and the maximum balance.
     static let reserve: Int64 = 10_000
-    static let most: Int64 = 100_000
+    static let maxTokens: Int64 = 100_000
 
     var ratio: Double? {
         didSet { deposit = Int64(((ratio ?? 0) * 1_000).rounded()) }
@@ -18,7 +18,7 @@ struct RetryBudget: Sendable, Hashable {
     private(set) var refused: Int64 = 0
 
     @inline(__always)
-    mutating func request() { tokens = min(Self.most, tokens &+ deposit) }
+    mutating func request() { tokens = min(Self.maxTokens, tokens &+ deposit) }
 
     mutating func takeToken() -> Bool {
         guard ratio != nil else { return true }

@@ -67,7 +67,7 @@ package struct TrafficClient: Sendable {
     var timeSum: Micros = 0
     /// The sum of the start times of the requests in flight.
     var startSum: Micros = 0
-    var log: FigureLog
+    var log: RequestStatsLog
     var budget = RetryBudget()
     var breaker: CircuitBreaker?
     var records: [TrafficRecord] = []
@@ -79,7 +79,7 @@ package struct TrafficClient: Sendable {
         startedAt = now
         scheduleStart = now
         accounted = now
-        log = FigureLog(at: now)
+        log = RequestStatsLog(at: now)
         isRecorded = settings.isRecorded
         apply(settings)
     }
@@ -138,7 +138,7 @@ package struct TrafficClient: Sendable {
     }
 
     /// The integral of requests in flight minus their times: always 0.
-    func littleError(_ now: Micros) -> Micros {
+    func littlesLawError(_ now: Micros) -> Micros {
         area &+ (now &- accounted) &* inFlight &- timeSum &- (inFlight &* now &- startSum)
     }
 

@@ -3,7 +3,7 @@ import SimKernel
 /// The metrics sampled from a group of clients.
 struct ClientSample: Sendable {
     let client: TrafficClient
-    let figures: FigureSample
+    let figures: RequestStatsSample
 
     static let meter = Meter<ClientSample>(
         by: "clients",
@@ -52,7 +52,7 @@ struct ClientSample: Sendable {
 extension Metric {
     static let trafficLatency = Metric(
         "traffic_latency", .histogram, .seconds, by: "clients", "Latencies of all answers so far.")
-    static let ofTraffic =
+    static let trafficMetrics =
         ClientSample.meter.metrics + [trafficLatency] + Outcome.meter.metrics + ServiceSample.meter.metrics
         + ServerSample.meter.metrics + LoadBalancer.meter.metrics
 }

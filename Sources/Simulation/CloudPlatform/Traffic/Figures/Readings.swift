@@ -111,7 +111,9 @@ extension TrafficWorld {
     }
 
     /// Figures of clients over the seconds that begin in `[from, to)`.
-    package func figures(of client: String, from: Micros = .min, to: Micros = .max) throws(CommandError) -> FigureSum {
+    package func figures(of client: String, from: Micros = .min, to: Micros = .max) throws(CommandError)
+        -> RequestStatsSum
+    {
         clients[try place(ofClient: client)].log.sum(from: from, to: to)
     }
 

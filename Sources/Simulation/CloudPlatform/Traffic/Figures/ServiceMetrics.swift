@@ -109,14 +109,14 @@ extension Platform {
         let sample = ServiceSample(
             up: servers.count(where: \.isRunning), servers: servers,
             arrivals: (try? traffic.arrivals(at: service.settings.name)) ?? 0,
-            utilisation: traffic.wholeUtilisation(of: servers, since: since), sessions: sessions)
+            utilisation: traffic.combinedUtilisation(of: servers, since: since), sessions: sessions)
         ServiceSample.meter.sample(sample, service.settings.name, at: now, into: &metrics)
     }
 }
 
 extension TrafficWorld {
     /// The combined utilisation of the servers' workers since the first one-second mark at or after `time`.
-    func wholeUtilisation(of servers: [TrafficServer], since time: Micros) -> Double? {
+    func combinedUtilisation(of servers: [TrafficServer], since time: Micros) -> Double? {
         var (work, capacity) = (0 as Micros, 0 as Micros)
         for server in servers {
             let spent = server.spent(since: time, now: now)

@@ -135,7 +135,7 @@ extension ClientSettings {
 }
 
 extension RateSchedule {
-    static let most = 1_000_000.0
+    static let maxRate = 1_000_000.0
     static let pointLimit = 1_000
 
     /// Reads a number, or points `[{ at: "0s", rate: 100 }, ...]`. With `ramp: true` the rate is interpolated linearly.
@@ -160,7 +160,7 @@ extension RateSchedule {
 
     fileprivate static func points(_ value: BSONValue?, _ owner: String) throws(CommandError) -> [Point] {
         if let rate = value?.double {
-            guard rate >= 0, rate <= most else {
+            guard rate >= 0, rate <= maxRate else {
                 throw .badValue("\(owner): rate must be from 0 to 1000000 requests per second, not \(rate).")
             }
             return [Point(at: 0, rate: rate)]

@@ -64,7 +64,7 @@ extension Platform {
     /// A method that computes something from the sum of a client's requests in a window.
     private static func figure(
         _ name: String, _ summary: String, unit: String? = nil,
-        _ value: @escaping @Sendable (Platform, FigureSum, Int, Window) -> BSONValue
+        _ value: @escaping @Sendable (Platform, RequestStatsSum, Int, Window) -> BSONValue
     ) -> PlatformMethod {
         .reads(name, [clients, .window], summary, #""shop", { last: "1m" }"#, unit: unit) {
             (platform, call, _) throws(CommandError) in

@@ -60,7 +60,7 @@ extension Platform {
     // MARK: One server
 
     /// Applies `change` to the server that the first argument names, and returns the server's state.
-    mutating func steerServer(
+    mutating func modifyServer(
         _ arguments: Arguments, _ change: (inout Platform, Int) throws(CommandError) -> Void
     ) throws(CommandError) -> BSONValue {
         let server = try traffic.place(ofServer: try arguments.string(0, "the server's name"))

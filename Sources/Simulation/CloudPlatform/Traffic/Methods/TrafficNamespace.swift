@@ -12,9 +12,9 @@ private let clients = Parameter.string("clients")
 extension Platform {
     package static let trafficNamespace = PlatformNamespace(
         "traffic", "Clients, load balancers and servers: every request with its own arrival, queue and departure",
-        roundsFigures: true, building + sending + steering + trafficViews + trafficFigures)
+        roundsFigures: true, topologyMethods + loadMethods + controlMethods + trafficViews + trafficFigures)
 
-    private static let building: [PlatformMethod] = [
+    private static let topologyMethods: [PlatformMethod] = [
         .writes(
             "service", [name, .options(ServiceSettings.options)], "Creates a service of identical servers.",
             #""web", { servers: 4, workers: 8, time: "20ms" }"#
@@ -46,7 +46,7 @@ extension Platform {
         ) { (platform, call, _) throws(CommandError) in try platform.configureTraffic(call) },
     ]
 
-    private static let sending: [PlatformMethod] = [
+    private static let loadMethods: [PlatformMethod] = [
         .writes(
             "start", [name, .options(ClientSettings.options)], "Starts clients.",
             #""shop", { to: "lb", rate: 200, timeout: "1s" }"#
@@ -65,7 +65,7 @@ extension Platform {
         ) { (platform, call, _) throws(CommandError) in try platform.changeRate(call) },
     ]
 
-    private static let steering: [PlatformMethod] = [
+    private static let controlMethods: [PlatformMethod] = [
         .writes(
             "add", [service, .number("count").optional],
             "Adds servers, which are up after the service's start-up time.",
@@ -79,7 +79,7 @@ extension Platform {
             "drain", [server, .options(graceOptions).optional],
             "Makes a server take no new requests and leave when it is idle.", #""web-1", { grace: "1m" }"#
         ) { (platform, call, _) throws(CommandError) in
-            try platform.steerServer(call) { (platform, server) throws(CommandError) in
+            try platform.modifyServer(call) { (platform, server) throws(CommandError) in
                 try platform.drainServer(server, call)
             }
         },
@@ -89,7 +89,7 @@ extension Platform {
             #""web-1", "1m""#
         ) { (platform, call, _) throws(CommandError) in
             if let reply = try platform.switchBalancer(call, isDown: true) { return reply }
-            return try platform.steerServer(call) { (platform, server) throws(CommandError) in
+            return try platform.modifyServer(call) { (platform, server) throws(CommandError) in
                 try platform.killServer(server, call)
             }
         },
@@ -98,7 +98,7 @@ extension Platform {
             #""web-1""#
         ) { (platform, call, _) throws(CommandError) in
             if let reply = try platform.switchBalancer(call, isDown: false) { return reply }
-            return try platform.steerServer(call) { (platform, server) throws(CommandError) in
+            return try platform.modifyServer(call) { (platform, server) throws(CommandError) in
                 try platform.restartServer(server)
             }
         },
@@ -111,11 +111,11 @@ extension Platform {
             "slow", [server, .number("factor")], "Multiplies a server's service times; 1 is normal speed.",
             #""web-1", 10"#
         ) { (platform, call, _) throws(CommandError) in
-            try platform.steerServer(call) { (platform, server) throws(CommandError) in
+            try platform.modifyServer(call) { (platform, server) throws(CommandError) in
                 guard let factor = call.value(1)?.double, factor >= 0.01, factor <= 10_000 else {
                     throw .badValue("traffic.slow needs a factor from 0.01 to 10000; 1 is normal speed.")
                 }
-                platform.traffic.servers[server].slowness = factor
+                platform.traffic.servers[server].slowdownFactor = factor
             }
         },
     ]

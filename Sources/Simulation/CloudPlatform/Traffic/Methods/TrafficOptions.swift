@@ -106,7 +106,7 @@ extension RateSchedule {
 
     static let point = [
         MethodOption("at", .span(0 ... .hours(24 * 60)), "Time since the start."),
-        MethodOption("rate", .number(0...most), "Requests per second from then on."),
+        MethodOption("rate", .number(0...maxRate), "Requests per second from then on."),
     ]
 }
 

@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    func figures(_ sum: FigureSum, _ place: Int, _ window: Window) -> BSONDocument {
+    func figures(_ sum: RequestStatsSum, _ place: Int, _ window: Window) -> BSONDocument {
         var document: BSONDocument = [
             "issued": .number(sum.issued), "answered": .number(sum.answered), "failed": .number(sum.failed),
             "inFlight": .number(traffic.clients[place].inFlight),
@@ -23,7 +23,7 @@ extension Platform {
     }
 
     /// Answered requests per second, over the part of the window since the clients started.
-    func throughput(_ sum: FigureSum, _ place: Int, _ window: Window) -> Double {
+    func throughput(_ sum: RequestStatsSum, _ place: Int, _ window: Window) -> Double {
         let seconds = window.seconds(start: traffic.clients[place].startedAt, now: now)
         return seconds > 0 ? Double(sum.answered) / seconds : 0
     }

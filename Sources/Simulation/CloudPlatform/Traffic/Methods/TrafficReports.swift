@@ -15,7 +15,7 @@ extension TrafficWorld {
             "failed": .number(server.failed - server.checksFailed),
             "utilisation": server.utilisation(since: now - .seconds(60 as Int64), now: now)
                 .map { .double(($0 * 10_000).rounded() / 10_000) } ?? .null,
-            "slowness": .double(server.slowness),
+            "slowness": .double(server.slowdownFactor),
         ]
         appendMemory(of: server, to: &document)
         return document
@@ -145,7 +145,7 @@ extension TrafficWorld {
     }
 
     /// Failure counts by outcome, omitting zeros.
-    static func errors(_ sum: FigureSum) -> BSONDocument {
+    static func errors(_ sum: RequestStatsSum) -> BSONDocument {
         BSONDocument(
             Outcome.allCases.filter { $0 != .ok && sum[$0] > 0 }.map { ($0.name, .number(sum[$0])) })
     }

@@ -68,7 +68,8 @@ extension TrafficWorld {
     @inline(__always)
     private mutating func draw(mean: Double, at s: Int, of service: Int) -> Micros {
         guard mean >= 0 else { return Self.checkTime }
-        return services[service].settings.time.draw(mean: mean * servers[s].slowness, &services[service].generator)
+        return services[service].settings.time.draw(
+            mean: mean * servers[s].slowdownFactor, &services[service].generator)
     }
 
     /// Completes a request, and lets its worker take the next one.

@@ -43,20 +43,20 @@ struct ServerMemory: Sendable {
     }
 
     // The kubelet restarts at once, then after 10 s, 20 s, 40 s and so on, and resets the back-off once a container has run well.
-    private static let firstPause: Micros = .seconds(10 as Int64)
+    private static let initialBackoff: Micros = .seconds(10 as Int64)
     private static let maxBackoff: Micros = .minutes(5)
-    private static let goodRun: Micros = .minutes(10)
+    private static let backoffResetTime: Micros = .minutes(10)
     /// The exit code of a process that the kernel has killed: 128 + SIGKILL.
     static let exitCode: Int64 = 137
 
     /// Records an out-of-memory kill, and returns the delay before the restart.
     mutating func kill(at now: Micros, upFor span: Micros) -> Micros {
-        if span >= Self.goodRun { failures = 0 }
+        if span >= Self.backoffResetTime { failures = 0 }
         failures += 1
         restarts += 1
         lastExit = now
         guard failures > 1 else { return 0 }
-        return failures > 6 ? Self.maxBackoff : min(Self.firstPause << (failures - 2), Self.maxBackoff)
+        return failures > 6 ? Self.maxBackoff : min(Self.initialBackoff << (failures - 2), Self.maxBackoff)
     }
 
     func hash(into trace: inout TraceHash) {

@@ -17,7 +17,7 @@ struct TrafficServer: Sendable {
     /// When it last came up.
     var since: Micros = 0
     /// A multiplier for its service times.
-    var slowness = 1.0
+    var slowdownFactor = 1.0
     /// When a draining server stops accepting requests; `.max` until it drains.
     var closedFrom = Micros.max
     var queueLimit: Int32
@@ -205,7 +205,7 @@ struct TrafficServer: Sendable {
         trace.combine(name)
         trace.combine(state.rawValue)
         trace.combine(Int64(incarnation))
-        trace.combine(slowness)
+        trace.combine(slowdownFactor)
         trace.combine(closedFrom)
         trace.combine(UInt64(UInt32(bitPattern: busy)) << 32 | UInt64(UInt32(bitPattern: queued)))
         trace.combine(work)

@@ -137,7 +137,7 @@ enum Conversion {
         case .date(let ms) where type == .int64: return ms
         case .string(let text):
             try checkHexadecimal(text)
-            guard let number = Int64(text) else { throw unreadable(text, wholeProblem(text)) }
+            guard let number = Int64(text) else { throw unreadable(text, integerParseError(text)) }
             return number
         default: throw unsupported(value, type)
         }
@@ -153,7 +153,7 @@ enum Conversion {
     }
 
     /// The server's reason why a text is not a whole number.
-    private static func wholeProblem(_ text: String) -> String {
+    private static func integerParseError(_ text: String) -> String {
         let digits = text.hasPrefix("-") || text.hasPrefix("+") ? text.dropFirst() : text[...]
         guard !digits.isEmpty else { return "No digits" }
         return digits.utf8.allSatisfy { (0x30...0x39).contains($0) } ? "Overflow" : "Did not consume whole string."

@@ -8,7 +8,7 @@ enum DecimalFunctions {
     private static let ten = Decimal128(10)
     static let pi = constant("3.141592653589793238462643383279503")
     /// The error of the constant `pi`: the true value minus `pi`.
-    private static let piRest = constant("-1.158028306006248941790250554076922E-34")
+    private static let piLow = constant("-1.158028306006248941790250554076922E-34")
     private static let ln10 = constant("2.302585092994045684017991454684364")
 
     private static func constant(_ text: String) -> Decimal128 { (try? Decimal128(parsing: text)) ?? .nan }
@@ -81,7 +81,7 @@ extension DecimalFunctions {
         guard x.finite != nil, Swift.abs(x.double) < 1e15 else { return .nan }
         let turns = Int64((x.double / 1.570_796_326_794_896_6).rounded())
         let half = divide(Decimal128(-turns), two)
-        let rest = add(add(x, multiply(half, pi)), multiply(half, piRest))
+        let rest = add(add(x, multiply(half, pi)), multiply(half, piLow))
         let square = multiply(rest, rest).negated
         let quadrant = (turns + ahead) & 3
         let value =

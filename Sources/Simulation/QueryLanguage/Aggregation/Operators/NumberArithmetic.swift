@@ -84,11 +84,11 @@ enum NumberArithmetic {
     }
 
     static func power(_ base: BSONValue, _ exponent: BSONValue) -> BSONValue {
-        wholePower(base, exponent) ?? mapping(base, exponent, DecimalFunctions.power)
+        integerPower(base, exponent) ?? mapping(base, exponent, DecimalFunctions.power)
     }
 
     /// The exact result for whole operands; nil if it does not fit 64 bits.
-    private static func wholePower(_ base: BSONValue, _ exponent: BSONValue) -> BSONValue? {
+    private static func integerPower(_ base: BSONValue, _ exponent: BSONValue) -> BSONValue? {
         let types: [BSONType] = [.int32, .int64]
         guard types.contains(base.type), types.contains(exponent.type) else { return nil }
         guard let left = base.int64, let right = exponent.int64, right >= 0 else { return nil }

@@ -6,10 +6,10 @@ extension ExpressionOperator {
         ExpressionOperator("$ceil", 1) { operands throws(CommandError) in try whole("$ceil", operands[0], .up) },
         ExpressionOperator("$floor", 1) { operands throws(CommandError) in try whole("$floor", operands[0], .down) },
         ExpressionOperator("$round", .positional(1...2)) { operands throws(CommandError) in
-            try toPlace("$round", operands, .toNearestOrEven)
+            try roundToPlace("$round", operands, .toNearestOrEven)
         },
         ExpressionOperator("$trunc", .positional(1...2)) { operands throws(CommandError) in
-            try toPlace("$trunc", operands, .towardZero)
+            try roundToPlace("$trunc", operands, .towardZero)
         },
     ]
 
@@ -25,7 +25,7 @@ extension ExpressionOperator {
         }
     }
 
-    private static func toPlace(
+    private static func roundToPlace(
         _ name: String, _ operands: [BSONValue?], _ rule: FloatingPointRoundingRule
     ) throws(CommandError) -> BSONValue {
         guard let value = operands[0], !value.isNullish else { return .null }

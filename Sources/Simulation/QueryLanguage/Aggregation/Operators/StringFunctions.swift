@@ -37,7 +37,7 @@ enum StringFunctions {
         let search = TextSearch(Array(separator.utf8))
         var pieces: [String] = []
         var start = 0
-        while pieces.count < limit, let place = search.firstPlace(in: bytes, from: start) {
+        while pieces.count < limit, let place = search.firstMatchOffset(in: bytes, from: start) {
             pieces.append(String(decoding: bytes[start..<place], as: UTF8.self))
             start = place + search.needle.count
         }

@@ -157,7 +157,7 @@ extension ExpressionOperator {
         let start = try bound(name, operands, 2) ?? 0
         let end = min(try bound(name, operands, 3) ?? count, count)
         guard start <= end,
-            let found = TextSearch(Array(token.utf8)).firstPlace(
+            let found = TextSearch(Array(token.utf8)).firstMatchOffset(
                 in: bytes, from: places?[start] ?? start, to: places?[end] ?? end)
         else { return .int32(-1) }
         return .int32(Int32(clamping: places.map { $0.partitioningIndex { $0 >= found } } ?? found))

@@ -103,7 +103,7 @@ extension Cluster {
                     bytes: orphan.bytes, deleteAt: orphan.deleteAt)
             }
         }
-        logByConfig("renameCollection", old.text, details: ["to": .string(new.text)])
+        logConfigChange("renameCollection", old.text, details: ["to": .string(new.text)])
     }
 }
 

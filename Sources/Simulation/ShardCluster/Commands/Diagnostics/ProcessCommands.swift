@@ -42,7 +42,7 @@ extension Cluster {
         let name = try CommandArguments(request, fields: []).subject()
         let process = servers.isInUse ? server(at: request.node).map { servers.processes[$0] } : nil
         let start = process?.startedAt ?? countingProcess(at: request.node)?.startedAt ?? 0
-        var lines = asksForLogin(request.node) ? [] : [Self.accessControlWarning(at: start)]
+        var lines = requiresLogin(request.node) ? [] : [Self.accessControlWarning(at: start)]
         switch name {
         case "*": return success(["names": ["global", "startupWarnings"]])
         case "startupWarnings": break

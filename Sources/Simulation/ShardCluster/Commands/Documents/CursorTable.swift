@@ -24,11 +24,11 @@ struct OpenCursor: Sendable {
     var isExhausted: Bool
     var lastUsed: Micros
     /// Set by `noCursorTimeout`: the cursor is never closed for being idle.
-    var isTimeless = false
+    var hasNoTimeout = false
     /// The size of results that only this cursor keeps.
     var ownBytes = 0
 
-    func isIdle(at now: Micros) -> Bool { !isTimeless && now - lastUsed > CrudLimits.cursorIdle }
+    func isIdle(at now: Micros) -> Bool { !hasNoTimeout && now - lastUsed > CrudLimits.cursorIdle }
 }
 
 /// The open cursors; their total size and idle time are limited.

@@ -32,7 +32,7 @@ extension Cluster {
             id: result.isExhausted && !isRandom || isSingle ? 0 : newCursorID(), namespace: name.text,
             origin: .query(query, source), pending: result.documents[...], readCount: result.documents.count,
             isExhausted: result.isExhausted, lastUsed: now,
-            isTimeless: try arguments.bool("noCursorTimeout") ?? false, ownBytes: budget.heldBytes)
+            hasNoTimeout: try arguments.bool("noCursorTimeout") ?? false, ownBytes: budget.heldBytes)
         let reply = try firstBatch(cursor, size, isSingle: isSingle)
         return .reply(success(reply), latency: DocumentCosts.read(result.statistics))
     }

@@ -26,7 +26,7 @@ extension Cluster {
         } else {
             if catalog.views.contains(name) { return try refuseInserts(into: name, documents.count, isOrdered) }
             let route = try writeRoute(name, request)
-            let mayBeKnown = if let session = request.session { mayKnow(session) } else { false }
+            let mayBeKnown = if let session = request.session { mayHaveExecuted(session) } else { false }
             let sharing = DocumentSharing.current
             for (index, document) in documents.enumerated() {
                 do throws(CommandError) {

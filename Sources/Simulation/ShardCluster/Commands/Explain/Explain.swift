@@ -51,7 +51,7 @@ extension Cluster {
             var plan = PlanStage.empty
             if query.isCount { plan.wrap("COUNT", .count(skip: 0, limit: .max)) }
             shards = [
-                ShardExplanation(shard: shard, stored: nil, winner: plan, rejected: [], figures: StageFigures(plan))
+                ShardExplanation(shard: shard, stored: nil, winner: plan, rejected: [], figures: StageStatistics(plan))
             ]
         }
         let statistics =

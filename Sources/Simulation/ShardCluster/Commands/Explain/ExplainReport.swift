@@ -9,7 +9,7 @@ struct ShardExplanation {
     let stored: StoredCollection?
     let winner: PlanStage
     let rejected: [PlanStage]
-    let figures: StageFigures?
+    let figures: StageStatistics?
 
     var statistics: ReadStatistics {
         guard let figures else { return ReadStatistics() }
@@ -89,7 +89,7 @@ struct ExplainReport {
         ]
     }
 
-    private static func root(_ plan: PlanStage, _ figures: StageFigures?) -> BSONValue {
+    private static func root(_ plan: PlanStage, _ figures: StageStatistics?) -> BSONValue {
         var root: BSONDocument = ["isCached": false]
         root.append(fieldsOf: plan.document(figures))
         return .document(root)

@@ -21,7 +21,7 @@ struct ExplainedWrite {
 
     var stageName: String { !deletes ? "UPDATE" : isMulti ? "BATCHED_DELETE" : "DELETE" }
 
-    func figures(_ figures: StageFigures, isExpress: Bool) -> BSONDocument {
+    func figures(_ figures: StageStatistics, isExpress: Bool) -> BSONDocument {
         var shown = BSONDocument()
         if !deletes, !isExpress { shown.append("nMatched", .integer(figures.matched)) }
         if !deletes || isExpress {

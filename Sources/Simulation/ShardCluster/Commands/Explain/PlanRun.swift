@@ -7,7 +7,7 @@ import QueryLanguage
 final class PlanRun {
     typealias Receiver = (BSONDocument) throws(CommandError) -> Bool
 
-    let figures: StageFigures
+    let figures: StageStatistics
     private(set) var works = 0
     /// Whether the plan has returned all its results.
     private(set) var isFinished = false
@@ -23,7 +23,7 @@ final class PlanRun {
         maxWorks: Int = .max, maxResults: Int = .max
     ) throws(CommandError) {
         (self.part, self.source, self.budget, self.maxWorks) = (part, source, budget, maxWorks)
-        figures = StageFigures(plan)
+        figures = StageStatistics(plan)
         try run(plan, figures) { [figures] _ in figures.returned < maxResults }
         isFinished = !isInterrupted
     }
@@ -36,7 +36,7 @@ final class PlanRun {
     }
 
     /// Passes the stage's results to `receiver` until it returns false.
-    private func run(_ stage: PlanStage, _ own: StageFigures, _ receiver: Receiver) throws(CommandError) {
+    private func run(_ stage: PlanStage, _ own: StageStatistics, _ receiver: Receiver) throws(CommandError) {
         defer { own.works = works }
         var isWanted = true
         func emit(_ document: BSONDocument) throws(CommandError) -> Bool {
@@ -112,7 +112,7 @@ final class PlanRun {
     }
 
     private func walk(
-        _ scan: IndexScan, distinctFields: Int?, _ own: StageFigures, _ emit: Receiver
+        _ scan: IndexScan, distinctFields: Int?, _ own: StageStatistics, _ emit: Receiver
     ) throws(CommandError) {
         if distinctFields != nil || scan.needsSeeks, let walk = KeyWalk(scan) {
             let outcome = try walk.visit(part.stored, distinctFields: distinctFields, budget) {

@@ -51,7 +51,7 @@ struct PlanStage {
     }
 
     /// Includes execution statistics if the plan was run.
-    func document(_ figures: StageFigures?) -> BSONDocument {
+    func document(_ figures: StageStatistics?) -> BSONDocument {
         var document: BSONDocument = ["stage": .string(name)]
         if let filter = details["filter"] { document.append("filter", filter) }
         if let figures {
@@ -67,7 +67,7 @@ struct PlanStage {
         return document
     }
 
-    private func shown(_ figures: StageFigures) -> BSONDocument {
+    private func shown(_ figures: StageStatistics) -> BSONDocument {
         let keys = ("keysExamined", BSONValue.integer(figures.totalKeys))
         switch action {
         case .scanCollection, .fetch: return ["docsExamined": .integer(figures.documents)]
@@ -90,8 +90,8 @@ struct PlanStage {
 }
 
 /// What a stage and its inputs have done.
-final class StageFigures {
-    let inputs: [StageFigures]
+final class StageStatistics {
+    let inputs: [StageStatistics]
     var returned = 0
     var works = 0
     var keys = 0
@@ -99,7 +99,7 @@ final class StageFigures {
     /// The documents that a count or a write received.
     var matched = 0
 
-    init(_ stage: PlanStage) { inputs = stage.inputs.map(StageFigures.init) }
+    init(_ stage: PlanStage) { inputs = stage.inputs.map(StageStatistics.init) }
 
     var totalKeys: Int { inputs.reduce(keys) { $0 + $1.totalKeys } }
     var totalDocuments: Int { inputs.reduce(documents) { $0 + $1.totalDocuments } }

@@ -6,7 +6,7 @@ extension PlanStage {
     static func indexScan(_ scan: IndexScan) -> PlanStage {
         var details = BSONDocument()
         if let filter = scan.keyFilter, !filter.filter.isEmpty {
-            let open = filter.root.fieldsLeftOpen
+            let open = filter.root.fieldsWithInexactBounds
             details.append("filter", .document(BSONDocument(filter.filter.filter { open.contains($0.key) })))
         }
         details.append(fieldsOf: scan.descriptionWithBounds)

@@ -213,7 +213,7 @@ struct IndexSpecParser {
         guard let number = value.double else {
             throw wrapped(.typeMismatch(Self.mustBe("expireAfterSeconds", "a number", value)))
         }
-        if let fault = Self.expiryFault(number) {
+        if let fault = Self.expiryProblem(number) {
             throw .cannotCreateIndex(". Index spec: \(document.serverText) :: caused by :: \(fault)")
         }
         guard key.count == 1 else {
@@ -226,7 +226,7 @@ struct IndexSpecParser {
     }
 
     /// Why a number of seconds is invalid; nil if it is valid.
-    static func expiryFault(_ seconds: Double) -> String? {
+    static func expiryProblem(_ seconds: Double) -> String? {
         if seconds < 0 { return "TTL index 'expireAfterSeconds' option cannot be less than 0" }
         guard seconds > Double(Int32.max) else { return nil }
         return "TTL index 'expireAfterSeconds' must be within the range of a 32-bit integer"

@@ -124,7 +124,7 @@ private struct IndexChange {
         guard seconds != nil || hidden != nil || prepareUnique != nil || unique != nil else {
             throw .invalidOptions("no expireAfterSeconds, hidden, unique, or prepareUnique field")
         }
-        if let seconds, let fault = IndexSpecParser.expiryFault(Double(seconds)) { throw .invalidOptions(fault) }
+        if let seconds, let fault = IndexSpecParser.expiryProblem(Double(seconds)) { throw .invalidOptions(fault) }
         let found = stored.indexes.filter { spec in
             name.map { spec.name == $0 } ?? (BSONValue.compare(.document(spec.key), .document(pattern ?? [:])) == 0)
         }

@@ -42,7 +42,7 @@ extension Cluster {
     /// without access control no client has one.
     func defaultTimeLimit(_ request: CommandRequest) -> Micros? {
         guard let limit = catalog.defaultMaxTime.limit, request.traits.contains(.hasDefaultTimeLimit),
-            asksForLogin(request.node), request.client != .trusted, !Self.writes(request),
+            requiresLogin(request.node), request.client != .trusted, !Self.writes(request),
             !holds("bypassDefaultMaxTimeMS", request.client)
         else { return nil }
         return limit

@@ -83,10 +83,10 @@ extension MemberSettings {
         for (name, value) in tags where value.string == nil {
             throw .typeMismatch("tags.\(name) field has non-string value of type \(value.typeName)")
         }
-        try checkTogether()
+        try checkCombination()
     }
 
-    private func checkTogether() throws(CommandError) {
+    private func checkCombination() throws(CommandError) {
         if arbiterOnly {
             if !tags.isEmpty { throw .badValue("Cannot set tags on arbiters.") }
             if votes == 0 { throw .badValue("Arbiter must vote (cannot have 0 votes)") }

@@ -16,7 +16,7 @@ extension Cluster {
                     + "type 'string'")
         }
         let name = host.contains(":") ? host : "\(host):27017"
-        let source = try sourceAsked(name, by: member, in: set)
+        let source = try requestedSyncSource(name, by: member, in: set)
         var reply: BSONDocument = ["syncFromRequested": .string(name)]
         let own = self[set].members[member]
         let sourceSeconds = self[set].members[source].applied.timestamp.seconds
@@ -35,7 +35,7 @@ extension Cluster {
     }
 
     /// The requested sync source, checked in the server's order.
-    private func sourceAsked(_ name: String, by member: Int, in set: SetRef) throws(CommandError) -> Int {
+    private func requestedSyncSource(_ name: String, by member: Int, in set: SetRef) throws(CommandError) -> Int {
         let own = self[set].members[member]
         let configuration = self[set].configuration(of: member)
         func notSecondary(_ message: String) -> CommandError {

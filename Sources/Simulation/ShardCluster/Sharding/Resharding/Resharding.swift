@@ -49,7 +49,7 @@ package struct Resharding: Sendable {
     /// Other commands that wait for this operation to end.
     var waiting: [OperationID] = []
     /// Set by commitReshardCollection: writes are blocked directly after cloning, however many remain to be applied.
-    var commitsSoon = false
+    var isCommitForced = false
 
     var blocksWrites: Bool { phase == .blockingWrites || phase == .committing }
     var blocksReads: Bool { phase == .committing }

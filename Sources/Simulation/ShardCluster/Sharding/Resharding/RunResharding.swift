@@ -6,7 +6,7 @@ extension Cluster {
     /// Begins a resharding; events then run its phases.
     mutating func begin(_ resharding: Resharding) {
         self.resharding = resharding
-        logByConfig(
+        logConfigChange(
             "\(resharding.provenance.rawValue).start", resharding.namespace.text,
             details: [
                 "shardKey": .document(resharding.pattern.document),
@@ -86,7 +86,7 @@ extension Cluster {
         let remaining = ReshardingTimes.applying(arrived)
         let isOldEnough = now - resharding.startedAt >= minimumDuration
         let threshold = span(.remainingReshardingOperationTimeThresholdMillis, of: .config)
-        if resharding.commitsSoon || (isOldEnough && remaining < threshold) {
+        if resharding.isCommitForced || (isOldEnough && remaining < threshold) {
             enter(.blockingWrites, ReshardingTimes.blockWrites + remaining)
         } else {
             enter(.applying(applied: documents), max(ReshardingTimes.apply, remaining))
@@ -166,7 +166,7 @@ extension Cluster {
         self.resharding = nil
         var details: BSONDocument = ["shardKey": .document(resharding.pattern.document)]
         if let error { details.append("errmsg", .string(error.message)) }
-        logByConfig(
+        logConfigChange(
             "\(resharding.provenance.rawValue).\(error == nil ? "end" : "error")", resharding.namespace.text,
             details: details)
         for operation in [resharding.operation] + resharding.waiting { answer(operation, reply) }

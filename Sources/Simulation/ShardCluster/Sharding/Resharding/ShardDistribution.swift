@@ -42,11 +42,11 @@ extension Cluster {
             }
         }
         guard !documents.isEmpty else { throw .invalidOptions("ShardDistribution should not be empty if provided") }
-        try requireWhole(&distribution, count: documents.count, of: pattern)
+        try requireFullKeyCoverage(&distribution, count: documents.count, of: pattern)
         return distribution
     }
 
-    private func requireWhole(
+    private func requireFullKeyCoverage(
         _ distribution: inout ShardDistribution, count: Int, of pattern: ShardKeyPattern
     ) throws(CommandError) {
         guard !distribution.ranges.isEmpty else { return }

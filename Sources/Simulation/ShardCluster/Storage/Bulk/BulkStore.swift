@@ -76,11 +76,11 @@ struct BulkStore: Sendable {
     }
 
     /// Removes single documents, given in ascending order.
-    mutating func remove(_ holes: [BulkPlace]) {
+    mutating func remove(_ holes: [BulkPosition]) {
         var index = 0
         var next = 0
         rebuild { run in
-            var here: [BulkPlace] = []
+            var here: [BulkPosition] = []
             while next < holes.count, holes[next].run == index {
                 here.append(holes[next])
                 next += 1

@@ -3,7 +3,7 @@ struct BulkStream {
     /// A document of a run with its sort keys.
     struct Item {
         let run: BulkRun
-        let place: BulkPlace
+        let place: BulkPosition
         let key: Int64
         let number: Int64
 

@@ -34,7 +34,7 @@ struct BulkWalk {
         let number = run.number(rank: rank, batch: batch)
         if order == .number, !within.contains(number) { return nil }
         let item = BulkStream.Item(
-            run: run, place: BulkPlace(run: index, batch: batch, rank: rank),
+            run: run, place: BulkPosition(run: index, batch: batch, rank: rank),
             key: run.shape.key(ofRank: rank), number: number)
         if isReverse { stepBack() } else { step() }
         return item

@@ -13,7 +13,7 @@ struct IndexTree: Sendable {
     /// With `unique`, returns false and changes nothing if the key already exists.
     mutating func insert(_ entry: IndexEntry, unique: Bool) -> Bool {
         let block = ownedRoot()
-        var outcome = Self.insert(entry, into: block, unique ? .check : .anyway)
+        var outcome = Self.insert(entry, into: block, unique ? .check : .notRequired)
         if case .undecided = outcome {
             if containsAcrossBlocks(entry.key) { return false }
             outcome = Self.insert(entry, into: block, .checked)
@@ -68,7 +68,7 @@ struct IndexTree: Sendable {
 
 extension IndexTree {
     private enum Uniqueness {
-        case anyway
+        case notRequired
         case check
         case checked
     }

@@ -2,7 +2,7 @@
 ///
 /// Lowering their priority is not enough: hundreds of threads outweigh one, and are preempted while they hold the
 /// allocator's locks.
-struct LongQueue {
+struct LongComputationQueue {
     struct Entry {
         let id: ObjectIdentifier
         let start: ContinuousClock.Instant

@@ -7,7 +7,7 @@ import Testing
 @testable import LabHosting
 
 @Suite("More long computations than cores")
-struct LongQueueTests {
+struct LongComputationQueueTests {
     private final class Flag: Sendable {
         let isSet = Atomic(false)
     }
@@ -16,9 +16,9 @@ struct LongQueueTests {
     func order() {
         let objects = (0..<5).map { _ in Flag() }
         let (ids, now) = (objects.map { ObjectIdentifier($0) }, ContinuousClock.now)
-        let queue = LongQueue(
+        let queue = LongComputationQueue(
             entries: [900, 500, 3, 2, 40].enumerated().map {
-                LongQueue.Entry(id: ids[$0], start: now + .seconds($0), activeTicks: $1)
+                LongComputationQueue.Entry(id: ids[$0], start: now + .seconds($0), activeTicks: $1)
             })
         #expect(queue.chosen(slots: 1) == [ids[0], ids[2]])
         #expect(queue.chosen(slots: 4) == [ids[0], ids[2], ids[3], ids[4]])
@@ -41,7 +41,7 @@ struct LongQueueTests {
     func overload() async throws {
         let pool = FairPool(width: 2, timeSlice: .milliseconds(1), maxLongJobs: FairPool.maxLongComputations)
         let computations = Computations(
-            pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max), longAfter: .zero
+            pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max), longThreshold: .zero
         ) {}
         let (release, owners) = (Flag(), (1...70).map(String.init))
         defer { release.isSet.store(true, ordering: .relaxed) }

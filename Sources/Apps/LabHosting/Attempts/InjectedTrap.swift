@@ -1,7 +1,7 @@
 import Foundation
 
 /// Lets tests crash a worker as a bug in the engine would, while an input runs or is replayed.
-enum PlantedTrap {
+enum InjectedTrap {
     /// The input that traps. Learners cannot set it.
     private static let trigger = ProcessInfo.processInfo.environment["SHARDLAB_TEST_TRAP"]
 

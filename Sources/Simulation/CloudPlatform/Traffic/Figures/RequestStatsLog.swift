@@ -3,7 +3,7 @@ package import SimKernel
 /// The outcomes of a client's requests, in time windows with one latency histogram each.
 ///
 /// A window starts out one second long. When there are too many, neighbours are merged, so any duration fits.
-struct FigureLog: Sendable {
+struct RequestStatsLog: Sendable {
     static let windowLimit = 4_096
 
     struct Window: Sendable {
@@ -23,7 +23,7 @@ struct FigureLog: Sendable {
     private var latencies = LatencyHistogram()
     private(set) var end: Micros
     /// The counts of all closed windows, and all latencies that `settle` has merged.
-    private var past = FigureSum()
+    private var past = RequestStatsSum()
     /// Latencies since the last sample, excluding those still in `latencies`.
     private var unsampled = LatencyHistogram()
     private var answeredBefore: Int64 = 0
@@ -78,11 +78,11 @@ struct FigureLog: Sendable {
     }
 
     /// The figures since the start and since the last sample. No request is counted in two samples.
-    mutating func takeSample() -> FigureSample {
+    mutating func takeSample() -> RequestStatsSample {
         settle()
         var whole = past
         whole.add(current)
-        let sample = FigureSample(
+        let sample = RequestStatsSample(
             whole: whole, answered: whole.answered - answeredBefore, failed: whole.failed - failedBefore,
             latencies: unsampled)
         (answeredBefore, failedBefore) = (whole.answered, whole.failed)
@@ -115,8 +115,8 @@ struct FigureLog: Sendable {
     func total(_ outcome: Outcome) -> Int64 { past[outcome] + Int64(current.ended[Int(outcome.rawValue)]) }
 
     /// Figures of the complete windows that begin at or after `time`. Older windows are not visited.
-    func recent(since time: Micros, now: Micros) -> FigureSum {
-        var sum = FigureSum()
+    func recent(since time: Micros, now: Micros) -> RequestStatsSum {
+        var sum = RequestStatsSum()
         for window in windows.reversed() {
             guard window.start >= time else { break }
             sum.add(window)
@@ -131,8 +131,8 @@ struct FigureLog: Sendable {
     }
 
     /// Figures of the windows that begin in `[from, to)`. A window that only overlaps `from` is excluded.
-    func sum(from: Micros, to: Micros) -> FigureSum {
-        var sum = FigureSum()
+    func sum(from: Micros, to: Micros) -> RequestStatsSum {
+        var sum = RequestStatsSum()
         for window in windows where window.start >= from && window.start < to {
             sum.add(window)
             sum.latencies.merge(window.latencies)
@@ -155,14 +155,14 @@ struct FigureLog: Sendable {
 }
 
 /// Sums over a stretch of time.
-package struct FigureSum: Sendable {
+package struct RequestStatsSum: Sendable {
     package internal(set) var issued: Int64 = 0
     package internal(set) var retries: Int64 = 0
     private var ended = [Int64](repeating: 0, count: 16)
     /// The latencies of the answered requests.
     package internal(set) var latencies = LatencyHistogram()
 
-    mutating func add(_ window: FigureLog.Window) {
+    mutating func add(_ window: RequestStatsLog.Window) {
         issued += Int64(window.issued)
         retries += Int64(window.retries)
         for index in 0..<16 { ended[index] += Int64(window.ended[index]) }
@@ -179,9 +179,9 @@ package struct FigureSum: Sendable {
 }
 
 /// A sample of a client's request figures.
-struct FigureSample: Sendable {
+struct RequestStatsSample: Sendable {
     /// Since the client began.
-    let whole: FigureSum
+    let whole: RequestStatsSum
     /// Since the last sample.
     let answered: Int64
     let failed: Int64

@@ -1,5 +1,5 @@
 /// Reports `{{...}}` in prose, where learners would read the answer.
-enum BlankPlaces: LabRule {
+enum BlanksInProse: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
         nodes(lab.intro, linted)
@@ -34,10 +34,10 @@ enum BlankPlaces: LabRule {
     /// Code blocks may hold any braces.
     private static func prose(_ text: LabText, _ linted: LintedLab, mayHoldValues: Bool) {
         let visible = LabSource(path: "", bytes: text.bytesWithoutCodeBlocks)
-        var places: TextPlaces?
+        var places: TextOffsetMap?
         for number in 1...visible.lineCount {
             find(in: visible.line(number), of: visible, mayHoldValues: mayHoldValues) { offset, message, remedy in
-                places = places ?? TextPlaces(text, in: linted.source)
+                places = places ?? TextOffsetMap(text, in: linted.source)
                 linted.findings.report(.blank, at: places?[offset] ?? 0, message, remedy)
             }
         }

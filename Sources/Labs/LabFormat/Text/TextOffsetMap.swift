@@ -1,7 +1,7 @@
 /// Maps offsets in a text to offsets in its file.
 ///
 /// YAML values lose their quotes, escapes and indentation, so their bytes are matched one by one.
-struct TextPlaces {
+struct TextOffsetMap {
     /// The maximum distance that an escape or an indentation may add before the next byte of a text.
     private static let maxGap = 256
 

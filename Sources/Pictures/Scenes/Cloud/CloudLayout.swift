@@ -1,5 +1,5 @@
 /// The layout of the cloud scene. The path runs from left to right, or from top to bottom in the narrow layout.
-struct CloudPlaces {
+struct CloudLayout {
     let layout: SceneLayout
 
     var you: Rect { layout.pick(Rect(0, 68, 52, 52), narrow: Rect(8, 0, 52, 20)) }

@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// Statistics of a run's completed requests.
-struct RunFigures {
+struct RunStatistics {
     private let run: PoolRun
     /// The completed requests that started in the window.
     private let ended: [PoolRun.Ended]

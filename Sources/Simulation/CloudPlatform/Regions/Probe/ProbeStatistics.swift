@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// Statistics of a probe's completed operations.
-struct ProbeFigures {
+struct ProbeStatistics {
     /// The completed operations that started in the window.
     private var ended: [(operation: Probe.Operation, outcome: Probe.Outcome, latency: Micros)] = []
 

@@ -1,15 +1,15 @@
 /// The position of a generated document: the run's index, and batch and rank in the run.
-struct BulkPlace: Sendable, Hashable, Comparable {
+struct BulkPosition: Sendable, Hashable, Comparable {
     let run: Int
     let batch: Int64
     let rank: Int64
 
-    static func < (a: BulkPlace, b: BulkPlace) -> Bool { (a.run, a.batch, a.rank) < (b.run, b.batch, b.rank) }
+    static func < (a: BulkPosition, b: BulkPosition) -> Bool { (a.run, a.batch, a.rank) < (b.run, b.batch, b.rank) }
 }
 
 extension BulkRun {
     /// The run without some documents, given in ascending order, as several runs.
-    func without(_ holes: [BulkPlace]) -> [BulkRun] {
+    func without(_ holes: [BulkPosition]) -> [BulkRun] {
         var pieces: [BulkRun?] = []
         var nextBatch: Int64 = 0
         var index = 0
