@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -13,18 +14,23 @@ struct BenchLearner: Sendable {
     var path: String { "/labs/\(lab)" }
 
     /// Joins `count` learners. `lines` gets each learner's own session, since drawn values differ between learners.
-    static func join(_ count: Int, at server: ServeProcess, lines: (Session) throws -> [String]) throws -> [Self] {
+    static func join(_ count: Int, at server: ServeProcess, lines: @Sendable (Session) throws -> [String]) throws
+        -> [Self]
+    {
         let editions = try LabsFolder.bundled.ids().prefix(count).map {
             try PlayableLab.edition((try? server.releasedLabs?.texts(ofLab: $0)) ?? LabsFolder.bundled.texts(ofLab: $0))
         }
-        let client = try ServeClient(port: server.port)
-        return try (0..<count).map { number in
+        let labClass = server.labClass
+        let scripts = try Array(0..<count).concurrentMap { number in
             let (edition, name) = (editions[number % editions.count], "learner \(number)")
             let lab = edition.lab.id
-            let identity = SessionIdentity(lab: lab, learner: name, salt: server.salt(learner: name, lab: lab))
-            let session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity)
+            let identity = SessionIdentity(lab: lab, learner: name, salt: labClass?.salt(learner: name, lab: lab))
+            return (name, lab, try lines(Session(edition.lab, enhancements: edition.enhancements, identity: identity)))
+        }
+        let client = try ServeClient(port: server.port)
+        return try scripts.map { name, lab, lines in
             client.signOut()
-            return BenchLearner(name: name, lab: lab, lines: try lines(session), token: try client.join(name))
+            return BenchLearner(name: name, lab: lab, lines: lines, token: try client.join(name))
         }
     }
 

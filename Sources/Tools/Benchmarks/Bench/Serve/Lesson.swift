@@ -32,7 +32,7 @@ struct Lesson {
 
     init(
         _ setup: ServeSetup, store: BenchStore, size: Int = 500, isNoisy: Bool = false,
-        lines: (Session) throws -> [String]
+        lines: @Sendable (Session) throws -> [String]
     ) throws {
         let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
@@ -48,7 +48,7 @@ struct Lesson {
 
     private static func work(_ learners: [BenchLearner], at server: ServeProcess) throws -> Outcome {
         // The server closes idle connections, so these are opened after all labs are open.
-        for learner in learners { _ = try learner.client(of: server) }
+        _ = try learners.concurrentMap { _ = try $0.client(of: server) }
         let clients = try learners.map { try $0.client(of: server) }
         let total = Mutex(Outcome())
         let (group, start) = (DispatchGroup(), ContinuousClock.now)

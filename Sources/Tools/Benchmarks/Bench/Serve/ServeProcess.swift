@@ -5,7 +5,7 @@ import Storage
 import SystemIO
 
 /// `shardlab serve` with personal links, on loopback and in a process of its own.
-final class ServeProcess {
+final class ServeProcess: Sendable {
     let port: Int
     /// Nil for a version without classes.
     let labClass: LabClass?
@@ -55,8 +55,6 @@ final class ServeProcess {
     }
 
     func stop() { cleanup.run() }
-
-    func salt(learner: String, lab: String) -> String? { labClass?.salt(learner: learner, lab: lab) }
 
     /// A browser in which the instructor is signed in; nil for a version without classes.
     func instructor() throws -> ServeClient? {

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
+import Synchronization
 import SystemIO
 
 /// What a try costs the server, in every bundled step that has controls.
@@ -22,14 +23,14 @@ struct TryCost {
     init(program: URL, store: BenchStore) throws {
         let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
-        var measured: [String: [Measured]] = [:]
+        let measured = Mutex<[String: [Measured]]>([:])
         let learners = try BenchLearner.join(LabsFolder.bundled.ids().count, at: server) { session in
             let script = try Self.script(session)
-            measured[session.plan.lab.id] = script.measured
+            measured.withLock { $0[session.plan.lab.id] = script.measured }
             return script.lines
         }
         for learner in learners {
-            guard let steps = measured[learner.lab], let last = steps.last else { continue }
+            guard let steps = measured.withLock({ $0[learner.lab] }), let last = steps.last else { continue }
             let client = try learner.client(of: server)
             for (number, line) in learner.lines[...last.lastTry].enumerated() {
                 let start = server.processes.cpuSeconds
