@@ -7,7 +7,9 @@ package enum RetryableErrors {
     /// InterruptedDueToReplStateChange, NotPrimaryNoSecondaryOk, NotPrimaryOrSecondary.
     ///
     /// Source: the drivers' specifications of retryable writes and of retryable reads.
-    package static let driverCodes: Set<Int32> = [6, 7, 89, 91, 189, 262, 9_001, 10_107, 11_600, 11_602, 13_435, 13_436]
+    package static let driverCodes: Set<Int32> = [
+        6, 7, 89, 91, 189, 262, 9_001, 10_107, 11_600, 11_602, 13_435, 13_436,
+    ]
 
     /// `driverCodes` plus FailedToSatisfyReadPreference, which means that a router found no primary in time. Drivers
     /// report that error, but clients that must complete their writes, such as loads, retry until there is a primary.
