@@ -1,7 +1,7 @@
 """Takes the manual's screenshots, and saves them in Docs/images."""
 
 import io
-import shutil
+import re
 from typing import NamedTuple
 
 from PIL import Image, ImageOps
@@ -149,13 +149,14 @@ def class_pages(program: Program, browser: Browser) -> None:
 
 
 def preview(program: Program, browser: Browser) -> None:
-    shutil.copytree(ROOT / "labs/scale-out", program.folder / "labs/scale-out")
-    with Server(program, "preview", "labs/scale-out/overview.md") as server:
+    """The lab of the tutorial for authors, as it is when the tutorial first previews it."""
+    program.output("new", "web/sizing")
+    text = (ROOT / "Docs/write/FirstLab.md").read_text().split("````markdown\n")[1].split("````")[0]
+    (program.folder / "labs/web/sizing.md").write_text(text)
+    with Server(program, "preview", "web/sizing") as server:
         author = browser.person(server.address, cards=True, **WINDOW)
         author.open("/")
-        author.page.get_by_role("link", name="tests passed").wait_for()
-        author.press("Wrong: too little to balance")
-        author.page.frame_locator("#frame").get_by_text("0:15:00").first.wait_for()
+        author.page.get_by_role("link", name=re.compile("tests? (passed|failed)")).wait_for()
         save_page("preview", author, "#frame")
 
 
