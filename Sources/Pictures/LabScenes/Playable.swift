@@ -61,15 +61,18 @@ package struct Playable: Sendable {
 
     /// Runs the input again and records its frames, which costs about as much as the input itself.
     package func playback(of run: Run, on stage: Stage) -> Playback {
-        let goals = goals(of: run, on: stage)
-        var decidingTimes: [Int: Double] = [:]
-        let recorder = PlaybackRecorder(type(of: stage.scene), focus: stage.focus, span: run.seconds) {
-            sandbox, isSteady in
-            for quiz in settled where decidingTimes[quiz] == nil && before.isDecided(quiz: quiz, in: sandbox) {
-                decidingTimes[quiz] = sandbox.now.inSeconds
-            }
-            return goals(sandbox, isSteady)
+        let goals: (Sandbox) -> [SceneGoal] = { sandbox in
+            // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
+            before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
         }
+        var decidingTimes: [Int: Double] = [:]
+        let recorder = PlaybackRecorder(
+            type(of: stage.scene), focus: stage.focus, span: run.seconds, goals: stage.goals.isEmpty ? nil : goals,
+            pausesAt: { sandbox in
+                let decided = settled.filter { decidingTimes[$0] == nil && before.isDecided(quiz: $0, in: sandbox) }
+                for quiz in decided { decidingTimes[quiz] = sandbox.now.inSeconds }
+                return !decided.isEmpty
+            })
         var forksEnded = 0
         var result: Playback?
         if run.fork == nil { recorder.note(before.startState(of: input).sandbox) }
@@ -95,21 +98,6 @@ package struct Playable: Sendable {
         var playback: Playback = result ?? recorder.finish(after.value)
         playback.decidingTimes = decidingTimes
         return playback
-    }
-
-    private func goals(of run: Run, on stage: Stage) -> PlaybackRecorder.Goals {
-        var budget = GoalBudget()
-        var firstTime: Double?
-        return { [before] sandbox, isSteady in
-            let elapsed: Double = sandbox.now.inSeconds - (firstTime ?? sandbox.now.inSeconds)
-            firstTime = firstTime ?? sandbox.now.inSeconds
-            let progress: Double = elapsed < run.seconds ? elapsed / run.seconds : 1
-            guard !stage.goals.isEmpty else { return [] }
-            return budget.goals(at: progress, isSteady: isSteady) {
-                // In a fork a check often has no value. Omit it then, because the scene's own figures are more useful.
-                before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
-            }
-        }
     }
 }
 

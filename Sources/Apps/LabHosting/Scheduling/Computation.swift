@@ -1,7 +1,7 @@
 import Dispatch
 import Foundation
-import LabScenes
 import LabShell
+import Scenes
 import Synchronization
 
 /// A job that may take seconds and a lot of memory, such as an input or a replay.

@@ -1,5 +1,4 @@
 import Dispatch
-import LabScenes
 import LabShell
 import Synchronization
 

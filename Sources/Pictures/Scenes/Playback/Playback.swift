@@ -6,7 +6,7 @@ package struct Playback: Sendable {
         package let scene: any Scene
         /// The maximum extents over all frames.
         package var extents: [Scale: Double] = [:]
-        package let goals: [SceneGoal]
+        package var goals: [SceneGoal] = []
         /// What has just happened; nil for a frame between events.
         package let event: SceneEvent?
     }

@@ -3,9 +3,6 @@ import SimKernel
 
 /// Takes snapshots while time passes. It keeps a frame at regular intervals, and one for each event.
 package final class PlaybackRecorder {
-    /// `isSteady` is true if the frame has no event, and the scene's figures are those of the previous frame.
-    package typealias Goals = (Sandbox, _ isSteady: Bool) -> [SceneGoal]
-
     package static let maxFrames = regularFrames + maxEvents + 2
 
     private static let maxSamples = 1_200.0
@@ -14,21 +11,32 @@ package final class PlaybackRecorder {
 
     private let kind: any Scene.Type
     private let focus: Focus
-    private let goals: Goals
+    private let span: Double
+    private let goals: ((Sandbox) -> [SceneGoal])?
+    private let pausesAt: (Sandbox) -> Bool
     private let sampleInterval: Double
     private let frameInterval: Double
 
     private var frames: [Playback.Frame] = []
+    private var timeline = GoalTimeline()
     private var samples: [Playback.Sample] = []
     private var previous: (any Scene)?
     private var nextSample = 0.0
     private var nextFrame = 0.0
 
-    /// - Parameter span: How many virtual seconds will pass.
-    package init(_ kind: any Scene.Type, focus: Focus, span: Double, goals: @escaping Goals) {
+    /// - Parameters:
+    ///   - span: How many virtual seconds will pass.
+    ///   - goals: Nil if the step has none.
+    ///   - pausesAt: Whether the player pauses at a frame. It is called for the frames in order.
+    package init(
+        _ kind: any Scene.Type, focus: Focus, span: Double, goals: ((Sandbox) -> [SceneGoal])?,
+        pausesAt: @escaping (Sandbox) -> Bool
+    ) {
         self.kind = kind
         self.focus = focus
+        self.span = span
         self.goals = goals
+        self.pausesAt = pausesAt
         sampleInterval = (span / Self.maxSamples).rounded(.up)
         frameInterval = span / Double(Self.regularFrames)
     }
@@ -39,6 +47,10 @@ package final class PlaybackRecorder {
 
     package func finish(_ sandbox: Sandbox) -> Playback {
         record(sandbox, isLast: true)
+        for (index, goals) in timeline.frames.enumerated() { frames[index].goals = goals }
+        if frames.count > 2, frames.suffix(2).allSatisfy({ $0.event == nil && $0.time == sandbox.now.inSeconds }) {
+            frames.remove(at: frames.count - 2)
+        }
         var kept: [Playback.Frame] = Self.limitingEvents(frames)
         var extents: [Scale: Double] = [:]
         for frame in kept { extents.merge(frame.scene.extents) { max($0, $1) } }
@@ -58,12 +70,14 @@ package final class PlaybackRecorder {
         if isDue { nextFrame = time + frameInterval }
         let shown = frames.last?.scene
         let isSteady = event == nil && scene.level == shown?.level && scene.headlines == shown?.headlines
-        // Evaluating goals runs the step's checks, so a flood of events reuses the last result.
-        let current = isDue || frames.count < Self.maxFrames ? goals(sandbox, isSteady) : frames[frames.count - 1].goals
-        if isLast, frames.count > 1, event == nil, let last = frames.last, last.time == time, last.event == nil {
-            frames.removeLast()
-        }
-        frames.append(Playback.Frame(time: time, scene: scene, goals: current, event: event))
+        // Both closures run the lab's code, which a flood of events must not multiply.
+        let isExcess = !isDue && frames.count >= Self.maxFrames
+        frames.append(Playback.Frame(time: time, scene: scene, event: event))
+        guard !isExcess else { return timeline.repeatLast() }
+        let frameKind: GoalTimeline.FrameKind = pausesAt(sandbox) || isLast ? .stop : isSteady ? .steady : .changing
+        guard let goals else { return timeline.repeatLast() }
+        let elapsed: Double = time - frames[0].time
+        timeline.append(frameKind, at: elapsed < span ? elapsed / span : 1) { goals(sandbox) }
     }
 
     /// Merges simultaneous events into one with at most two sentences.
