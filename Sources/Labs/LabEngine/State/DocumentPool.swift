@@ -3,12 +3,12 @@ import Synchronization
 
 /// Interns documents, so that equal ones share memory, up to a size limit.
 final class DocumentPool: Sendable {
-    /// Hashes only the first bytes, which hold the `_id`.
+    /// Hashes the bytes in one call, which is much faster than one by one.
     private struct Entry: Hashable {
         let document: BSONDocument
 
         func hash(into hasher: inout Hasher) {
-            document.bytes.prefix(128).withUnsafeBytes { hasher.combine(bytes: $0) }
+            document.bytes.withUnsafeBytes { hasher.combine(bytes: $0) }
         }
     }
 
