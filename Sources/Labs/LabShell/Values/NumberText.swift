@@ -50,7 +50,7 @@ enum NumberText {
     /// `toFixed`: rounds the number's exact value, ties away from zero.
     static func fixed(_ number: Double, _ places: Int) -> String {
         guard number.magnitude < 1e21 else { return text(number) }
-        // A fraction with n binary digits has exactly n decimal ones.
+        // A fraction with n binary digits has exactly n decimal places.
         let exactPlaces = number == 0 ? 0 : number.significandWidth - number.exponent
         let exact = String(format: "%.\(max(exactPlaces, places + 1))f", number.magnitude)
         let parts = exact.split(separator: ".", omittingEmptySubsequences: false)

@@ -1,9 +1,11 @@
 /// The goals in each frame of a playback. Measuring them runs the step's checks, so some frames repeat the last values.
 ///
 /// Quick checks run in every frame while the scene or their own values are changing, and otherwise after each quarter of
-/// the playback. If that reveals a change, the skipped frames are measured too. Half of a budget is available at the
-/// start, and the rest accrues as the playback proceeds. It counts CPU time, so that a busy server shows the same values
-/// as an idle one.
+/// the playback. If that reveals a change, they also run in the skipped frames. A value that changes and returns
+/// within a steady quarter is missed.
+///
+/// Half of a budget is available at the start, and the rest accrues as the playback proceeds. It counts CPU time, so
+/// that a busy server shows the same values as an idle one.
 struct GoalTimeline {
     enum FrameKind {
         /// There is no event, and the scene's figures are those of the previous frame.
@@ -14,7 +16,7 @@ struct GoalTimeline {
     }
 
     private static let secondsForAllFrames = 0.08
-    /// Slower checks run after each eighth of the playback, within this budget.
+    /// Slower checks run at most once per eighth of the playback, within this budget.
     private static let maxSeconds = 0.5
 
     private(set) var frames: [[SceneGoal]] = []

@@ -70,7 +70,7 @@ package final class PlaybackRecorder {
         if isDue { nextFrame = time + frameInterval }
         let shown = frames.last?.scene
         let isSteady = event == nil && scene.level == shown?.level && scene.headlines == shown?.headlines
-        // Both closures run the lab's code, which a flood of events must not multiply.
+        // `goals` and `pausesAt` run the lab's code, so they are skipped for events beyond `maxFrames`.
         let isExcess = !isDue && frames.count >= Self.maxFrames
         frames.append(Playback.Frame(time: time, scene: scene, event: event))
         guard !isExcess else { return timeline.repeatLast() }

@@ -7,7 +7,7 @@ extension TraceHash {
     }
 
     mutating func combine(_ text: String) {
-        // An array is read in whole words, which pays for the copy of a long text.
+        // Copying long text to an array is faster, because that is hashed eight bytes at a time.
         if text.utf8.count > 64 { combine(bytes: Array(text.utf8)) } else { combine(bytes: text.utf8) }
     }
 
