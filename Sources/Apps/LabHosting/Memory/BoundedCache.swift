@@ -40,9 +40,11 @@ package final class BoundedCache<Key: Hashable & Sendable, Value: Sendable>: Sen
     package func value(for key: Key) -> Value? {
         let now = now()
         return state.withLock { state in
-            guard let entry = state.entries[key], !isExpired(entry, at: now) else { return nil }
-            state.entries[key]?.used = now
-            return entry.value
+            guard let index = state.entries.index(forKey: key), !isExpired(state.entries.values[index], at: now) else {
+                return nil
+            }
+            state.entries.values[index].used = now
+            return state.entries.values[index].value
         }
     }
 

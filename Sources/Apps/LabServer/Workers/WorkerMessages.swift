@@ -25,7 +25,7 @@ struct WorkerRequest: Sendable {
 
     /// A visitor's rules are most of a request and rarely change, so their JSON is cached on both sides.
     private static let encodedVisitors = BoundedCache<Visitor?, [UInt8]>(lifetime: .seconds(60))
-    private static let decodedVisitors = BoundedCache<[UInt8], Visitor?>(lifetime: .seconds(60))
+    private static let decodedVisitors = BoundedCache<ByteBuffer, Visitor?>(lifetime: .seconds(60))
 
     func encoded() throws -> ByteBuffer {
         var facts = facts
@@ -48,9 +48,10 @@ extension WorkerRequest {
         let method = HTTPRequest.Method(String(buffer: try bytes.readPart())) ?? .get
         let path = String(buffer: try bytes.readPart())
         facts = try JSONDecoder().decode(Facts.self, from: Data(try bytes.readPart().readableBytesView))
-        let visitor = Array(buffer: try bytes.readPart())
+        // A slice would keep the whole request in the cache.
+        let visitor = ByteBuffer(bytes: try bytes.readPart().readableBytesView)
         facts.visitor = try Self.decodedVisitors.value(for: visitor) {
-            try JSONDecoder().decode(Visitor?.self, from: Data(visitor))
+            try JSONDecoder().decode(Visitor?.self, from: Data(visitor.readableBytesView))
         }
         head = HTTPRequest(
             method: method, scheme: nil, authority: nil, path: path, headerFields: try bytes.readFields())
