@@ -71,6 +71,6 @@ package final class LabHost: Sendable {
         for learner: String, _ body: @escaping @Sendable () -> Value
     ) async throws(HostingError) -> Value {
         // No lab has an empty id, so this slot is only used for its lock.
-        try await attempt(AttemptKey(learner: learner, lab: "")).rerun(body)
+        try await attempt(AttemptKey(learner: learner, lab: "")).runSerially(.repeatable, body)
     }
 }

@@ -17,11 +17,23 @@ struct LongComputationQueueTests {
         let objects = (0..<5).map { _ in Flag() }
         let (ids, now) = (objects.map { ObjectIdentifier($0) }, ContinuousClock.now)
         let queue = LongComputationQueue(
-            entries: [900, 500, 3, 2, 40].enumerated().map {
-                LongComputationQueue.Entry(id: ids[$0], start: now + .seconds($0), activeTicks: $1)
+            entries: [9_000, 5_000, 30, 20, 100].enumerated().map {
+                LongComputationQueue.Entry(id: ids[$0], start: now + .seconds($0), cpuTime: .milliseconds($1))
             })
         #expect(queue.chosen(slots: 1) == [ids[0], ids[2]])
         #expect(queue.chosen(slots: 4) == [ids[0], ids[2], ids[3], ids[4]])
+    }
+
+    @Test("A playback waits for a later input, but not for an endless one", arguments: [(100, 2), (5_000, 1)])
+    func rerun(milliseconds: Int, winner: Int) {
+        let objects = (0..<3).map { _ in Flag() }
+        let (ids, now) = (objects.map { ObjectIdentifier($0) }, ContinuousClock.now)
+        let queue = LongComputationQueue(
+            entries: [9_000, 0, milliseconds].enumerated().map {
+                LongComputationQueue.Entry(
+                    id: ids[$0], start: now + .seconds($0), cpuTime: .milliseconds($1), isRerun: $0 == 1)
+            })
+        withExtendedLifetime(objects) { #expect(queue.chosen(slots: 2) == [ids[0], ids[winner]]) }
     }
 
     @Test("A paused input waits at its next poll until it is stopped")
@@ -37,17 +49,18 @@ struct LongComputationQueueTests {
         #expect(waited.isSet.load(ordering: .relaxed) == true)
     }
 
-    @Test("Long computations queue without blocking a short one")
-    func overload() async throws {
+    @Test("Long computations queue without blocking a short one", arguments: [false, true])
+    func overload(areReruns: Bool) async throws {
         let pool = FairPool(width: 2, timeSlice: .milliseconds(1), maxLongJobs: FairPool.maxLongComputations)
         let computations = Computations(
-            pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max), longThreshold: .zero
+            pool: pool, cache: AttemptCache(), memory: MemoryBudget(bytes: .max),
+            longThreshold: areReruns ? .seconds(60) : .zero
         ) {}
         let (release, owners) = (Flag(), (1...70).map(String.init))
         defer { release.isSet.store(true, ordering: .relaxed) }
         let tasks = owners.map { owner in
             Task.immediate {
-                await computations.run(.repeatable, for: owner) {
+                await computations.run(areReruns ? .rerun : .repeatable, for: owner) {
                     while !StopRequest.current.poll(), !release.isSet.load(ordering: .relaxed) { usleep(10_000) }
                     return Result<String, HostingError>.success(owner)
                 }

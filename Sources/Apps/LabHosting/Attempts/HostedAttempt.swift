@@ -63,9 +63,15 @@ package struct HostedAttempt: Sendable {
 
     /// Runs inputs again without storing them, as a playback or the step's goal does. This may take seconds.
     package func rerun<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async throws(HostingError) -> Value {
+        try await runSerially(.rerun, body)
+    }
+
+    func runSerially<Value: Sendable>(_ kind: Computation.Kind, _ body: @escaping @Sendable () -> Value)
+        async throws(HostingError) -> Value
+    {
         guard await slot.playbackLock.acquire() else { throw .busy }
         defer { slot.playbackLock.release() }
-        return try await host.computations.run(.repeatable, for: key.learner) { .success(body()) }.get()
+        return try await host.computations.run(kind, for: key.learner) { .success(body()) }.get()
     }
 
     /// The next input of a demonstration; nil at its end. Finding it can mean playing a solution.

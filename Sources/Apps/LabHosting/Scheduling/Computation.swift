@@ -11,6 +11,8 @@ final class Computation: Sendable {
         case input(PendingInput)
         /// It can be interrupted and started again.
         case repeatable
+        /// A repeatable job that only illustrates a result, such as a playback. It counts as long from its start.
+        case rerun
         case uninterruptible
     }
 
@@ -28,6 +30,10 @@ final class Computation: Sendable {
         self.kind = kind
         self.fail = fail
         self.body = body
+    }
+
+    var isRerun: Bool {
+        if case .rerun = kind { true } else { false }
     }
 
     var isStopRequested: Bool {
@@ -58,8 +64,8 @@ struct ComputationRun: Sendable {
     /// Only one such run is admitted at a time, and it is never postponed.
     var isExclusive = false
     let stop: StopRequest
-    /// The number of the scheduler's ticks for which it has run as a long computation.
-    var activeTicks = 0
+    /// Its CPU time at the scheduler's last tick; nil until it counts as long.
+    var longCPUTime: Duration?
     private let resumed = DispatchSemaphore(value: 0)
     /// Nil until it has a thread.
     var start: Start?
@@ -69,12 +75,13 @@ struct ComputationRun: Sendable {
     init(_ computation: Computation, isExclusive: Bool = false) {
         self.computation = computation
         self.isExclusive = isExclusive
+        longCPUTime = computation.isRerun ? .zero : nil
         stop = StopRequest { [resumed] in resumed.wait() }
     }
 
     var isActive: Bool { start != nil && !stop.isPaused }
     var cpuTime: Duration { start?.clock.elapsed ?? .zero }
-    var isLong: Bool { activeTicks > 0 }
+    var isLong: Bool { longCPUTime != nil }
 
     func setPaused(_ isPaused: Bool) {
         guard stop.isPaused != isPaused else { return }

@@ -106,7 +106,10 @@ final class Computations: Sendable {
     private func execute(_ run: ComputationRun) {
         let (computation, id) = (run.computation, ObjectIdentifier(run.computation))
         let start = ComputationRun.Start()
-        state.withLock { $0.running[id]?.start = start }
+        state.withLock { state in
+            state.running[id]?.start = start
+            if run.isLong { pauseExcess(in: state) }
+        }
         let deliver = run.stop.watch(computation.body)
         update { state in
             let count = state.counts[computation.owner, default: 1] - 1
@@ -125,10 +128,11 @@ final class Computations: Sendable {
 
     private func pauseExcess(in state: State) {
         var queue = LongComputationQueue()
-        for (id, run) in state.running where run.isLong && run.interruption == nil {
-            if let start = run.start {
+        for (id, run) in state.running where run.interruption == nil {
+            if let start = run.start, let cpuTime = run.longCPUTime {
                 queue.entries.append(
-                    LongComputationQueue.Entry(id: id, start: start.time, activeTicks: run.activeTicks))
+                    LongComputationQueue.Entry(
+                        id: id, start: start.time, cpuTime: cpuTime, isRerun: run.computation.isRerun))
             }
         }
         let chosen = queue.chosen(slots: pool.width)
@@ -172,8 +176,9 @@ final class Computations: Sendable {
             if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
             if isThorough { enforceCPULimits() }
             self.state.withLock { state in
-                for (id, run) in state.running.filter(\.value.isActive) where run.cpuTime >= longThreshold {
-                    state.running[id]?.activeTicks += 1
+                for (id, run) in state.running.filter(\.value.isActive) {
+                    let cpuTime = run.cpuTime
+                    if cpuTime >= longThreshold { state.running[id]?.longCPUTime = cpuTime }
                 }
                 pauseExcess(in: state)
                 if state.running.isEmpty { state.isTimerSet = false } else { setTimer(&state) }

@@ -6,10 +6,14 @@ struct LongComputationQueue {
     struct Entry {
         let id: ObjectIdentifier
         let start: ContinuousClock.Instant
-        let activeTicks: Int
+        let cpuTime: Duration
+        var isRerun = false
 
-        /// Rises each time the running time has quadrupled.
-        fileprivate var level: Int { (Int.bitWidth - (activeTicks / 4).leadingZeroBitCount) / 2 }
+        /// Rises each time the CPU time has doubled. A rerun starts higher, because its learner already has the result.
+        fileprivate var level: Int {
+            let units = Int((cpuTime + (isRerun ? .milliseconds(320) : .zero)) / .milliseconds(40))
+            return Int.bitWidth - units.leadingZeroBitCount
+        }
     }
 
     var entries: [Entry] = []
@@ -18,7 +22,7 @@ struct LongComputationQueue {
     /// that an endless loop does not hold up the queue.
     func chosen(slots: Int) -> Set<ObjectIdentifier> {
         guard let oldest = entries.min(by: { $0.start < $1.start }) else { return [] }
-        let others = entries.filter { $0.id != oldest.id }.sorted { ($0.level, $0.start) < ($1.level, $1.start) }
-        return Set([oldest.id] + others.prefix(max(slots - 1, 1)).map(\.id))
+        let others = entries.filter { $0.id != oldest.id }.map { (id: $0.id, rank: ($0.level, $0.start)) }
+        return Set([oldest.id] + others.sorted { $0.rank < $1.rank }.prefix(max(slots - 1, 1)).map(\.id))
     }
 }
