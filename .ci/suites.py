@@ -82,7 +82,8 @@ def everything() -> list[Suite]:
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
-        pytest("browser", "/browser", "--all", "-k", "not every_step"),
+        pytest("browser-cards", "/browser", "--all", "-k", "every_card"),
+        pytest("browser", "/browser", "--all", "-k", "not every_step and not every_card"),
         *(pytest(name, f"/{name}", "--all") for name in folders),
         pytest("mongodb-generated", "/conformance/mongodb", "--all", "-k", "generated"),
         pytest("mongodb-scenarios", "/conformance/mongodb", "--all", "-k", "not generated"),
