@@ -33,18 +33,3 @@ def test_completed_page_equals_a_fresh_load(browser, site, lab):
     assert len(result["reply"]) < len(result["fresh"]) / 4
     stale = person.page.evaluate(SEND, {"do": "line", "line": "3", "n": "1"})["reply"]
     assert "another window" in stale and "<!--" not in stale
-
-
-def test_queued_input_is_announced(browser, site):
-    person = browser.person(site.address, LEARNER)
-    person.open("/sandbox")
-    assert person.page.request.get("/sandbox/queue").text() == ""
-    held = []
-    person.page.route("**/sandbox?start=*", lambda route: held.append(route))
-    person.page.route("**/sandbox/queue?*", lambda route: route.fulfill(body="Your input is queued."))
-    person.field("Command").fill("6 * 7")
-    person.button("Run").last.click()
-    person.page.wait_for_selector("#status.shown:has-text('is queued')")
-    held[0].continue_()
-    person.wait()
-    assert "42" in person.status

@@ -4,10 +4,8 @@ from support.browser import LEARNER
 from support.first_lab import LAB_ID, PATH
 from support.waiting import eventually
 
+from .samples import ENDLESS, TRAFFIC
 from .terminal import run_lab
-
-TRAFFIC = 'traffic.service("web", { servers: 10, time: "5ms" }); traffic.start("users", { to: "web", rate: 1000 })'
-ENDLESS = f'db.items.insertOne({{ stopped: true }}); {TRAFFIC}; wait("7d")'
 
 
 def page_source(person):

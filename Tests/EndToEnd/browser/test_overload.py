@@ -1,0 +1,50 @@
+"""A server that has more long inputs than cores."""
+
+import concurrent.futures
+import os
+
+import pytest
+from support.browser import LEARNER
+from support.learners import Learner
+from support.waiting import eventually
+
+from .samples import ENDLESS, SHARED, TRAFFIC, serve
+
+
+def test_queued_input_is_announced(browser, site):
+    person = browser.person(site.address, LEARNER)
+    person.open("/sandbox")
+    assert person.page.request.get("/sandbox/queue").text() == ""
+    held = []
+    person.page.route("**/sandbox?start=*", lambda route: held.append(route))
+    person.page.route("**/sandbox/queue?*", lambda route: route.fulfill(body="Your input is queued."))
+    person.field("Command").fill("6 * 7")
+    person.button("Run").last.click()
+    person.page.wait_for_selector("#status.shown:has-text('is queued')")
+    held[0].continue_()
+    person.wait()
+    assert "42" in person.status
+
+
+@pytest.mark.full
+def test_queued_input_runs_once_when_the_overload_ends(browser, program):
+    count = 3 * os.cpu_count() + 2
+    with concurrent.futures.ThreadPoolExecutor(count) as pool, serve(program, *SHARED, "--workers", 1) as server:
+        person = browser.person(server.address, LEARNER, reduced_motion="reduce")
+        person.open("/sandbox")
+        others = [Learner(f"Other {number}", "sandbox").enter(server) for number in range(count)]
+        for other in others:
+            pool.submit(other.press, "line", status=None, line=ENDLESS)
+        eventually(lambda: any(other.page("/queue") for other in others), "an input to be queued")
+
+        person.type("6 * 7")
+        assert "42" in person.status and person.clock == "0:15:00"
+        person.field("Command").fill(f'{TRAFFIC}; wait("2h")')
+        person.button("Run").last.click()
+        person.page.wait_for_selector("#status.shown:has-text('is queued')")
+
+        for other in others:
+            other.press("stop", status=None)
+        person.wait()
+        assert len(person.answers) == 2 and person.clock == "2:15:00"
+        assert "is queued" not in person.status
