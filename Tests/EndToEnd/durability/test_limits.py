@@ -38,7 +38,7 @@ def text_fields(visitor, page):
             target = html.unescape((re.findall(r'action="([^"#]+)', tag) or [page])[0])
             values = {
                 name: html.unescape(value)
-                for name, value in re.findall(r'name="(.+?)" value="(.*?)"', form)
+                for name, value in re.findall(r'name="([^"]+)" value="([^"]*)"', form)
             }
             typed = r'<(?:input|textarea)(?![^>]*type="(?:hidden|checkbox|radio))[^>]* name="([^"]+)'
             yield from ((target, values, name) for name in re.findall(typed, form))
