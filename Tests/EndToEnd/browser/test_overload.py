@@ -28,13 +28,12 @@ def test_queued_input_is_announced(browser, site):
 
 @pytest.mark.full
 def test_queued_input_runs_once_when_the_overload_ends(browser, program):
-    count = 3 * os.cpu_count() + 2
+    count = 3 * len(os.sched_getaffinity(0)) + 2
     with concurrent.futures.ThreadPoolExecutor(count) as pool, serve(program, *SHARED, "--workers", 1) as server:
         person = browser.person(server.address, LEARNER, reduced_motion="reduce")
         person.open("/sandbox")
         others = [Learner(f"Other {number}", "sandbox").enter(server) for number in range(count)]
-        for other in others:
-            pool.submit(other.press, "line", status=None, line=ENDLESS)
+        inputs = [pool.submit(other.press, "line", status=None, line=ENDLESS) for other in others]
         eventually(lambda: any(other.page("/queue") for other in others), "an input to be queued")
 
         person.type("6 * 7")
@@ -44,7 +43,8 @@ def test_queued_input_runs_once_when_the_overload_ends(browser, program):
         person.page.wait_for_selector("#status.shown:has-text('is queued')")
 
         for other in others:
-            other.press("stop", status=None)
+            other.press("stop", status=200)
+        assert [stopped.result().status for stopped in inputs] == [409] * count
         person.wait()
         assert len(person.answers) == 2 and person.clock == "2:15:00"
         assert "is queued" not in person.status
