@@ -81,7 +81,9 @@ build-tests: build
 	$(BUILD) --product ShardLabPackageTests
 
 # SUITES='browser lti' runs only these suites, and CONTINUE=1 only those that have not passed on this commit.
-SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) $(SUITES)
+# DEADLINE is the Unix time at which the suites stop.
+SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) \
+	$(if $(DEADLINE),--deadline $(DEADLINE)) $(SUITES)
 
 lint:
 	@.ci/setup test

@@ -68,7 +68,7 @@ def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
 
 def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
-    folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual"]
+    folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
     return [*swift_and_labs(), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
@@ -78,7 +78,7 @@ def integration() -> list[Suite]:
 
 
 def everything() -> list[Suite]:
-    folders = "stores lti wire servers package wheel durability editors release manual".split()
+    folders = "stores lti wire servers package wheel durability editors release manual tooling".split()
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
