@@ -25,7 +25,9 @@ enum LineEdit {
     /// The number of characters up to the end of the first word. Words consist of letters and digits.
     private static func wordLength(_ characters: some Collection<wchar_t>) -> Int32 {
         func isInWord(_ code: wchar_t) -> Bool {
-            Unicode.Scalar(UInt32(bitPattern: code)).map(Character.init).map { $0.isLetter || $0.isNumber } ?? false
+            // wchar_t is signed on x86-64, and unsigned on arm64.
+            let scalar = Unicode.Scalar(UInt32(truncatingIfNeeded: code))
+            return scalar.map(Character.init).map { $0.isLetter || $0.isNumber } ?? false
         }
         return Int32(characters.count - characters.drop { !isInWord($0) }.drop(while: isInWord).count)
     }
