@@ -1,0 +1,210 @@
+"""What `make` checks, installs and prints before and around `swift build`."""
+
+import fcntl
+import os
+import pty
+import re
+import shutil
+
+import pytest
+from support.paths import ROOT
+
+from .machine import PACKAGES, SUPPORTED, Machine
+
+pytestmark = pytest.mark.quick
+
+ESTIMATE = "The first build takes"
+UNHANDLED = "found 1 file(s) which are unhandled; explicitly declare them as resources or exclude from the target"
+
+
+@pytest.fixture
+def machine(tmp_path):
+    return Machine(tmp_path.resolve())
+
+
+@pytest.mark.parametrize("target", ["serve", "dev", "format", "lint"])
+def test_missing_swift_is_reported_before_anything_is_installed(machine, target):
+    machine.remove_tools("swift", "swiftc")
+    machine.remove_packages("libedit-dev")
+    assert f"swiftly install {SUPPORTED}" in machine.refusal(target)
+    assert not machine.calls("apt-get")
+
+
+@pytest.mark.parametrize("version", ["5.10.1", "99.0", f"{SUPPORTED}0"])
+def test_other_versions_are_refused(machine, version):
+    machine.install_swift(version)
+    assert f"needs Swift {SUPPORTED}, but {machine.path}/bin/swift is {version}." in machine.refusal("build")
+
+
+def test_proxy_without_a_toolchain(machine):
+    machine.tool("swiftly", "")
+    machine.tool("swift", "echo 'No installed toolchain matches' >&2; exit 1")
+    output = machine.refusal("build")
+    assert "No installed toolchain matches" in output and f"Run: swiftly install {SUPPORTED}" in output
+
+
+def test_toolchain_without_static_libraries(machine):
+    shutil.rmtree(machine.install_swift(SUPPORTED) / "swift_static")
+    assert "static libraries" in machine.refusal("build")
+
+
+def test_other_operating_systems_are_refused(machine):
+    machine.tool("uname", "echo Darwin")
+    machine.remove_tools("nproc")
+    assert machine.refusal("build").startswith("ShardLab builds only on Linux.")
+
+
+def test_frontend_follows_the_toolchain_even_after_a_run_without_swift(machine):
+    machine.remove_tools("swift", "swiftc")
+    machine.refusal("build")
+    times = set()
+    for version in (SUPPORTED, f"{SUPPORTED}.2"):
+        libraries = machine.install_swift(version)
+        machine.make("build")
+        assert (machine.checkout / ".build/toolchain/lib").resolve() == libraries
+        times.add((machine.checkout / ".build/toolchain/bin/swift-frontend").stat().st_mtime_ns)
+    assert len(times) == 1
+
+
+def test_options_of_swift_build(machine):
+    machine.environment["CC"] = "gcc"
+    machine.during_build('[ -z "$CC" ] || exit 1')
+    machine.make("build")
+    assert [re.sub(r"--jobs \d+", "--jobs N", call) for call in machine.calls("swift")] == [
+        "swift build --build-system native -c release -debug-info-format none --jobs N -Xswiftc "
+        f"-driver-use-frontend-path -Xswiftc {machine.checkout}/.build/toolchain/bin/swift-frontend --product shardlab"]
+    machine.make("dev")
+    assert machine.calls("swift") == [
+        "swift build --build-system native -c debug -debug-info-format none --product shardlab"]
+
+
+def test_missing_packages_are_installed_quietly_and_none_is_removed(machine):
+    machine.remove_packages(*PACKAGES)
+    estimate, installing = machine.make("build").splitlines()
+    assert estimate.startswith(ESTIMATE)
+    assert set(installing.split()[1:]) == set(PACKAGES) - {"libjemalloc2"}
+    assert all((machine.path / file).exists() for file in PACKAGES.values())
+    assert all("--no-remove" in call for call in machine.calls("apt-get") if " install " in call)
+
+
+def test_no_root_is_needed_for_optional_packages_or_equivalents(machine):
+    """The headers may come from libcurl4-gnutls-dev, for example."""
+    machine.remove_packages("libjemalloc2")
+    (machine.path / "dpkg/libcurl4-openssl-dev").unlink()
+    machine.make("build")
+    assert not machine.calls("sudo") and not machine.calls("apt-get")
+
+
+def test_root_builds_even_if_jemalloc_cannot_be_installed(machine):
+    machine.remove_packages("libjemalloc2")
+    machine.tool("id", "echo 0")
+    machine.tool("apt-get", 'echo "apt-get $*" >>"$MACHINE/calls"; echo "E: No network"; exit 100')
+    assert "No network" not in machine.make("build") and machine.calls("apt-get")
+    machine.make("build")
+    assert not machine.calls("apt-get")
+
+
+@pytest.mark.parametrize("sudo", [None, "echo 'kim is not in the sudoers file.' >&2; exit 1"])
+def test_user_without_root_is_told_what_to_ask_for(machine, sudo):
+    machine.remove_packages("libedit-dev")
+    machine.remove_tools("sudo")
+    if sudo:
+        machine.tool("sudo", sudo)
+    assert "As root, run: apt-get install libedit-dev\n" in machine.refusal("build")
+
+
+def test_errors_of_apt_are_shown(machine):
+    machine.remove_packages("libssl-dev")
+    machine.tool("apt-get", 'case "$*" in *install*) echo "Packages need to be removed"; exit 100; esac')
+    assert "Packages need to be removed" in machine.refusal("build")
+
+
+def test_system_without_apt_lists_only_what_is_missing(machine):
+    machine.remove_tools("apt-get", "apt-cache", "dpkg-query")
+    assert "Debian" not in machine.make("build")
+    machine.remove_packages("git", "libpq-dev")
+    assert "these Debian packages: git libpq-dev\n" in machine.refusal("build")
+
+
+def test_installed_package_that_lacks_a_header(machine):
+    """OpenSSL 1.1 is such a case."""
+    (machine.path / PACKAGES["libssl-dev"]).unlink()
+    assert "libssl-dev openssl/core_names.h" in machine.refusal("build")
+
+
+@pytest.mark.parametrize("target", ["install", "wheel", "test"])
+def test_tools_for_later_steps_are_checked_before_the_build(machine, target):
+    machine.remove_tools("sudo")
+    assert re.search("apt-get install .*python3", machine.refusal(target, f"PREFIX={machine.path}/prefix"))
+
+
+def test_sudo_make_says_why_swift_is_missing(machine):
+    machine.environment["SUDO_USER"] = "kim"
+    machine.remove_tools("swift", "swiftc")
+    assert "run make without it" in machine.refusal("build")
+
+
+def test_estimate_is_printed_until_a_build_has_finished(machine):
+    machine.during_build("kill -INT 0")
+    assert ESTIMATE in machine.run("make", "build").stdout
+    machine.during_build("")
+    assert ESTIMATE in machine.make("build")
+    assert machine.make("build") == ""
+
+
+@pytest.mark.parametrize("stage", ["fetching", "compiling", "another build is fetching"])
+def test_packages_are_fetched_again_only_if_fetching_was_interrupted(machine, stage):
+    plan = ".build/release.yaml" if stage == "compiling" else ""
+    machine.during_build(f"touch .build/repositories/swift-nio {plan}; kill -INT 0")
+    assert machine.run("make", "build").returncode != 0
+    machine.during_build("")
+    with (machine.checkout / ".build/fetching.lock").open() as lock:
+        if stage == "another build is fetching":
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        machine.make("build")
+    assert (machine.checkout / ".build/repositories/swift-nio").exists() == (stage != "fetching")
+
+
+def test_interrupted_tools_are_installed_from_scratch(machine):
+    machine.script("pip", '[ ! -f "$MACHINE/interrupt-pip" ] || { touch "$0.partial"; kill -INT 0; }')
+    machine.tool("python3", '[ "$2" != venv ] || install -D "$MACHINE/pip" "$3/bin/python"')
+    machine.tool("micromamba", """install -D "$MACHINE/pip" "$5/bin/$8"
+        [ ! -f "$MACHINE/interrupt-conda" ] || { touch "$5/bin/$8.partial"; kill -INT 0; }""")
+    for tool in ("pip", "conda"):
+        (machine.path / f"interrupt-{tool}").touch()
+        assert machine.run(".ci/setup", "test").returncode != 0
+        (machine.path / f"interrupt-{tool}").unlink()
+    assert machine.run(".ci/setup", "test").returncode == 0
+    assert not list(machine.checkout.rglob("*.partial"))
+    assert machine.run(".ci/setup", "test").stdout == ""
+
+
+def test_only_the_warnings_about_a_dependencys_files_are_hidden(machine):
+    ours = f"warning: 'shardlab': {UNHANDLED}\n    /Sources/notes.txt\nerror: fatalError\n"
+    theirs = f"warning: 'swift-distributed-tracing': {UNHANDLED}\n    /.build/checkouts/Tracing/CMakeLists.txt\n"
+    machine.during_build(f'printf %s "{theirs}{theirs}{ours}" >&2; exit 7')
+    output = machine.run("make", "build").stdout
+    assert ours in output and "Error 7" in output
+    assert "tracing" not in output and "CMakeLists" not in output
+
+
+def test_progress_goes_straight_to_the_terminal(machine):
+    machine.during_build("[ -t 1 ] || exit 1")
+    master, terminal = pty.openpty()
+    result = machine.run("make", "build", stdout=terminal)
+    os.close(master)
+    os.close(terminal)
+    assert result.returncode == 0
+
+
+def test_run_without_a_terminal_builds_once_and_plays_the_labs(machine):
+    machine.make("run")
+    assert len(machine.calls("swift")) == 1
+    assert machine.calls("shardlab") == [f"shardlab run scale-out/{lab}" for lab in ("overview", "setup", "execute")]
+
+
+def test_readme_and_workflow_agree_with_the_scripts(machine):
+    readme = (ROOT / "README.md").read_text()
+    assert machine.make("setup").partition(". ")[0] in readme
+    assert f"Swift {SUPPORTED}" in readme
+    assert f"container: swift:{SUPPORTED}." in (ROOT / ".github/workflows/release.yml").read_text()
