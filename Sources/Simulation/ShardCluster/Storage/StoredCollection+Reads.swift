@@ -35,7 +35,10 @@ extension StoredCollection {
             }
             var seen: Set<Int64>? = storedIndexes[position].isMultikey ? [] : nil
             for range in ranges where !range.isEmpty {
-                guard try walk(position, range, reverse: reverse, seen: &seen, &keys, body) else { return }
+                var cursor = try MergingCursor(self, storedIndexes[position], range, reverse: reverse)
+                while let (id, document) = cursor.next(seen: &seen, keys: &keys) {
+                    guard try body(id, document) else { return }
+                }
             }
         }
     }
@@ -95,46 +98,5 @@ extension StoredCollection {
                 guard try body(id, document) else { return }
             }
         }
-    }
-
-    /// Merges stored and generated documents of one range; returns false if `body` did.
-    private func walk(
-        _ position: Int, _ range: KeyRange, reverse: Bool, seen: inout Set<Int64>?, _ keys: inout Int,
-        _ body: (RecordID?, BSONDocument) throws(CommandError) -> Bool
-    ) throws(CommandError) -> Bool {
-        let index = storedIndexes[position]
-        var real = IndexCursor(index.tree, from: range.lowBound, to: range.highBound, reverse: reverse)
-        var entry = real.next()
-        let indexing = try bulkIndexing(of: index)
-        var generated = indexing.map {
-            BulkStream(bulk, order: $0.order, within: $0.numbers(in: range), reverse: reverse)
-        }
-        var item = generated?.next()
-        while true {
-            if let next = item, let indexing,
-                entry.map({ Self.sorts(next, before: $0.key, indexing, reverse: reverse) }) ?? true
-            {
-                keys &+= 1
-                let document = next.run.document(rank: next.place.rank, batch: next.place.batch)
-                guard try body(nil, document) else { return false }
-                item = generated?.next()
-            } else if let next = entry {
-                keys &+= 1
-                let isNew = seen?.insert(next.record).inserted ?? true
-                if isNew, let document = records[RecordID(raw: next.record)] {
-                    guard try body(RecordID(raw: next.record), document) else { return false }
-                }
-                entry = real.next()
-            } else {
-                return true
-            }
-        }
-    }
-
-    private static func sorts(
-        _ item: BulkStream.Item, before key: IndexKey, _ indexing: BulkIndexing, reverse: Bool
-    ) -> Bool {
-        let own = indexing.indexKey(key: item.key, number: item.number)
-        return reverse ? !(own < key) : own < key
     }
 }

@@ -36,6 +36,9 @@ final class PlanRun {
     }
 
     /// Passes the stage's results to `receiver` until it returns false.
+    ///
+    /// The optimiser would copy this function and the scans for every nesting of its closures: over a megabyte of code.
+    @_optimize(none)
     private func run(_ stage: PlanStage, _ own: StageStatistics, _ receiver: Receiver) throws(CommandError) {
         defer { own.works = works }
         var isWanted = true
