@@ -1,6 +1,7 @@
 import BSON
 import LabFormat
 package import LabSandbox
+import SimKernel
 
 /// A prediction is stored without a verdict, and is compared with the result once its experiment has run.
 extension Session {
@@ -64,7 +65,7 @@ extension Session {
     /// Whether a prediction's `when` is true in a sandbox, such as a frame of a playback.
     package func isDecided(quiz number: Int, in sandbox: Sandbox) -> Bool {
         guard let when = step.quizzes[number: number]?.experiment.when else { return false }
-        let evaluator = CheckEvaluator(shell: state.checker, sandbox: sandbox, start: stepStart.sandbox)
+        let evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))
         return evaluator.value("(\(when)\n) ? 1 : null") != nil
     }
 

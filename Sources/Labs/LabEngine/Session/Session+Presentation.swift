@@ -15,7 +15,7 @@ extension Session {
 
     /// The step's quantities in another sandbox, such as a frame of a playback. It runs each check that has one.
     package func quantities(in sandbox: Sandbox) -> [Quantity] {
-        let evaluator = CheckEvaluator(shell: state.checker, sandbox: sandbox, start: stepStart.sandbox)
+        let evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))
         return step.checks.compactMap { evaluator.quantityWithoutForks(of: $0) ?? evaluator.quantity(of: $0) }
     }
 

@@ -1,4 +1,3 @@
-import LabSandbox
 import LabShell
 import ShellSyntax
 
@@ -17,8 +16,8 @@ extension CheckEvaluator {
             }
         }
         guard script.lines.count < check.script.lines.count else { return nil }
-        let run = CheckRun.evaluate(script, measuring: plan.expressions, shell: shell, sandbox: sandbox, start: start)
-        return plan.quantity(from: run.numbers).flatMap { $0.value == nil ? nil : $0 }
+        let numbers = run(script, measuring: plan.expressions).numbers
+        return plan.quantity(from: numbers).flatMap { $0.value == nil ? nil : $0 }
     }
 
     private static func usesFork(_ expression: Expression) -> Bool {

@@ -3,6 +3,7 @@ import LabFormat
 import LabSandbox
 import LabShell
 import ShellSyntax
+import SimKernel
 
 /// Why an expression of the lab has no value.
 package struct EvaluationError: Error, Sendable {
@@ -11,13 +12,17 @@ package struct EvaluationError: Error, Sendable {
 
 /// Evaluates the lab's checks and expressions on discarded copies of the sandbox.
 struct CheckEvaluator {
-    let shell: Shell
-    let sandbox: Sandbox
-    /// The sandbox at the start of the step.
-    let start: Sandbox
+    private let shellBox: CopyOnWrite<Shell>
+    private let sandboxBox: CopyOnWrite<Sandbox>
+    private let startBox: CopyOnWrite<Sandbox>
     /// The variables to replace in the expressions of texts.
     var variables = Substitution.empty
     var numberStyle = NumberStyle.point
+
+    /// - Parameter start: The sandbox at the start of the step.
+    init(shell: CopyOnWrite<Shell>, sandbox: CopyOnWrite<Sandbox>, start: CopyOnWrite<Sandbox>) {
+        (shellBox, sandboxBox, startBox) = (shell, sandbox, start)
+    }
 
     /// Which assertions of a check hold, and why others do not.
     struct Outcome {
@@ -31,8 +36,7 @@ struct CheckEvaluator {
     /// - Parameter explains: False leaves out the reasons, whose values are slow to find, unless the quantity is met.
     func outcome(of check: CheckPlan, measures: Bool = false, explains: Bool = true) -> Outcome {
         let plan = measures ? check.quantity : nil
-        let (outcomes, numbers) = CheckRun.evaluate(
-            check.script, measuring: plan?.expressions ?? [], shell: shell, sandbox: sandbox, start: start)
+        let (outcomes, numbers) = run(check.script, measuring: plan?.expressions ?? [])
         let quantity: Quantity? = plan?.quantity(from: numbers)
         let explains: Bool = explains || quantity?.isMet == true
         let reasons = outcomes.filter { explains && !$0.holds && !$0.isConsequence }.map { outcome in
@@ -46,9 +50,14 @@ struct CheckEvaluator {
 
     func quantity(of check: CheckPlan) -> Quantity? {
         guard let plan = check.quantity else { return nil }
-        let run = CheckRun.evaluate(
-            check.script, measuring: plan.expressions, shell: shell, sandbox: sandbox, start: start)
-        return plan.quantity(from: run.numbers)
+        return plan.quantity(from: run(check.script, measuring: plan.expressions).numbers)
+    }
+
+    func run(_ script: CheckScript, measuring expressions: [Expression]) -> (
+        outcomes: [AssertionOutcome], numbers: [Double?]
+    ) {
+        CheckRun.evaluate(
+            script, measuring: expressions, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value)
     }
 
     /// Why a keep is broken; empty while it holds.
@@ -59,7 +68,8 @@ struct CheckEvaluator {
 
     func result(_ expression: String) -> Result<BSONValue, EvaluationError> {
         Parser.expression(expression).mapError { EvaluationError(message: $0.text) }.flatMap { parsed in
-            let result = CheckRun.value(of: parsed, shell: shell, sandbox: sandbox, start: start)
+            let result = CheckRun.value(
+                of: parsed, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value)
             if let error = result.error { return .failure(EvaluationError(message: error.text)) }
             guard let value = result.value, value != .undefined, value != .null else {
                 return .failure(

@@ -43,10 +43,10 @@ extension SessionState {
             return shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator)
         }
         var invariants = invariants
-        let checker = checker
+        let (checker, start) = (checkerBox, stepStart.sandboxBox)
         let result = shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator) {
             sandbox in
-            let evaluator = CheckEvaluator(shell: checker, sandbox: copy sandbox, start: stepStart.sandbox)
+            let evaluator = CheckEvaluator(shell: checker, sandbox: CopyOnWrite(copy sandbox), start: start)
             invariants.evaluate(evaluator.reasons)
         }
         self.invariants = invariants

@@ -3,17 +3,20 @@ import CloudPlatform
 import LabSandbox
 import LabShell
 import ShardCluster
+import SimKernel
 
 /// Evaluations run on copies, so that they change nothing.
 extension SessionState {
     /// Evaluates the lab's checks and expressions, without the learner's shell variables.
-    func evaluator(_ stepStart: SessionState) -> CheckEvaluator {
-        CheckEvaluator(shell: checker, sandbox: sandbox, start: stepStart.sandbox)
+    ///
+    /// - Parameter other: A sandbox to use instead of this state's, such as a frame of a playback.
+    func evaluator(_ stepStart: SessionState, in other: CopyOnWrite<Sandbox>? = nil) -> CheckEvaluator {
+        CheckEvaluator(shell: checkerBox, sandbox: other ?? sandboxBox, start: stepStart.sandboxBox)
     }
 
     /// The value of an expression that may use the learner's variables; nil if it fails.
     func value(ofLearner expression: String) -> BSONValue? {
-        CheckEvaluator(shell: shell, sandbox: sandbox, start: sandbox).value(expression)
+        CheckEvaluator(shell: shellBox, sandbox: sandboxBox, start: sandboxBox).value(expression)
     }
 
     /// What commands have changed since an earlier state, in words; nil if they only read or let time pass.

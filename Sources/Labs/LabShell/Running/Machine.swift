@@ -9,7 +9,7 @@ struct Machine {
     /// Where commands are sent: the session's sandbox, a copy inside `start` and `fork`, or a real cluster.
     var world: World
     /// The sandbox at the start of the step, for `start(() => x)`.
-    let startSnapshot: Sandbox?
+    let startSnapshot: CopyOnWrite<Sandbox>?
     let limits: ShellLimits
     /// Whether this is a check, where ordering and arithmetic with null or undefined end the assertion.
     let isCheck: Bool
@@ -75,7 +75,7 @@ struct Machine {
         connection = state.client.connection
         self.state = state
         self.world = world
-        self.startSnapshot = startSnapshot
+        self.startSnapshot = startSnapshot.map(CopyOnWrite.init)
         self.limits = limits
         self.isCheck = isCheck
         self.eachSecond = eachSecond

@@ -37,7 +37,7 @@ struct Lexer: Sendable {
             return try templatePiece(from: position - 1)
         default: break
         }
-        if matches(Array("<!--".utf8)) {
+        if first == UInt8(ascii: "<"), matches(Array("<!--".utf8)) {
             throw SyntaxDiagnostic(
                 SourceSpan(start: position, end: position + 4), "JavaScript treats <!-- as a comment.",
                 remedy: "Put a space after the <.")

@@ -93,7 +93,7 @@ private let startMethod = Method(
     example: "start(() => cluster.shards().length)"
 ) { (machine, call) throws(Interruption) in
     _ = try machine.simulation(for: "start", at: call.span)
-    guard let snapshot = machine.startSnapshot else {
+    guard let snapshot = machine.startSnapshot?.value else {
         throw .error(
             ShellError(
                 "", "start() is not available here.", at: call.span,
