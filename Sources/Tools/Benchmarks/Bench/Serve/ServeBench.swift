@@ -5,6 +5,8 @@ import LabLibrary
 package enum ServePart: String, CaseIterable, Sendable {
     case lesson, solving, pages, costs, noisy, tries, capacity
     case stores, moving, campus, database
+    /// `costs` without the memory, which takes most of its time.
+    case cpu
 
     /// These take about fifteen minutes.
     package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs, .noisy, .tries, .capacity]
@@ -52,7 +54,8 @@ extension Benchmark {
                 ]
             }
         case .pages: try classPages(of: setup.program)
-        case .costs: try costs(setup)
+        case .costs: try cpuCosts(setup) + memoryCosts(of: setup.program)
+        case .cpu: try cpuCosts(setup)
         case .noisy: try noise(setup)
         case .capacity: [try capacity(setup)]
         case .tries: try BenchStore.with { try TryCost(program: setup.program, store: $0).results }
@@ -119,17 +122,9 @@ extension Benchmark {
         ]
     }
 
-    private static func costs(_ setup: ServeSetup) throws -> [BenchResult] {
+    private static func cpuCosts(_ setup: ServeSetup) throws -> [BenchResult] {
         let (labs, program) = (LabsFolder.bundled.ids().count, setup.program)
         let cpu = try BenchStore.with { try ServeCost.perInput(setup, store: $0, learnersPerLab: 4) }
-        func memory(attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
-            try BenchStore.with(inMemory: true) {
-                try ServeCost.memory(program: program, store: $0, attempts: attempts)
-            }
-        }
-        // Few enough that a server evicts none of them.
-        let few = try memory(attempts: 40 * labs)
-        let many = try memory(attempts: 5_000)
         let sizes = try BenchStore.with { try ServeCost.solutions(program: program, store: $0) }
         return [
             .size(
@@ -143,6 +138,20 @@ extension Benchmark {
                 "serve-solutions-cpu", seconds: sizes.cpuSeconds, wanted: nil,
                 conditions: Conditions.with(
                     "CPU time of the server and its workers for the solutions of \(labs) labs with their playbacks")),
+        ]
+    }
+
+    private static func memoryCosts(of program: URL) throws -> [BenchResult] {
+        let labs = LabsFolder.bundled.ids().count
+        func memory(attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
+            try BenchStore.with(inMemory: true) {
+                try ServeCost.memory(program: program, store: $0, attempts: attempts)
+            }
+        }
+        // Few enough that a server evicts none of them.
+        let few = try memory(attempts: 40 * labs)
+        let many = try memory(attempts: 5_000)
+        return [
             .size(
                 "serve-attempt", bytes: few.bytesPerAttempt, wanted: 600_000,
                 conditions:
