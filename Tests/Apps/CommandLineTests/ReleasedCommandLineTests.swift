@@ -4,35 +4,38 @@ import Testing
 
 @Suite("Command lines of released versions")
 struct ReleasedCommandLineTests {
-    /// The help of each command in 0.3.0, by the command's name.
-    private static func releasedHelp() throws -> [(command: [String], text: Substring)] {
-        let text = try String(contentsOf: Checkout.released.appending(path: "0.3.0/cli.txt"), encoding: .utf8)
+    /// The help of each command in a release, by the command's name.
+    private static func releasedHelp(_ version: String) throws -> [(command: [String], text: Substring)] {
+        let text = try Checkout.released.read("\(version)/cli.txt")
         return text.components(separatedBy: "$ shardlab ").compactMap { section in
             let words = section.prefix { $0 != "\n" }.components(separatedBy: " ")
             return words.last == "--help" ? (Array(words.dropLast()), section[...]) : nil
         }
     }
 
-    @Test("Accepts every command and option in the help of 0.3.0")
+    @Test("Accepts every command and option in the help of earlier releases")
     func acceptsReleasedHelp() throws {
         let shardlab = try Shardlab()
-        var count = 0
-        for (command, text) in try Self.releasedHelp() {
-            #expect(try shardlab(command + ["--help"]).status == 0, "\(command)")
+        var checked: Set<[String]> = []
+        for (command, text) in try ["0.3.0", "0.5.0"].flatMap(Self.releasedHelp) {
+            if checked.insert(command).inserted {
+                #expect(try shardlab(command + ["--help"]).status == 0, "\(command)")
+            }
             for match in text.matches(of: /\n {2}(?:(-\w), )?(--[a-z-]+)( <)?/)
             where match.2 != "--help" && match.2 != "--version" {
                 let needsSwarm = command == ["bench"] && ["--seeds", "--seed", "--from", "--go-on"].contains(match.2)
-                let start = command + (needsSwarm ? ["swarm", "--seeds", "1"] : [])
+                let seeds = needsSwarm || match.2 == "--keep-going" && command.first == "bench" ? ["--seeds", "1"] : []
+                let start = command + (needsSwarm ? ["swarm"] : []) + seeds
                 for name in [match.1, match.2].compactMap(\.self) {
                     // The parser reports these mistakes only for an option that it knows, and nothing is run.
                     let (word, message) =
                         match.3 == nil ? ("\(name)=x", "does not take any value") : ("\(name)", "Missing value for")
+                    guard checked.insert(start + [word]).inserted else { continue }
                     #expect(try shardlab(start + [word]).error.contains(message), "\(command) \(name)")
-                    count += 1
                 }
             }
         }
-        #expect(count > 200)
+        #expect(checked.count > 250)
     }
 
     @Test(

@@ -67,6 +67,20 @@ def signed_in(server, folder, name):
     return Visitor(server.port).sign_in(recorded(folder, "links.json")[name])
 
 
+def install_packs(program, folder):
+    """Later versions of a pack sort after earlier ones."""
+    for pack in sorted(folder.glob("*.labs")):
+        program.output("add", pack, "--data-dir", "packs")
+
+
+def export_path(name):
+    """The route that wrote a recorded CSV file."""
+    if match := re.fullmatch(r"answers-class-(\d+)-(\w+)-(\w+)\.csv", name):
+        return "/classes/{}/answers/{}/{}".format(*match.groups())
+    number, form = re.fullmatch(r"grades-class-(\d+)-?(\w*)\.csv", name).groups()
+    return f"/classes/{number}/grades.csv" + ("" if form == "import" else f"?form={form or 'plain'}")
+
+
 def test_progress_is_the_same(program, store, folder):
     assert_contains(program.json("progress", *store), recorded(folder, "progress.json"))
 
@@ -93,12 +107,10 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
     for title, entry in recorded(folder, "classes.json").items():
         assert title in Visitor(server.port).get(f"/join/{entry['code']}")
     administrator = signed_in(server, folder, "(administrator)")
-    for name, path in {
-        "grades-class-1.csv": "/classes/1/grades.csv?form=plain",
-        "grades-class-2.csv": "/classes/2/grades.csv?form=plain",
-        "grades-class-1-import.csv": "/classes/1/grades.csv",
-    }.items():
-        assert administrator.get(path) == (folder / name).read_bytes().decode(), name
+    exports = sorted(folder.glob("*-class-*.csv"))
+    assert len(exports) >= 3
+    for file in exports:
+        assert administrator.get(export_path(file.name)) == file.read_bytes().decode(), file.name
 
 
 def test_verify_and_class_report_the_grades(program, store, folder):
@@ -126,7 +138,7 @@ def test_unfinished_attempts_continue(program, store, server, folder):
 
 def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store, folder):
     program.output("submit", "--all", "-o", "submissions", *store)
-    program.output("add", folder / "depot-basics.labs", "--data-dir", "packs")
+    install_packs(program, folder)
     found = program.json("verify", "submissions", "--data-dir", "packs")
     submitted = [each for each in recorded(folder, "verify.json") if "downloaded-in-browser" not in each["file"]]
     assert {each["file"]: each["result"]["steps"] for each in found} == {
@@ -136,5 +148,5 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
 @pytest.mark.quick
 def test_submissions_verify_with_the_same_results(program, folder):
     shutil.copytree(folder / "submissions", program.folder / "submissions")
-    program.output("add", folder / "depot-basics.labs", "--data-dir", "packs")
+    install_packs(program, folder)
     assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), recorded(folder, "verify.json"))
