@@ -1,5 +1,6 @@
 package import Classroom
 import Dispatch
+import LabEngine
 import LabLibrary
 import LabShell
 package import Storage

@@ -46,8 +46,6 @@ extension LogicTexts {
             enhancements: enhancements.map { NamedText(path: shortened($0.path), text: $0.text) }, files: files)
     }
 
-    package var parsedLab: ParsedLab { parseLab(text: lab, path: path, attached: files) }
-
     /// Where the data files and scripts are or would be, for a lab on disk.
     package var filePaths: [String] { files.map { $0.path(besideLab: path) } }
 
@@ -65,9 +63,7 @@ extension LogicTexts {
     /// The parsed lab with its enhancements; nil if this version cannot read it any more.
     package var edition: LabEdition? {
         guard let lab = parsedLab.lab else { return nil }
-        let files = enhancements.compactMap { text in
-            parseEnhancements(bytes: Array(text.text.utf8), path: text.path).file
-        }
+        let files = enhancements.compactMap(\.parsedEnhancements.file)
         return LabEdition(lab: lab, enhancements: files.flatMap(\.enhancements))
     }
 }

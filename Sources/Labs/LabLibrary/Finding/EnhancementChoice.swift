@@ -48,7 +48,7 @@ struct EnhancementChoice {
 
     /// Nil if the file cannot be parsed.
     private static func ids(in file: LogicTexts.NamedText) -> [String]? {
-        parseEnhancements(bytes: Array(file.text.utf8), path: file.path).file?.enhancements.map(\.id)
+        file.parsedEnhancements.file?.enhancements.map(\.id)
     }
 }
 

@@ -47,7 +47,10 @@ extension LabsFolder {
         _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
     ) throws(PlainError) -> LogicTexts {
         let lab = try text(file)
-        let parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
+        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file)).lab
+        if parsed?.attachedFiles.isEmpty == false {
+            parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
+        }
         var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
         choice.search(before)
         let own = topic + Self.enhancements

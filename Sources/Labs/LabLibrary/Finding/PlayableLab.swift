@@ -11,7 +11,7 @@ package enum PlayableLab {
         }
         var enhancements: [Enhancement] = []
         for text in texts.enhancements {
-            let parsed = parseEnhancements(bytes: Array(text.text.utf8), path: text.path)
+            let parsed = text.parsedEnhancements
             guard let file = parsed.file else { throw problem(text.path, parsed.diagnostics) }
             enhancements += file.enhancements
         }

@@ -7,10 +7,10 @@ extension LabSearchPath {
     ///
     /// - Parameter known: an earlier result for this lab, which is returned if none of its images has changed.
     package func images(of texts: LogicTexts, known: LabImages? = nil) -> LabImages {
-        let paths: [String] = parseLab(text: texts.lab, path: texts.path).lab?.imagePaths ?? []
+        let paths: [String] = LogicTexts.parsedLab(text: texts.lab, path: texts.path).lab?.imagePaths ?? []
         var sources = [LabImages.Source(path: texts.path, keys: paths.map { LabImages.Key(path: $0) })]
         for text in texts.enhancements {
-            let file = parseEnhancements(bytes: Array(text.text.utf8), path: text.path).file
+            let file = text.parsedEnhancements.file
             let keys: [LabImages.Key] = (file?.enhancements ?? []).flatMap { enhancement in
                 enhancement.imagePaths.map { LabImages.Key(path: $0, enhancement: enhancement.id) }
             }

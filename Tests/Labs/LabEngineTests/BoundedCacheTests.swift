@@ -1,4 +1,4 @@
-import LabHosting
+import LabEngine
 import Synchronization
 import Testing
 

@@ -1,0 +1,50 @@
+package import LabFormat
+
+/// Finding a lab and playing it both parse it, and the labs of a topic share their enhancements, so results are cached.
+extension LogicTexts {
+    package var parsedLab: ParsedLab {
+        guard files.isEmpty else { return parseLab(text: lab, path: path, attached: files) }
+        return Self.parsedLab(text: lab, path: path)
+    }
+
+    /// Parses a lab as if its data files and scripts were missing.
+    package static func parsedLab(text: String, path: String) -> ParsedLab {
+        labCache.result(for: text, path: path) { parseLab(text: text, path: path, attached: []) }
+    }
+}
+
+extension LogicTexts.NamedText {
+    package var parsedEnhancements: ParsedEnhancements {
+        enhancementCache.result(for: text, path: path) { parseEnhancements(bytes: Array(text.utf8), path: path) }
+    }
+}
+
+private let labCache = ParseCache<ParsedLab>()
+private let enhancementCache = ParseCache<ParsedEnhancements>()
+
+/// Keeps the results for the most recent megabyte of text, which is enough for all bundled labs.
+private struct ParseCache<Result: Sendable> {
+    /// Bytes, because strings that differ only in their Unicode normalisation are equal.
+    private struct Key: Hashable {
+        let path: [UInt8]
+        let text: [UInt8]
+
+        func hash(into hasher: inout Hasher) {
+            path.withUnsafeBytes { hasher.combine(bytes: $0) }
+            text.withUnsafeBytes { hasher.combine(bytes: $0) }
+        }
+    }
+
+    /// Limits the number of entries for short texts.
+    private static var entryCost: Int { 4 << 10 }
+
+    private let results = BoundedCache<Key, Result>(capacity: 1 << 20)
+
+    func result(for text: String, path: String, parse: () -> Result) -> Result {
+        let key = Key(path: Array(path.utf8), text: Array(text.utf8))
+        if let known = results.value(for: key) { return known }
+        let result: Result = parse()
+        results.insert(result, for: key, cost: Self.entryCost + key.text.count)
+        return result
+    }
+}
