@@ -12,18 +12,25 @@ let settings: [SwiftSetting] = [
     .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
-/// Optimising the tests would take longer than running them. A separate emit-module job would expand all macros twice.
-let testSettings = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
-
-/// Release builds use `-O`, except for modules in which the program spends little time.
+/// How a module is compiled in a release build. The optimiser takes most of the build time.
 enum Optimisation: String {
-    /// Compiles in a third of the time.
-    case off = "-Onone"
-    /// Compiles a sixth faster.
+    /// For the simulation's inner loops.
+    case speed = "-O"
+    /// For other code that runs for every input. Compiles a fifth faster.
     case size = "-Osize"
+    /// For code in which the program spends little time. Compiles in a quarter of the time.
+    case off = "-Onone"
 
-    var flags: [SwiftSetting] { [.unsafeFlags([rawValue], .when(configuration: .release))] }
+    var flags: [SwiftSetting] {
+        // Otherwise an unoptimised module is type-checked twice, and its copy routines are compiled for each file.
+        let once = ["-no-emit-module-separately-wmo", "-Xfrontend", "-enable-single-module-llvm-emission"]
+        return [.unsafeFlags([rawValue] + (self == .off ? once : []), .when(configuration: .release))]
+    }
 }
+
+/// Optimising the tests would take longer than running them. SwiftPM indexes them to find XCTest cases, which does not
+/// need the system's modules.
+let testSettings = settings + Optimisation.off.flags + [.unsafeFlags(["-index-ignore-system-modules"])]
 
 /// A folder of `Sources` and of `Tests`. Docs/internals/Architecture.md describes the groups in the same order.
 struct Group {
@@ -31,11 +38,12 @@ struct Group {
 
     /// A module may import the targets that it lists, and their transitive imports in this package. Third-party
     /// libraries must be listed by each module that imports them.
-    func module(_ module: String, _ dependencies: [Target.Dependency] = [], optimisation: Optimisation? = nil) -> Target
+    func module(_ module: String, _ dependencies: [Target.Dependency] = [], optimisation: Optimisation = .size)
+        -> Target
     {
         .target(
             name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)",
-            swiftSettings: settings + (optimisation?.flags ?? []))
+            swiftSettings: settings + optimisation.flags)
     }
 
     func cModule(_ module: String, exclude: [String] = [], settings: [CSetting] = []) -> Target {
@@ -127,15 +135,15 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-system.git", exact: "1.8.1"),
     ],
     targets: [
-        simulation.module("SimKernel"),
+        simulation.module("SimKernel", optimisation: .speed),
         simulation.module("Wording"),
         simulation.module("Signatures"),
-        simulation.module("Hashing"),
-        simulation.module("BSON"),
-        simulation.module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"]),
-        simulation.module("ShardCluster", ["QueryLanguage"]),
-        simulation.module("CloudPlatform", ["ShardCluster", "Signatures"]),
-        simulation.module("LabSandbox", ["CloudPlatform"]),
+        simulation.module("Hashing", optimisation: .speed),
+        simulation.module("BSON", optimisation: .speed),
+        simulation.module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"], optimisation: .speed),
+        simulation.module("ShardCluster", ["QueryLanguage"], optimisation: .speed),
+        simulation.module("CloudPlatform", ["ShardCluster", "Signatures"], optimisation: .speed),
+        simulation.module("LabSandbox", ["CloudPlatform"], optimisation: .speed),
         simulation.tests("SimKernelTests", ["SimKernel"]),
         simulation.tests("HashingTests", ["Hashing"]),
         simulation.tests("BSONTests", ["BSON"]),
@@ -146,10 +154,10 @@ let package = Package(
 
         labs.module("ShellSyntax", ["Signatures", "Wording"]),
         labs.module("LabShell", ["LabSandbox", "ShellSyntax"]),
-        labs.module("DataFiles", ["BSON", "Hashing", "Wording"]),
+        labs.module("DataFiles", ["BSON", "Hashing", "Wording"], optimisation: .speed),
         labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
-        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"], optimisation: .size),
+        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
@@ -167,31 +175,32 @@ let package = Package(
 
         classes.module("SQLDatabase", ["CPostgres"]),
         classes.module("Storage", ["LabEngine", "SQLDatabase", "SystemIO", "CSQLite", grdb, sqlite]),
-        classes.module("Classroom", ["Storage", "LabLibrary", "LTI"], optimisation: .size),
+        classes.module("Classroom", ["Storage", "LabLibrary", "LTI"], optimisation: .off),
         classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"], optimisation: .off),
-        classes.module("Grading", ["Classroom"]),
+        classes.module("Grading", ["Classroom"], optimisation: .off),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),
         classes.tests("StorageTests", ["Storage", "StoreTestSupport", grdb]),
         classes.tests("ClassroomTests", ["Classroom", "StoreTestSupport", grdb]),
         classes.tests("LTITests", ["LTI"]),
         classes.tests("GradingTests", ["Grading", "LabTerminal", "StoreTestSupport", grdb]),
 
-        wire.module("MongoWire", ["BSON", "CZlib"]),
+        wire.module("MongoWire", ["BSON", "CZlib"], optimisation: .speed),
         wire.module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
         wire.module("LabDrivers", ["LabEngine", "WireServer"]),
-        wire.module("RemoteCluster", ["LabShell", "CMongoC"], optimisation: .size),
+        wire.module("RemoteCluster", ["LabShell", "CMongoC"], optimisation: .off),
         wire.tests("MongoWireTests", ["MongoWire", "SimKernel"]),
 
         .executableTarget(
             name: "shardlab",
             dependencies: [
-                "LabServer", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
+                "LabSites", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
             ] + indirect,
             path: "Sources/Apps/shardlab", swiftSettings: settings + Optimisation.off.flags,
             linkerSettings: [staticSwiftLibraries]),
         apps.module("LabTerminal", ["Grading", "LabScenes", "LabDrivers", "CEditLine"], optimisation: .off),
         apps.module("LabHosting", ["Classroom", "LabScenes"]),
-        apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
+        apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Grading", "CZlib"] + web),
+        apps.module("LabSites", ["LabServer", "Authoring"] + web, optimisation: .off),
         apps.module("StaticPages", ["Grading", "LabMarkup"], optimisation: .off),
         apps.tests(
             "CommandLineTests", ["StaticPages", "StoreTestSupport", grdb],
@@ -200,11 +209,12 @@ let package = Package(
         apps.tests("LabHostingTests", ["LabHosting", "StoreTestSupport", grdb]),
         apps.tests(
             "LabServerTests",
-            ["LabServer", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
+            ["LabSites", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
         tools.module("Authoring", ["LabLibrary", "LabScenes"], optimisation: .off),
-        tools.module("Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap", "CZlib"]),
+        tools.module(
+            "Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap", "CZlib"], optimisation: .speed),
         tools.module("Swarms", ["CloudPlatform"]),
         tools.tests("AuthoringTests", ["Authoring"]),
         tools.tests("SwarmsTests", ["Swarms"]),

@@ -1,6 +1,6 @@
 import LabViews
-import Storage
+package import Storage
 
 extension Markup.StringInterpolation {
-    mutating func appendInterpolation<Tag>(_ id: RowID<Tag>) { appendInterpolation(id.number) }
+    package mutating func appendInterpolation<Tag>(_ id: RowID<Tag>) { appendInterpolation(id.number) }
 }

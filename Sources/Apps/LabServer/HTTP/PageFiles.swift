@@ -3,7 +3,7 @@ import LabMarkup
 import NIOCore
 
 /// The style sheets, scripts and icon of the pages, as the server sends them.
-enum PageFiles {
+package enum PageFiles {
     static let all: [String: StaticFile] = PageFile.all.mapValues { StaticFile(type: $0.type, bytes: $0.text.utf8) }
 
     /// A hash of all the files. It is a path segment of their URLs, so that modules which import each other by relative
@@ -13,5 +13,5 @@ enum PageFiles {
         return HashFunction.sha256.hash(bytes).bytes.prefix(6).map { String($0, radix: 36) }.joined()
     }()
 
-    static func address(_ name: String) -> String { "/files/\(version)/\(name)" }
+    package static func address(_ name: String) -> String { "/files/\(version)/\(name)" }
 }

@@ -1,13 +1,13 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
-import LabHosting
+package import LabHosting
 import LabLibrary
 import NIOCore
 import Storage
 
 /// A worker's route for `EditionChecks`.
-struct EditionCheckRoutes: Sendable {
+package struct EditionCheckRoutes: Sendable {
     private static let path = "/edition-check"
 
     let host: LabHost
@@ -24,7 +24,7 @@ struct EditionCheckRoutes: Sendable {
     }
 
     /// Makes the server process ask the worker of an attempt's owner.
-    static func forward(from labs: LabProvider, to workers: WorkerPool) {
+    package static func forward(from labs: LabProvider, to workers: WorkerPool) {
         labs.editionChecks.delegate(timeoutSeconds: 5) { attempt, person, packs in
             let request = WorkerRequest(
                 head: HTTPRequest(method: .get, scheme: nil, authority: nil, path: "\(path)/\(attempt)"),

@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabEngine
 import LabHosting
 import NIOCore
 import Storage

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Authoring
 import LabServer
+import LabSites
 
 /// Shows a lab in a browser while it is written.
 struct Preview: ParsableCommand {

@@ -4,6 +4,7 @@ import Foundation
 import LabSandbox
 import LabServer
 import LabShell
+import LabSites
 import SystemIO
 import WireServer
 

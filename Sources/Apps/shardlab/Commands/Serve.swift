@@ -4,6 +4,7 @@ import LabDrivers
 import LabHosting
 import LabLibrary
 import LabServer
+import LabSites
 import Storage
 import SystemIO
 

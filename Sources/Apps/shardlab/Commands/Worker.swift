@@ -5,6 +5,7 @@ import Grading
 import LabHosting
 import LabLibrary
 import LabServer
+import LabSites
 import Storage
 import SystemIO
 

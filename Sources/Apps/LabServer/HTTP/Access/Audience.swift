@@ -1,7 +1,7 @@
-import Classroom
+package import Classroom
 
 /// Who may call a route.
-enum Audience: Sendable, Hashable {
+package enum Audience: Sendable, Hashable {
     /// Includes visitors who are not signed in.
     case anyone
     /// Like `anyone`, but the handler does not need the visitor's identity.
@@ -13,9 +13,9 @@ enum Audience: Sendable, Hashable {
     /// Only the server process, which calls the route on a worker.
     case server
 
-    static let assistant = Audience.member(.assistant)
-    static let instructor = Audience.member(.instructor)
+    package static let assistant = Audience.member(.assistant)
+    package static let instructor = Audience.member(.instructor)
 
     /// The members who see this tab on the pages of a class.
-    static func tab(_ tab: ClassFrame.Tab) -> Audience { .member(tab.role) }
+    package static func tab(_ tab: ClassFrame.Tab) -> Audience { .member(tab.role) }
 }

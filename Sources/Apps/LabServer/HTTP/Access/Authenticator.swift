@@ -1,4 +1,4 @@
-import Classroom
+package import Classroom
 import HTTPTypes
 import Hummingbird
 import LabEngine
@@ -6,10 +6,10 @@ import LabHosting
 import Storage
 
 /// A person who is signed in, with their classes.
-struct Account: Sendable {
+package struct Account: Sendable {
     let person: Person
     /// Oldest class first.
-    var memberships: [Membership] = []
+    package var memberships: [Membership] = []
     /// The token of the personal link that this browser can show.
     var link: String?
 }
@@ -20,7 +20,7 @@ struct Account: Sendable {
 /// by a session token, which the browser stores in a cookie.
 ///
 /// Its functions use untyped throws, because typed ones crash the optimiser of Swift 6.3 in their callers.
-final class Authenticator: Sendable {
+package final class Authenticator: Sendable {
     private struct AccountKey: Hashable {
         let token: String
         let revision: Int32
@@ -35,13 +35,13 @@ final class Authenticator: Sendable {
     private static let renewalSeconds: Int64 = 24 * 60 * 60
 
     let isSingleUser: Bool
-    let services: SiteServices
+    package let services: SiteServices
     let joinLimiter: JoinLimiter
     let trustedProxies: [AddressRange]
     private let accounts = BoundedCache<AccountKey, Account>(lifetime: .seconds(5))
     private let schedules = BoundedCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
 
-    init(_ access: LabSite.Access, services: SiteServices, trustedProxies: [AddressRange] = []) {
+    package init(_ access: SiteAccess, services: SiteServices, trustedProxies: [AddressRange] = []) {
         isSingleUser = access == .owner
         (self.services, self.trustedProxies) = (services, trustedProxies)
         joinLimiter = JoinLimiter(services.host.store)

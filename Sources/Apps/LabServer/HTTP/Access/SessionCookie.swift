@@ -1,9 +1,9 @@
 import HTTPTypes
-import Hummingbird
+package import Hummingbird
 import Storage
 
 /// The cookie that holds the token of a session.
-enum SessionCookie {
+package enum SessionCookie {
     /// The store decides when a session expires, so renewing one needs no new cookie.
     private static let lifetimeSeconds = 365 * 24 * 60 * 60
 
@@ -14,7 +14,7 @@ enum SessionCookie {
     }
 
     /// The cookie for a token. A nil token deletes the cookie.
-    static func holding(_ token: String?, _ request: Request, _ context: SiteContext) -> Cookie {
+    package static func holding(_ token: String?, _ request: Request, _ context: SiteContext) -> Cookie {
         let seconds: Int = token.map { LinkCookie.matches($0) ? LinkCookie.lifetimeSeconds : lifetimeSeconds } ?? 0
         return context.siteURL.cookie(name(context.siteURL.authority), value: token ?? "", maxAge: seconds)
     }

@@ -1,16 +1,16 @@
-import Classroom
+package import Classroom
 import HTTPTypes
 package import Hummingbird
 import NIOCore
-import Storage
+package import Storage
 
 /// Who has sent a request.
-struct Visitor: Sendable, Hashable, Codable {
-    let person: Person
+package struct Visitor: Sendable, Hashable, Codable {
+    package let person: Person
     /// Whether the server has only this one user, and no classes.
     let isOwner: Bool
     /// Only set on the routes of a lab.
-    var access = LabAccess()
+    package var access = LabAccess()
     /// Only set when a learner does a full load of a lab's page.
     var help: HelpRequest?
     /// Only set for staff.
@@ -30,7 +30,7 @@ package struct SiteContext: RequestContext {
     /// Nil unless the server was started with `--public-url`.
     var publicURL: SiteURL?
     /// The site's address as the browser knows it.
-    var siteURL = SiteURL(isSecure: false, authority: "localhost")
+    package var siteURL = SiteURL(isSecure: false, authority: "localhost")
     /// In addition to the proxies on this machine.
     var trustedProxies: [AddressRange] = []
     /// Nil if nobody is signed in.
@@ -40,7 +40,7 @@ package struct SiteContext: RequestContext {
     /// Only set on the routes of a class.
     var knownMembership: Membership?
     /// The uploaded packs that the visitor has for this request. If two have the same lab, the first one wins.
-    var packs: [ClassPacks] = []
+    package var packs: [ClassPacks] = []
     /// The classes to choose from, if the URL of a lab names none and several have it. Not known in a worker.
     var classChoices: [LabClass] = []
     /// Always `.first` outside of a worker.
@@ -54,16 +54,16 @@ package struct SiteContext: RequestContext {
     }
 
     /// For a link that is copied or shown, such as `absoluteURL("/me/\(token)")`.
-    func absoluteURL(_ path: String) -> String { siteURL.absolute(path) }
+    package func absoluteURL(_ path: String) -> String { siteURL.absolute(path) }
 
-    var visitor: Visitor {
+    package var visitor: Visitor {
         get throws(SiteError) {
             guard let knownVisitor else { throw .notSignedIn }
             return knownVisitor
         }
     }
 
-    var account: Account {
+    package var account: Account {
         get throws(SiteError) {
             guard let knownAccount else { throw .notSignedIn }
             return knownAccount
@@ -71,7 +71,7 @@ package struct SiteContext: RequestContext {
     }
 
     /// The class in the route's path, and the visitor's role in it.
-    var membership: Membership {
+    package var membership: Membership {
         get throws(SiteError) {
             guard let knownMembership else { throw .unknownClass }
             return knownMembership
@@ -83,15 +83,18 @@ extension SiteContext {
     private static let forwardedFor = HTTPField.Name("X-Forwarded-For")!
 
     /// The sender's IP address.
-    func clientAddress(of request: Request) -> String {
+    package func clientAddress(of request: Request) -> String {
         trustedProxies.client(
             peer: remoteAddress?.ipAddress ?? ServerAddress.loopback,
             forwardedFor: request.headers[values: Self.forwardedFor])
     }
+
+    /// Requests without a session queue for the store by client address, so a flood delays only its sender.
+    package func anonymousOwner(of request: Request) -> String { "\n\(clientAddress(of: request))" }
 }
 
 extension SiteError {
     static let unknownClass = SiteError(.notFound, "Class not found.")
-    static let classHasEnded = SiteError(
+    package static let classHasEnded = SiteError(
         .conflict, "This class has ended, so it is read-only. Reopen it under Settings.")
 }

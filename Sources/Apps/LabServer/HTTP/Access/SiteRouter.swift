@@ -1,9 +1,9 @@
 import HTTPTypes
-import Hummingbird
+package import Hummingbird
 
 /// A router that requires an audience for each route. `AccessMiddleware` enforces it.
 package final class SiteRouter {
-    typealias Handler = @Sendable (Request, SiteContext) async throws -> Response
+    package typealias Handler = @Sendable (Request, SiteContext) async throws -> Response
 
     struct Route: Sendable, Hashable {
         let method: HTTPRequest.Method
@@ -21,13 +21,15 @@ package final class SiteRouter {
     private let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
 
     /// The route also answers HEAD.
-    func get(_ path: String, for audience: Audience, use handler: @escaping Handler) {
+    package func get(_ path: String, for audience: Audience, use handler: @escaping Handler) {
         register(.get, RouterPath(path), Rule(audience: audience, worksAfterEnd: true), handler)
     }
 
     /// - Parameter worksAfterEnd: Accepts the form in a class that has ended. The handler must then refuse the actions
     ///   that need an open class.
-    func post(_ path: String, for audience: Audience, worksAfterEnd: Bool = false, use handler: @escaping Handler) {
+    package func post(
+        _ path: String, for audience: Audience, worksAfterEnd: Bool = false, use handler: @escaping Handler
+    ) {
         register(.post, RouterPath(path), Rule(audience: audience, worksAfterEnd: worksAfterEnd), handler)
     }
 

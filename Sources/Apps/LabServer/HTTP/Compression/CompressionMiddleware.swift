@@ -1,5 +1,5 @@
 import HTTPTypes
-import Hummingbird
+package import Hummingbird
 import LabHosting
 import NIOCore
 
@@ -75,7 +75,7 @@ extension Response {
 
     /// A page that contains a personal link. Neither this server nor a proxy may compress it: the compressed length
     /// would show whether other text on the page repeats a part of the link (the BREACH attack).
-    static func secretPage(_ page: String) -> Response {
+    package static func secretPage(_ page: String) -> Response {
         var response = Response.page(page)
         response.headers[.cacheControl] = secretCacheControl
         return response

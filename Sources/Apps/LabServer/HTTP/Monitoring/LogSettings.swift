@@ -1,5 +1,5 @@
 import Foundation
-import Logging
+package import Logging
 import Synchronization
 
 /// What a server and its workers write to standard error.
@@ -41,7 +41,7 @@ package enum ServerLog {
 
 extension Logger {
     /// Writes to standard error, in the server and in its workers.
-    static let server: Logger = {
+    package static let server: Logger = {
         let settings: LogSettings = LogSettings.current.withLock { $0 }
         return Logger(label: "shardlab") { _ in StandardErrorLog(logLevel: settings.level, format: settings.format) }
     }()

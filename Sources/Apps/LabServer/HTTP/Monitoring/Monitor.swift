@@ -1,14 +1,14 @@
 import Classroom
 import Foundation
 import LabEngine
-import LabHosting
+package import LabHosting
 import Storage
 import Synchronization
 
 /// What a server knows about its own state, for load balancers and for Prometheus.
 package final class Monitor: Sendable {
     let requests = RequestMetrics()
-    let store: StoreHealth
+    package let store: StoreHealth
     /// Whether the server was told to stop, and is waiting for its load balancer to notice.
     let isDraining = Atomic(false)
 
@@ -17,7 +17,7 @@ package final class Monitor: Sendable {
     private let startTime = Date()
     private let grades: Probe<MetricValues>
 
-    init(host: LabHost, workers: WorkerPool?) {
+    package init(host: LabHost, workers: WorkerPool?) {
         (self.host, self.workers) = (host, workers)
         store = StoreHealth(host.store, workers: workers)
         grades = Probe(lifetime: .seconds(1)) { [classes = ClassStore(host.store)] in

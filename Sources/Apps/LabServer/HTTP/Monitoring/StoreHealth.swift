@@ -1,9 +1,9 @@
 import Logging
-import Storage
+package import Storage
 import Synchronization
 
 /// Tests whether the store can be read and written, and logs each change with its cause.
-final class StoreHealth: Sendable {
+package final class StoreHealth: Sendable {
     private let reading: Probe<Result<Void, StoreError>>
     private let writing: Probe<Result<Void, StoreError>>
     private let wasDiskFull: @Sendable () -> Bool
@@ -38,7 +38,7 @@ final class StoreHealth: Sendable {
 
     /// Nil if work can be saved.
     @discardableResult
-    func fault() async -> StoreFault? {
+    package func fault() async -> StoreFault? {
         guard await isReadable() else { return .unreachable }
         let fault: StoreFault?
         var details: Logger.Metadata = [:]

@@ -1,8 +1,8 @@
-import LabViews
+package import LabViews
 
 /// The link to the home page at the start of a page's header.
-enum Logo {
-    static let picture: Markup = """
+package enum Logo {
+    package static let picture: Markup = """
         <svg viewBox="0 0 20 20" aria-hidden="true">
           <rect class="k1" y=".5" width="20" height="5" rx="2.5"/>
           <rect class="k2" y="7.5" width="14" height="5" rx="2.5"/>
@@ -10,7 +10,7 @@ enum Logo {
         </svg>
         """
 
-    static func markup(showsName: Bool) -> Markup {
+    package static func markup(showsName: Bool) -> Markup {
         """
         <a class="logo" href="\(url: "/")"\(if: !showsName, " aria-label=\"All labs\" title=\"All labs\"")>
           \(picture)

@@ -3,8 +3,8 @@ import LabFormat
 import LabViews
 
 /// A page with one message, for what cannot be shown or done.
-enum MessagePage {
-    static func markup(_ text: String, title: String = "ShardLab") -> String {
+package enum MessagePage {
+    package static func markup(_ text: String, title: String = "ShardLab") -> String {
         page(
             title,
             """

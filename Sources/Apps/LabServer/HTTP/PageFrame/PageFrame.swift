@@ -1,11 +1,11 @@
-import LabViews
+package import LabViews
 
 /// The HTML skeleton that all pages share.
-enum PageFrame {
+package enum PageFrame {
     /// - Parameters:
     ///   - style: The class of the page's body.
     ///   - head: Further elements for the page's head.
-    static func page(_ title: String, style: String = "plain", head: Markup = "", _ content: Markup) -> String {
+    package static func page(_ title: String, style: String = "plain", head: Markup = "", _ content: Markup) -> String {
         let page: Markup = """
             <!DOCTYPE html>
             <html lang="en">

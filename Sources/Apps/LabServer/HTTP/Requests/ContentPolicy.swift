@@ -1,11 +1,11 @@
 import HTTPTypes
-import Hummingbird
-import LTI
+package import Hummingbird
+package import LTI
 
 /// A content security policy. Only pages that a learning platform shows differ from the default.
-struct ContentPolicy {
+package struct ContentPolicy {
     /// Who may show the page in a frame.
-    enum Frames {
+    package enum Frames {
         case sameOrigin
         case origins([Origin])
         case any
@@ -32,7 +32,7 @@ struct ContentPolicy {
 }
 
 extension Response {
-    func allowing(frames: ContentPolicy.Frames, formsTo targets: [Origin] = []) -> Response {
+    package func allowing(frames: ContentPolicy.Frames, formsTo targets: [Origin] = []) -> Response {
         var response: Response = self
         response.headers[.contentSecurityPolicy] = ContentPolicy(frames: frames, formTargets: targets).header
         return response

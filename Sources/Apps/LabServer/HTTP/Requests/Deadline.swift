@@ -1,7 +1,7 @@
 import Synchronization
 
 /// Runs an operation with a timeout.
-enum Deadline {
+package enum Deadline {
     struct Passed: Error {}
 
     private final class Flag: Sendable {
@@ -9,7 +9,8 @@ enum Deadline {
     }
 
     /// Cancels `body` when the time is up. No timer is set if it returns without suspending, as most forms do.
-    static func within<T: Sendable>(seconds: Double, _ body: @escaping @Sendable () async throws -> T) async throws -> T
+    package static func within<T: Sendable>(seconds: Double, _ body: @escaping @Sendable () async throws -> T)
+        async throws -> T
     {
         let hasReturned = Flag()
         let work = Task.immediate {

@@ -2,12 +2,12 @@ import Foundation
 import Hummingbird
 
 /// The fields of a form or a query string. A field that is not validly encoded is left out.
-struct FormFields: Sendable {
+package struct FormFields: Sendable {
     private let fields: [(name: String, value: String)]
 
-    init(_ fields: [(name: String, value: String)]) { self.fields = fields }
+    package init(_ fields: [(name: String, value: String)]) { self.fields = fields }
 
-    init(_ text: String) {
+    package init(_ text: String) {
         fields = Array(text.utf8).split(separator: UInt8(ascii: "&")).compactMap { field in
             let parts = field.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
             guard let name = Self.decoded(parts[0]), let value = Self.decoded(parts.count > 1 ? parts[1] : []) else {
@@ -18,13 +18,13 @@ struct FormFields: Sendable {
     }
 
     /// The first value of a field; nil if it is missing.
-    subscript(name: String) -> String? { fields.first { $0.name == name }?.value }
+    package subscript(name: String) -> String? { fields.first { $0.name == name }?.value }
 
     /// All values of a field, such as the ticked options.
-    func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
+    package func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
 
     /// A field's text, trimmed, and without control characters other than line breaks and tabs.
-    func message(_ name: String) -> String {
+    package func message(_ name: String) -> String {
         let scalars = (self[name] ?? "").unicodeScalars.filter {
             $0.properties.generalCategory != .control || $0 == "\n" || $0 == "\t"
         }
@@ -32,9 +32,9 @@ struct FormFields: Sendable {
     }
 
     /// All fields in order, such as for resubmitting the form.
-    var pairs: [(name: String, value: String)] { fields }
+    package var pairs: [(name: String, value: String)] { fields }
 
-    func number(_ name: String) -> Int? { self[name].flatMap { Int($0) } }
+    package func number(_ name: String) -> Int? { self[name].flatMap { Int($0) } }
 
     /// The first value of each field whose name ends in a number, such as `blank-2`, sorted by that number.
     func numbered(_ prefix: String) -> [(Int, String)] {
@@ -68,5 +68,5 @@ struct FormFields: Sendable {
 
 extension Request {
     /// Unlike Hummingbird's `queryParameters`, this decodes `+`, which browsers write for a space.
-    var query: FormFields { FormFields(uri.query ?? "") }
+    package var query: FormFields { FormFields(uri.query ?? "") }
 }

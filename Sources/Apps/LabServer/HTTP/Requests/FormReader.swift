@@ -1,15 +1,17 @@
-import Hummingbird
+package import Hummingbird
 import LabEngine
 import NIOCore
 
 /// Reads a request's body as a form, with limits on its size and upload time.
-struct FormReader: Sendable {
-    var timeoutSeconds = 30.0
+package struct FormReader: Sendable {
+    let timeoutSeconds: Double
 
     /// Enough for the longest input with every byte percent-encoded, plus the other fields.
     private static let maxFormBytes = 3 * Journal.inputLimitBytes + 4_096
 
-    func fields(of request: Request) async throws -> FormFields {
+    package init(timeoutSeconds: Double = 30) { self.timeoutSeconds = timeoutSeconds }
+
+    package func fields(of request: Request) async throws -> FormFields {
         let fields = FormFields(try await text(of: request))
         try TextLimitMiddleware.check(fields)
         return fields

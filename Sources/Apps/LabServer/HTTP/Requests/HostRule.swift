@@ -2,11 +2,11 @@ import NIOCore
 
 /// The host names that a site answers to. Any other name could be a DNS rebinding attack.
 struct HostRule: Sendable {
-    let access: LabSite.Access
+    let access: SiteAccess
 
     private static let loopback: Set<String> = ["localhost", "127.0.0.1", "[::1]"]
 
-    init(_ access: LabSite.Access) {
+    init(_ access: SiteAccess) {
         self.access = access
     }
 

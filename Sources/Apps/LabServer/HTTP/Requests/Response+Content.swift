@@ -1,13 +1,13 @@
-import HTTPTypes
-import Hummingbird
+package import HTTPTypes
+package import Hummingbird
 import NIOCore
 
 extension Response {
-    static func page(_ page: String, status: HTTPResponse.Status = .ok) -> Response {
+    package static func page(_ page: String, status: HTTPResponse.Status = .ok) -> Response {
         text(page, type: "text/html; charset=utf-8", status: status)
     }
 
-    static func text(
+    package static func text(
         _ text: String, type: String = "text/plain; charset=utf-8", status: HTTPResponse.Status = .ok
     ) -> Response {
         Response(
@@ -21,7 +21,7 @@ extension Response {
         return file.response(to: request, cacheControl: caching)
     }
 
-    static func seeOther(_ path: String, setting cookie: Cookie? = nil) -> Response {
+    package static func seeOther(_ path: String, setting cookie: Cookie? = nil) -> Response {
         var response = Response(status: .seeOther, headers: [.location: URLPrefix.applied(to: path)])
         if let cookie { response.setCookie(cookie) }
         return response

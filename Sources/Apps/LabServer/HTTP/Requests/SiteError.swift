@@ -1,13 +1,13 @@
-import Hummingbird
+package import Hummingbird
 import LabEngine
-import LabHosting
+package import LabHosting
 import Logging
 import Storage
 
 /// A failed request: its status, what the learner reads, and what the server logs.
-struct SiteError: Error {
-    let status: HTTPResponse.Status
-    let message: String
+package struct SiteError: Error {
+    package let status: HTTPResponse.Status
+    package let message: String
     /// The detail for the log, which may name paths on the server. Nil for a client error.
     let cause: String?
 
@@ -15,13 +15,13 @@ struct SiteError: Error {
         .unauthorized,
         "You are not signed in. Open ShardLab from your course, open your personal link, or join on the home page.")
 
-    init(_ status: HTTPResponse.Status, _ message: String, cause: String? = nil) {
+    package init(_ status: HTTPResponse.Status, _ message: String, cause: String? = nil) {
         self.status = status
         self.message = message
         self.cause = cause
     }
 
-    init(_ error: HostingError) {
+    package init(_ error: HostingError) {
         switch error {
         case .stale:
             self.init(

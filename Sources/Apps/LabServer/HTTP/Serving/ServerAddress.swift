@@ -8,7 +8,7 @@ package struct ServerAddress: Sendable {
     package let host: String
     package let publicURL: SiteURL?
     /// A server with another name is multi-user, even if it only listens on loopback.
-    package let access: LabSite.Access
+    package let access: SiteAccess
     private let names: [HostName]
 
     /// - Parameter host: nil to listen on loopback.

@@ -2,11 +2,11 @@ import Foundation
 
 /// The address of a site's home page, such as `https://example.org/shardlab/`.
 package struct SiteURL: Sendable, Hashable, CustomStringConvertible {
-    let isSecure: Bool
+    package let isSecure: Bool
     /// The host, with a port unless that is the scheme's default.
     let authority: String
     /// Empty, or a path that starts with a slash and does not end with one.
-    var prefix = ""
+    package var prefix = ""
 
     var host: String { HostRule.host(in: authority) }
     var origin: String { (isSecure ? "https://" : "http://") + authority }

@@ -16,7 +16,7 @@ enum URLPrefix {
 
 extension Markup.StringInterpolation {
     /// Inserts a URL with the current request's prefix, so the markup must not be stored in a static constant.
-    mutating func appendInterpolation(url: String) { appendInterpolation(URLPrefix.applied(to: url)) }
+    package mutating func appendInterpolation(url: String) { appendInterpolation(URLPrefix.applied(to: url)) }
 }
 
 extension LabHost {

@@ -1,6 +1,6 @@
 import HTTPTypes
-import Hummingbird
-import LabViews
+package import Hummingbird
+package import LabViews
 import NIOCore
 
 extension FormReader {
@@ -11,7 +11,7 @@ extension FormReader {
     private static let discardSeconds = 2.0
 
     /// Reads a form with files. If it declares more than `maxBytes`, it is refused without being read.
-    func upload(of request: Request, maxBytes: Int) async throws -> MultipartForm {
+    package func upload(of request: Request, maxBytes: Int) async throws -> MultipartForm {
         let limit = maxBytes + Self.envelopeBytes
         let tooLarge = SiteError(.contentTooLarge, UploadLimit(bytes: maxBytes).refusal)
         let declared: Int? = request.headers[.contentLength].map { Int($0) ?? .max }
@@ -59,14 +59,16 @@ extension FormReader {
 }
 
 /// The size limit of a form with files.
-struct UploadLimit: CustomStringConvertible {
-    let bytes: Int
+package struct UploadLimit: CustomStringConvertible {
+    package let bytes: Int
+
+    package init(bytes: Int) { self.bytes = bytes }
 
     /// Such as "2 MiB".
-    var description: String { bytes.isMultiple(of: 1 << 20) ? "\(bytes >> 20) MiB" : "\(bytes >> 10) KiB" }
+    package var description: String { bytes.isMultiple(of: 1 << 20) ? "\(bytes >> 20) MiB" : "\(bytes >> 10) KiB" }
 
     var refusal: String { "The upload is too large. The limit is \(description)." }
 
     /// The attributes for a file input, which let the page's script reject large files before they are sent.
-    var attributes: Markup { " data-max-bytes=\"\(bytes)\" data-refusal=\"\(refusal)\"" }
+    package var attributes: Markup { " data-max-bytes=\"\(bytes)\" data-refusal=\"\(refusal)\"" }
 }

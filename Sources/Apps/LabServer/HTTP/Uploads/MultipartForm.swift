@@ -1,19 +1,19 @@
 import Foundation
 import HTTPTypes
 
-struct UploadedFile: Sendable, Hashable {
+package struct UploadedFile: Sendable, Hashable {
     /// The name of the form's field.
     let field: String
     /// As the browser states it, without control characters. It is only for display, and never a path.
-    let name: String
-    let bytes: [UInt8]
+    package let name: String
+    package let bytes: [UInt8]
 }
 
 /// The fields and files of a `multipart/form-data` body (RFC 7578).
-struct MultipartForm: Sendable {
-    let fields: FormFields
+package struct MultipartForm: Sendable {
+    package let fields: FormFields
     /// A file input in which nothing was chosen is left out.
-    let files: [UploadedFile]
+    package let files: [UploadedFile]
 
     /// Enough for a file for each of 1,000 learners and ten labs.
     static let maxParts = 10_000

@@ -2,7 +2,7 @@ import Classroom
 import Grading
 import LabFormat
 import LabMarkup
-import LabViews
+package import LabViews
 
 /// What a learner sees before a limited assignment starts, while it is closed, and on request.
 struct AssignmentPage {
@@ -68,11 +68,11 @@ struct AssignmentPage {
 }
 
 extension Assignment.Preset {
-    var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+    package var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
 }
 
 extension RuleSummary {
-    func markup(timeZone: String) -> Markup {
+    package func markup(timeZone: String) -> Markup {
         let items: [Markup] = rows.map { "<div><dt>\($0.term)</dt><dd>\($0.text)</dd></div>" }
         return "<dl class=\"rules\">\(items)</dl><p class=\"dim\">Times are in \(timeZone).</p>"
     }

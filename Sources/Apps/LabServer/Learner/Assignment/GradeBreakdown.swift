@@ -1,15 +1,17 @@
-import Classroom
-import Grading
+package import Classroom
+package import Grading
 import LabEngine
-import LabViews
+package import LabViews
 import Wording
 
 /// Shows how a grade is calculated. Learners and staff see the same breakdown.
-struct GradeBreakdown {
+package struct GradeBreakdown {
     let grade: LabGrade
     let dates: ClassDate
 
-    var markup: Markup {
+    package init(grade: LabGrade, dates: ClassDate) { (self.grade, self.dates) = (grade, dates) }
+
+    package var markup: Markup {
         let total: Markup =
             grade.points.map { "<b>\(Points.text($0))</b> <span class=\"dim\">of \(Points.text(grade.maximum))</span>" }
             ?? "<b>\(capitalised(grade.text))</b>"
@@ -70,7 +72,7 @@ struct GradeBreakdown {
             note: note ?? "not answered", "\(points) of \(credit.maxPoints)")
     }
 
-    static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false) -> Markup {
+    package static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false) -> Markup {
         """
         <div\(class: isTotal ? "total" : "")><dt>\(title)\(if: !note.isEmpty, "<span class=\"dim\">\(note)</span>")</dt>
           <dd>\(value)</dd></div>

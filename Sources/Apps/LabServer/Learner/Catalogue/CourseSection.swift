@@ -47,7 +47,7 @@ extension CourseSection {
 
 extension Course {
     /// The path of the course's page, or of a page below it.
-    func pagePath(_ part: String = "") -> String {
+    package func pagePath(_ part: String = "") -> String {
         "/courses/\(LabAddress.encoded(id))" + (part.isEmpty ? "" : "/\(part)")
     }
 }

@@ -1,27 +1,27 @@
 import LabEngine
-import LabFormat
+package import LabFormat
 import LabMarkup
-import LabViews
+package import LabViews
 import Storage
 
 /// A lab in the catalogue, with one learner's progress.
-struct ListedLab {
+package struct ListedLab {
     struct Result {
         let endedSteps: Int
         let points: Int
         let isDone: Bool
     }
 
-    let title: String
+    package let title: String
     /// The title as markup, marked with the lab's language.
-    let markedTitle: Markup
+    package let markedTitle: Markup
     /// Has no links, because the whole card is a link.
-    let description: Markup
-    let minutes: Int
+    package let description: Markup
+    package let minutes: Int
     let difficulty: Difficulty
-    var address: LabAddress
+    package var address: LabAddress
     var steps: Int
-    var points: Int
+    package var points: Int
     /// The result of the best attempt that counts; nil if the lab has not been started.
     var best: Result?
     /// The titles of unfinished prerequisites. The lab is locked while there are any.
@@ -30,13 +30,13 @@ struct ListedLab {
     var buildsOn: [String] = []
     var assigned: Assigned?
 
-    var id: String { address.lab }
+    package var id: String { address.lab }
     var isDone: Bool { best?.isDone == true }
     var isOverdue: Bool { assigned.map { $0.hasPassed && $0.isOpen } == true && !isDone }
     /// The same in every course and mode, so that a browser loads it once.
-    var thumbnailPath: String { LabAddress(lab: id).path(Thumbnails.fileName) }
+    package var thumbnailPath: String { LabAddress(lab: id).path(Thumbnails.fileName) }
 
-    init(_ lab: Lab, address: LabAddress) {
+    package init(_ lab: Lab, address: LabAddress) {
         let played = lab.steps(in: address.mode)
         title = lab.withoutValues(lab.title)
         let prose = ProseMarkup(lab)
@@ -64,6 +64,6 @@ struct ListedLab {
 }
 
 extension AttemptSummary {
-    var mode: Mode { Mode(rawValue: attempt.header.mode) ?? .lab }
+    package var mode: Mode { Mode(rawValue: attempt.header.mode) ?? .lab }
 
 }

@@ -6,7 +6,7 @@ import NIOCore
 import Storage
 
 /// A worker's route for the batches of `DriverGateway`.
-struct DriverRoutes: Sendable {
+package struct DriverRoutes: Sendable {
     static let part = "external"
 
     let host: LabHost
@@ -18,7 +18,7 @@ struct DriverRoutes: Sendable {
     }
 
     /// The server's route that a page's script polls.
-    static func addStatus(of gateway: DriverGateway?, to router: SiteRouter) {
+    package static func addStatus(of gateway: DriverGateway?, to router: SiteRouter) {
         router.get("/driver-port", for: .signedIn) { _, _ -> Response in
             guard let gateway else { throw SiteError(.notFound, "This server has no driver port.") }
             return .text(try JSONLine.encode(gateway.status), type: "application/json")

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary

@@ -1,17 +1,18 @@
 import Classroom
 import LabFormat
-import LabHosting
-import LabLibrary
+package import LabHosting
+package import LabLibrary
 
 /// Where a site finds the images that its texts name. Its methods may read files.
-enum ImageSource: Sendable {
+package enum ImageSource: Sendable {
     case library(LabProvider)
-    case preview(PreviewFeed)
+    /// The images of the previewed lab, which change with its files.
+    case preview(@Sendable () -> LabImages)
 
     func images(ofLab id: String, packs: [ClassPacks]) -> LabImages {
         switch self {
         case .library(let labs): (try? labs.including(packs))?.images(ofLab: id) ?? LabImages()
-        case .preview(let feed): feed.lab.images
+        case .preview(let images): images()
         }
     }
 

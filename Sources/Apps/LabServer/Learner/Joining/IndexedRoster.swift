@@ -1,10 +1,11 @@
-import Classroom
-import Grading
+package import Classroom
+package import Grading
+import LabEngine
 import LabHosting
-import Storage
+package import Storage
 
 /// A roster that is parsed and indexed once for all requests that need it.
-struct IndexedRoster: Sendable {
+package struct IndexedRoster: Sendable {
     private struct Key: Hashable {
         let file: RosterFile
 
@@ -14,18 +15,18 @@ struct IndexedRoster: Sendable {
 
     private static let cache = BoundedCache<Key, IndexedRoster?>(capacity: 8, maxIdleTime: .seconds(600))
 
-    let roster: Roster
-    let matcher: RosterMatcher
+    package let roster: Roster
+    package let matcher: RosterMatcher
     /// Matches names only, for what a learner has typed; see `Roster.withoutIdentifiers`.
     let nameMatcher: RosterMatcher
     private let nameCounts: [String: Int]
 
     /// Nil if the class has no roster, or this version cannot read it.
-    static func of(_ classID: ClassID, in classes: ClassStore) throws -> IndexedRoster? {
+    package static func of(_ classID: ClassID, in classes: ClassStore) throws -> IndexedRoster? {
         try classes.roster(of: classID).flatMap { of($0) }
     }
 
-    static func of(_ file: RosterFile) -> IndexedRoster? {
+    package static func of(_ file: RosterFile) -> IndexedRoster? {
         cache.value(for: Key(file: file)) { (try? Roster(file)).map { IndexedRoster($0) } }
     }
 

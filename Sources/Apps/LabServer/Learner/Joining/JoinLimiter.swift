@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import LabEngine
 import LabHosting
 import Storage
 

@@ -1,10 +1,10 @@
 import LabViews
 
 /// The page that a visitor wanted to open before they joined.
-struct ReturnPath: Sendable {
+package struct ReturnPath: Sendable {
     let path: String
 
-    static let field = "next"
+    package static let field = "next"
     private static let maxBytes = 2_000
     private static let starts = ["/labs/", "/courses/", "/join/", LabAddress.sandboxPath]
 

@@ -1,11 +1,11 @@
-import Classroom
-import LabViews
+package import Classroom
+package import LabViews
 import Storage
 
 /// Lets a learner without their link keep working until an instructor merges the two accounts.
 ///
 /// Anyone can claim a name, so the second account has no access to the first. Only its name marks it.
-enum SecondAccount {
+package enum SecondAccount {
     private static let marker = " (lost link"
     private static let maxPerName = 8
 
@@ -27,7 +27,7 @@ enum SecondAccount {
     }
 
     /// Asks the staff to merge the second accounts among `members`.
-    static func notice(among members: [Member], at address: ClassAddress) -> Markup? {
+    package static func notice(among members: [Member], at address: ClassAddress) -> Markup? {
         let people = members.map(\.person).filter { $0.name.hasSuffix(")") && $0.name.contains(marker) }
         guard !people.isEmpty else { return nil }
         let links: [Markup] = people.enumerated().map { index, person in

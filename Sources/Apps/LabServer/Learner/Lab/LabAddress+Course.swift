@@ -1,7 +1,7 @@
 package import LabFormat
 
 extension LabAddress {
-    init(_ lab: Lab, in course: Course?) {
+    package init(_ lab: Lab, in course: Course?) {
         self.init(lab: lab.id)
         mode = lab.defaultMode(in: course)
         self.course = course?.id ?? ""

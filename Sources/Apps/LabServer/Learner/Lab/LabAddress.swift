@@ -1,19 +1,19 @@
 import Classroom
 import Hummingbird
-import LabFormat
-import LabHosting
+package import LabFormat
+package import LabHosting
 import Scenes
-import Storage
+package import Storage
 
 /// The address of a lab's page: `/labs/topic/name`, with `class`, `mode`, `course`, `seed` and `scene` unless they have their default values.
-struct LabAddress: Sendable, Hashable {
-    var lab: String
-    var mode = Mode.lab
+package struct LabAddress: Sendable, Hashable {
+    package var lab: String
+    package var mode = Mode.lab
     var course = ""
     /// Only needed if several of the learner's classes have the lab.
-    var classID: ClassID?
-    var seed: UInt64?
-    var start: PracticeStart?
+    package var classID: ClassID?
+    package var seed: UInt64?
+    package var start: PracticeStart?
     /// The scene that the learner has chosen instead of the step's.
     var scene: String?
     /// Set for the staff's read-only page, whose links stay below the class.
@@ -26,7 +26,7 @@ struct LabAddress: Sendable, Hashable {
     private static let maxCourseLength = 200
     private static let maxCourseBytes = 800
 
-    init(lab: String) {
+    package init(lab: String) {
         self.lab = lab
     }
 
@@ -70,7 +70,7 @@ struct LabAddress: Sendable, Hashable {
         return point.labID
     }
 
-    func key(_ learner: String) -> AttemptKey {
+    package func key(_ learner: String) -> AttemptKey {
         AttemptKey(learner: learner, lab: lab, course: course, mode: mode, practiceSeed: seed, start: start)
     }
 
@@ -101,7 +101,7 @@ struct LabAddress: Sendable, Hashable {
     }
 
     /// The page's path; `part` is a page below it, such as `film`.
-    func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
+    package func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
         let texts = (query + parameters).map { "\($0)=\(Self.encoded($1))" }
         let page = review?.path(lab: lab) ?? (isSandbox ? Self.sandboxPath : "/labs/\(lab)")
         return page + (part.isEmpty ? "" : "/\(part)")
@@ -115,7 +115,7 @@ struct LabAddress: Sendable, Hashable {
     }
 
     /// Percent-encodes everything but ASCII letters, digits and hyphens.
-    static func encoded(_ text: String) -> String {
+    package static func encoded(_ text: String) -> String {
         let digits = Array("0123456789ABCDEF".utf8)
         var bytes: [UInt8] = []
         bytes.reserveCapacity(3 * text.utf8.count)
@@ -134,7 +134,7 @@ struct LabAddress: Sendable, Hashable {
 
 extension SiteContext {
     /// The lab in a path such as `/labs/scale-out/overview`.
-    var labID: String? {
+    package var labID: String? {
         parameters.get("topic").flatMap { topic in parameters.get("name").map { "\(topic)/\($0)" } }
     }
 }

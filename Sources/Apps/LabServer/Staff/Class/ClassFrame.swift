@@ -1,10 +1,10 @@
-import Classroom
-import LabViews
+package import Classroom
+package import LabViews
 
 /// The shared layout of a class's staff pages: its name, the tabs and the join code.
-struct ClassFrame {
+package struct ClassFrame {
     /// The raw value is the part of the path.
-    enum Tab: String, CaseIterable {
+    package enum Tab: String, CaseIterable {
         case live = ""
         case gradebook, people, labs, settings
 
@@ -29,13 +29,17 @@ struct ClassFrame {
 
     let membership: Membership
     let tab: Tab
-    var showsWaitingNotice = true
+    let showsWaitingNotice: Bool
+
+    package init(membership: Membership, tab: Tab, showsWaitingNotice: Bool = true) {
+        (self.membership, self.tab, self.showsWaitingNotice) = (membership, tab, showsWaitingNotice)
+    }
 
     private var labClass: LabClass { membership.labClass }
     private var address: ClassAddress { ClassAddress(labClass) }
 
     /// - Parameter script: The name of a module in `PageFiles`.
-    func page(_ title: String, script: String? = nil, notice: Notice? = nil, _ content: Markup) -> String {
+    package func page(_ title: String, script: String? = nil, notice: Notice? = nil, _ content: Markup) -> String {
         let bar: Markup = """
             \(Logo.markup(showsName: false))
             <a class="class-name" href="\(url: ClassAddress.list)" title="All classes">\(labClass.name)</a>
@@ -49,7 +53,7 @@ struct ClassFrame {
 
     private var waitingNotice: Markup? {
         guard showsWaitingNotice, labClass.awaitsRules, labClass.ended == nil else { return nil }
-        let link: Markup = " <a href=\"\(url: address.path(CopyRulesForm.part))\">Set up the class</a>"
+        let link: Markup = " <a href=\"\(url: address.path(ClassAddress.copyRulesPart))\">Set up the class</a>"
         return """
             <p class="notice">This course looks like a copy, so learners cannot open labs until an instructor has chosen
               its rules.\(if: membership.role >= .instructor, link)</p>
@@ -57,7 +61,9 @@ struct ClassFrame {
     }
 
     /// The bare layout, which is also used for pages that belong to no single class.
-    static func page(_ title: String, bar: Markup, script: String?, notice: Notice?, _ content: Markup) -> String {
+    package static func page(_ title: String, bar: Markup, script: String?, notice: Notice?, _ content: Markup)
+        -> String
+    {
         let modules: [Markup] = ["class.js", script].compactMap(\.self).map {
             "<script type=\"module\" src=\"\(url: PageFiles.address($0))\"></script>"
         }
@@ -86,4 +92,11 @@ struct ClassFrame {
             <a class="button small" href="\(url: address.path("projector"))">Show on the projector</a>
             """
     }
+}
+
+extension Membership {
+    /// The queue owner under which pages that read a whole class are scheduled fairly with learners' jobs.
+    package var queue: String { "\ngradebook \(labClass.id)" }
+
+    package var canGrade: Bool { role >= .instructor }
 }

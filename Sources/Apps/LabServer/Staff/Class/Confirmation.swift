@@ -1,23 +1,31 @@
-import Hummingbird
-import LabViews
+package import Hummingbird
+package import LabViews
 
 /// Asks before a change that cannot be undone. Its button sends the form again, with `isConfirmed` set.
-struct Confirmation {
+package struct Confirmation {
     /// A question, such as "Remove the roster?"
-    let title: String
+    package let title: String
     /// What will happen. It is inside the form, so it can have inputs.
     let details: Markup
     let button: String
     /// Where the form is sent.
     let action: String
-    var fields: [(name: String, value: String)] = []
+    var fields: [(name: String, value: String)]
     /// Where Cancel leads; by default to `action`.
     var back: String?
-    var isDangerous = true
+    package var isDangerous: Bool
 
-    static let field = "confirmed"
+    package static let field = "confirmed"
 
-    var markup: Markup {
+    package init(
+        title: String, details: Markup, button: String, action: String, fields: [(name: String, value: String)] = [],
+        back: String? = nil, isDangerous: Bool = true
+    ) {
+        (self.title, self.details, self.button, self.action) = (title, details, button, action)
+        (self.fields, self.back, self.isDangerous) = (fields, back, isDangerous)
+    }
+
+    package var markup: Markup {
         let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }
         return """
             <form class="confirmation card" method="post" action="\(url: action)">
@@ -32,15 +40,15 @@ struct Confirmation {
 }
 
 extension FormFields {
-    var isConfirmed: Bool { self[Confirmation.field] == "1" }
+    package var isConfirmed: Bool { self[Confirmation.field] == "1" }
 }
 
 extension ClassFrame {
-    func ask(_ confirmation: Confirmation) -> Response { .page(page(confirmation.title, confirmation.markup)) }
+    package func ask(_ confirmation: Confirmation) -> Response { .page(page(confirmation.title, confirmation.markup)) }
 }
 
 extension Markup {
-    static func hidden(_ name: String, _ value: String) -> Markup {
+    package static func hidden(_ name: String, _ value: String) -> Markup {
         "<input type=\"hidden\" name=\"\(name)\" value=\"\(value)\">"
     }
 }

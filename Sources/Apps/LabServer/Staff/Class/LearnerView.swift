@@ -1,14 +1,14 @@
 import Classroom
-import Hummingbird
+package import Hummingbird
 import LabViews
 import Storage
 
 /// The class whose catalogue and labs a member of its staff sees, as its learners do.
-struct LearnerView: Sendable, Hashable, Codable {
+package struct LearnerView: Sendable, Hashable, Codable {
     let classID: ClassID
     let className: String
 
-    static let part = "view"
+    package static let part = "view"
     private static let cookieName = "learner-view"
 
     /// The class that was chosen in this browser. A person who only teaches gets their newest class by default.
@@ -43,7 +43,9 @@ struct LearnerView: Sendable, Hashable, Codable {
         }
     }
 
-    static func leaving(_ context: SiteContext) -> Cookie { context.siteURL.cookie(cookieName, value: "", maxAge: 0) }
+    package static func leaving(_ context: SiteContext) -> Cookie {
+        context.siteURL.cookie(cookieName, value: "", maxAge: 0)
+    }
 }
 
 extension Visitor {

@@ -1,23 +1,23 @@
-import Hummingbird
+package import Hummingbird
 import LabViews
 
 /// A message that a page shows after a redirect. URLs carry only the raw value, so a link cannot inject text.
-protocol FormOutcome: RawRepresentable<String>, Sendable {
+package protocol FormOutcome: RawRepresentable<String>, Sendable {
     var text: String { get }
 }
 
 /// A sentence at the top of a page about the form that was just sent.
-struct Notice: Sendable {
+package struct Notice: Sendable {
     private let text: String
     private let isProblem: Bool
 
     fileprivate static let parameter = "notice"
 
     /// Why a form was refused.
-    init(problem: String) { (text, isProblem) = (problem, true) }
+    package init(problem: String) { (text, isProblem) = (problem, true) }
 
     /// Nil unless the request follows `Response.seeOther(_:notice:)`.
-    init?<Outcome: FormOutcome>(_: Outcome.Type, in request: Request) {
+    package init?<Outcome: FormOutcome>(_: Outcome.Type, in request: Request) {
         guard let outcome = request.query[Self.parameter].flatMap(Outcome.init(rawValue:)) else { return nil }
         (text, isProblem) = (outcome.text, false)
     }
@@ -29,7 +29,7 @@ struct Notice: Sendable {
 }
 
 extension Response {
-    static func seeOther(_ path: String, notice: some FormOutcome) -> Response {
+    package static func seeOther(_ path: String, notice: some FormOutcome) -> Response {
         seeOther("\(path)\(path.contains("?") ? "&" : "?")\(Notice.parameter)=\(notice.rawValue)")
     }
 }

@@ -1,11 +1,11 @@
 import HTTPTypes
-import Hummingbird
+package import Hummingbird
 import LabShell
 import NIOCore
 
 extension Response {
     /// A file that the browser saves. `name` may contain any characters.
-    static func download(_ bytes: some Sequence<UInt8>, named name: String, type: String) -> Response {
+    package static func download(_ bytes: some Sequence<UInt8>, named name: String, type: String) -> Response {
         Response(
             status: .ok, headers: [.contentType: type, .contentDisposition: attachment(named: name)],
             body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))

@@ -1,6 +1,7 @@
 import Classroom
 import Foundation
 import Grading
+import LabEngine
 import LabHosting
 import Storage
 

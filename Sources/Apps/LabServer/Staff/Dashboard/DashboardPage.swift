@@ -85,3 +85,11 @@ struct DashboardPage {
             """
     }
 }
+
+extension Lab {
+    var hasQuestionResults: Bool {
+        steps.contains { step in
+            step.writtenBlocks.contains { $0.points > 0 } || step.quizzes.contains { !$0.rightOptions.isEmpty }
+        }
+    }
+}

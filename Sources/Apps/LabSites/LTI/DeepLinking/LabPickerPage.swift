@@ -1,0 +1,97 @@
+import Classroom
+import LTI
+import LabEngine
+import LabFormat
+import LabHosting
+import LabServer
+import LabViews
+import Wording
+
+/// The labs of a class by course, for an instructor to choose from inside the platform's frame.
+struct LabPickerPage {
+    let selection: LabSelection
+    let catalogue: Catalogue
+    /// The server's own labs. The thumbnail of an uploaded lab needs a session, which a frame does not have.
+    let publicLabs: Catalogue
+
+    private var isMultiple: Bool { selection.request.acceptsMultiple }
+
+    func html(problem: String? = nil) -> String {
+        let groups: [(offset: Int, element: LabGroup)] = Array(LabGroup.all(in: catalogue).enumerated())
+        let title: String = isMultiple ? "Choose labs" : "Choose a lab"
+        let links: [Markup] = groups.map {
+            """
+            <li><a href="#group-\($0.offset)"><span>\($0.element.title)</span>
+              <span class="count">\($0.element.labs.count)</span></a></li>
+            """
+        }
+        let head: Markup = """
+            <link rel="stylesheet" href="\(url: PageFiles.address("lab-picker.css"))">
+            <script type="module" src="\(url: PageFiles.address("lab-picker.js"))"></script>
+            """
+        return PageFrame.page(
+            title, style: "lab-picker", head: head,
+            """
+            <form method="post" action="\(url: DeepLinkRoutes.path)">
+              <input type="hidden" name="platform" value="\(String(selection.platform.id))">
+              <input type="hidden" name="ticket" value="\(selection.ticket)">
+              <header class="bar"><span class="logo">\(Logo.picture)</span><h1>\(title)</h1>
+                <p class="dim">for \(selection.labClass.name)</p>
+                <input type="search" id="filter" placeholder="Filter labs" aria-label="Filter labs" hidden>
+              </header>
+              <nav aria-label="Courses"><ul role="list">\(links)</ul></nav>
+              <main id="content">
+                \(groups.map { section($0.element, number: $0.offset) })
+                <p id="no-labs"\(if: !groups.isEmpty, " hidden")>No labs found.</p>
+              </main>
+              <footer>
+                \(problem.map { "<p id=\"summary\" class=\"error\" role=\"alert\">\($0)</p>" } ?? hint)
+                <button class="main" id="add" name="do" value="add">\(isMultiple ? "Add labs" : "Add lab")</button>
+                <button name="do" value="cancel">Cancel</button>
+              </footer>
+            </form>
+            """)
+    }
+
+    private var hint: Markup {
+        let subject: String = isMultiple ? "Each lab" : "The lab"
+        let result: String = selection.request.acceptsLineItem ? "a link with a gradebook column" : "a link"
+        return "<p id=\"summary\" role=\"status\">\(subject) becomes \(result).</p>"
+    }
+
+    private func section(_ group: LabGroup, number: Int) -> Markup {
+        let labs: [ListedLab] = group.labs.compactMap { catalogue.labs[$0] }.map(ListedLab.init(linking:))
+        return """
+            <section id="group-\(number)">
+              <div class="course"><h2>\(group.title)</h2>
+                \(if: isMultiple && labs.count > 1, "<button type=\"button\" class=\"small\" hidden>Select all</button>")
+              </div>
+              <ul class="card" role="list">\(labs.map(row))</ul>
+            </section>
+            """
+    }
+
+    private func row(_ lab: ListedLab) -> Markup {
+        let picture: Markup =
+            publicLabs.labs[lab.id] == nil
+            ? Logo.picture : "<img src=\"\(url: lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
+        return """
+            <li><label>
+              <input type="\(isMultiple ? "checkbox" : "radio")" name="lab" value="\(lab.id)"
+                data-points="\(lab.points)" data-minutes="\(lab.minutes)">
+              <span class="thumbnail">\(picture)</span>
+              <span class="about"><b>\(lab.markedTitle)</b> <span class="dim">\(lab.description)</span></span>
+              <span class="figures"><b>\(lab.points > 0 ? counted(lab.points, "point") : "Not graded")</b>
+                <span class="dim">\(lab.minutes) min</span></span>
+            </label></li>
+            """
+    }
+}
+
+extension ListedLab {
+    /// Uses the points of the mode in which a link opens the lab.
+    init(linking lab: Lab) {
+        self.init(lab, address: LabAddress(lab, in: nil))
+        points = address.mode.counts ? lab.classPoints(in: address.mode.rawValue) : 0
+    }
+}

@@ -1,0 +1,41 @@
+import Classroom
+import Grading
+import LabHosting
+import LabServer
+import Logging
+import Storage
+
+extension LabSite {
+    /// Backfills the maximum points of classes that an earlier release stored without them. Call it before the first
+    /// request, because work in a newer edition of a lab could change them.
+    package func storeMissingMaximums() throws {
+        for labClass in try ClassStore(labs.store).classesWithoutMaximums() {
+            _ = try labs.grader(of: labClass).grades(of: labClass)
+        }
+    }
+
+    /// Starts deleting expired rows and, for classes, sending grades and checking the store. Pack checks and replays
+    /// start with their routes.
+    package func startJobs() {
+        let store = labs.store
+        jobs.poll(for: "expired rows", after: 60, every: 600) {
+            [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: WallTime.now()) }]
+        }
+        guard access != .owner else { return }
+        jobs.poll(for: "passback", every: 1, due: passback.dueJobs)
+        // The log must show a fault even if nothing polls the health checks.
+        jobs.poll(for: "health", after: 30, every: 30) { [monitor] in
+            Task { await monitor.store.fault() }
+            return []
+        }
+    }
+
+    private var passback: PassbackJobs {
+        let source = PassbackJobs.Labs(
+            grader: labs.grader(of:),
+            ids: { [labs] in Set(try labs.includingPacks(of: $0).catalogue().labs.keys) })
+        return PassbackJobs(classes: ClassStore(labs.store), labs: source) { message, details in
+            Logger.server.warning("\(message)", metadata: details.mapValues { .string($0) })
+        }
+    }
+}

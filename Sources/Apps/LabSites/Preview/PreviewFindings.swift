@@ -1,0 +1,105 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabServer
+import LabViews
+import Wording
+
+/// What is wrong with a lab: problems in its file, and the failures of its test.
+struct PreviewFindings {
+    let page: PreviewPage
+
+    private var lab: PreviewedLab { page.lab }
+
+    func markup() -> Markup {
+        """
+        <div id="notes">
+          <section id="findings" aria-labelledby="findings-head">
+            <h2 id="findings-head">Findings</h2>
+            \(findings)
+          </section>
+          <section id="test" aria-labelledby="test-head">
+            <h2 id="test-head">Lab test</h2>
+            \(test)
+          </section>
+        </div>
+        """
+    }
+
+    // MARK: Findings
+
+    private var findings: Markup {
+        let isCurrent = lab.isLinted || lab.isBroken
+        return """
+            \(if: !isCurrent, "<p class=\"dim\">Linting...</p>")
+            \(if: isCurrent && lab.findings.isEmpty, "<p class=\"done\">No problems found.</p>")
+            \(if: !lab.findings.isEmpty, "<ol role=\"list\">\(lab.findings.map(finding))</ol>")
+            """
+    }
+
+    private func finding(_ diagnostic: Diagnostic) -> Markup {
+        let isElsewhere = diagnostic.path.split(separator: "/").last != page.file.split(separator: "/").last
+        let file = isElsewhere ? "\(diagnostic.path), " : ""
+        return """
+            <li class="\(diagnostic.severity == .error ? "mistake" : "warning")">
+              <p class="place">\(file)line \(diagnostic.line), column \(diagnostic.column)</p>
+              <p>\(Markup.prose(diagnostic.sentences))</p>
+              <p class="dim">\(diagnostic.rule)</p>
+            </li>
+            """
+    }
+
+    // MARK: Test
+
+    /// Such as "2 of 14 tests failed".
+    static func summary(of report: LabReport) -> String {
+        let tests = counted(report.results.count, "test")
+        return report.passed ? "\(tests) passed" : "\(report.failures.count) of \(tests) failed"
+    }
+
+    private var test: Markup {
+        guard let report = lab.report else {
+            return "<p class=\"dim\">\(lab.isBroken ? "Fix the errors to run the test." : "Running...")</p>"
+        }
+        guard !report.passed else { return "<p class=\"done\">\(Self.summary(of: report)).</p>" }
+        // One failure may show in several modes.
+        var known: Set<[String]> = []
+        let failures = report.failures.filter {
+            known.insert([$0.kind.rawValue, $0.subject, $0.failure ?? ""]).inserted
+        }
+        return "<p>\(Self.summary(of: report)).</p><ol role=\"list\">\(failures.map(failure))</ol>"
+    }
+
+    private func failure(_ result: ProofResult) -> Markup {
+        """
+        <li class="mistake">
+          <p class="place">line \(result.line)</p>
+          <p>\(result.step.map { "\($0): " })\(result.kind.name) &quot;\(result.subject)&quot;</p>
+          <p>\(Markup.prose(result.failure ?? ""))</p>
+          \(play(result).map { "<p><a href=\"\(url: $0.path)\">Show it</a></p>" })
+        </li>
+        """
+    }
+
+    /// The preview that reproduces a failure.
+    private func play(_ result: ProofResult) -> PreviewChoice? {
+        guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
+            return nil
+        }
+        let wrongs = lab.edition?.lab.steps(in: mode)
+        var start = PracticeStart(step: step)
+        switch result.kind {
+        case .solution, .picture, .value: start.answer = .solution
+        case .wrong:
+            guard let wrongs, wrongs.indices.contains(step - 1) else { return nil }
+            start.answer = wrongs[step - 1].wrongs.firstIndex { $0.name == result.subject }.map { .wrong($0 + 1) }
+        case .untouched, .blanks, .output, .leak, .scene, .controls: break
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
+        }
+        return page.choice.with {
+            $0.mode = mode
+            $0.start = start
+            $0.seed = SessionIdentity(lab: result.lab, learner: result.learner).seed
+        }
+    }
+}

@@ -1,0 +1,100 @@
+import HTTPTypes
+import Hummingbird
+import LabEngine
+import LabHosting
+package import LabLibrary
+package import LabServer
+import ServiceLifecycle
+package import Storage
+
+/// Shows a lab to its author as learners see it, and watches its file. Nothing is stored.
+package struct PreviewSite: Sendable {
+    private let feed: PreviewFeed
+    /// The path of the lab's file, as the author knows it.
+    private let file: String
+    private let practice: PreviewPractice
+    private let host: LabHost
+    private let library: LabSearchPath
+    private let forms = FormReader()
+
+    /// The learner whose page is shown.
+    private static let learner = "learner"
+    /// How long a request waits for a change.
+    private static let pollTimeoutSeconds = 20.0
+
+    /// Reads the lab at `file`, and watches it for as long as the process runs.
+    package init(file: String, library: LabSearchPath) throws(StoreError) {
+        let (feed, pool) = (PreviewFeed(), FairPool())
+        let practice = PreviewPractice(feed)
+        (self.feed, self.file, self.practice, self.library) = (feed, file, practice, library)
+        let store = try DataStore()
+        try store.remember(name: Self.learner)
+        host = LabHost(
+            store: store,
+            source: .preview { key, known throws(HostingError) in try practice.attempt(key, after: known) },
+            inputs: pool)
+        PreviewFollower(path: file, library: library, feed: feed, pool: pool).start()
+    }
+
+    package func router() -> SiteRouter {
+        let services = SiteServices(host: host, forms: forms)
+        let router = SiteRouter.site(.owner, Authenticator(.owner, services: services))
+        router.get("/", for: .anyone) { request, _ in start(request) }
+        router.get("/preview", for: .anonymous) { request, _ in await page(request) }
+        router.post("/preview", for: .anonymous) { request, _ in try await restart(request) }
+        router.get("/preview/version", for: .anonymous) { request, _ in await version(request) }
+        router.addPreviewedLab(services, library: library, images: .preview { [feed] in feed.lab.images })
+        return router
+    }
+
+    private static let destination = HTTPField.Name("Sec-Fetch-Dest")!
+
+    /// The learner's page has a link to all labs, which leads here within its frame.
+    private func start(_ request: Request) -> Response {
+        guard request.headers[Self.destination] == "iframe" else { return .seeOther(PreviewChoice().path) }
+        return .page(
+            MessagePage.markup(
+                "Learners see the list of labs here. The preview shows only one lab: choose a step above."))
+    }
+
+    private func page(_ request: Request) async -> Response {
+        let query = request.query
+        let asked = PreviewChoice { query[$0] }
+        let (lab, version) = feed.now
+        let choice = lab.edition.map { asked.fitting($0.lab) } ?? asked
+        var page = PreviewPage(file: file, lab: lab, version: version, choice: choice)
+        let key = choice.address.key(Self.learner)
+        do throws(HostingError) {
+            if lab.edition != nil {
+                let session = try await host.attempt(key).view().live.session
+                page.outcome = practice.beginning(of: key).flatMap {
+                    PreviewOutcome($0.verdicts, of: choice.start, in: session.plan)
+                }
+            }
+        } catch {
+            page.obstacle = if case .attempt(let error) = error { error.description } else { SiteError(error).message }
+        }
+        return .page(page.markup())
+    }
+
+    /// Restarts the shown attempt with the chosen answer.
+    private func restart(_ request: Request) async throws -> Response {
+        let fields = try await forms.fields(of: request)
+        let choice = PreviewChoice { fields[$0] }
+        // If it cannot start, the page says why.
+        _ = try? await host.attempt(choice.address.key(Self.learner)).startOver()
+        return .seeOther(choice.path)
+    }
+
+    /// A long poll: returns the version as soon as it differs from `seen`.
+    private func version(_ request: Request) async -> Response {
+        if let seen = request.query.number("seen") {
+            let feed = feed
+            try? await cancelWhenGracefulShutdown {
+                try await Deadline.within(seconds: Self.pollTimeoutSeconds) { await feed.waitForChange(since: seen) }
+            }
+        }
+        let (lab, version) = feed.now
+        return .text("{\"version\":\(version),\"edition\":\(lab.number)}", type: "application/json")
+    }
+}

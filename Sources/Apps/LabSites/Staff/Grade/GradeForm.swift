@@ -1,0 +1,66 @@
+import Classroom
+import Foundation
+import Grading
+import Hummingbird
+import LabServer
+import Storage
+
+/// Overrides a grade, excuses a learner, or accepts work that does not count by itself.
+struct GradeForm {
+    enum Action: String, CaseIterable {
+        case set, excuse, clear, accept, exclude, minutes, retake
+    }
+
+    let target: GradeRequest
+
+    private var request: ClassRequest { target.request }
+
+    func perform() throws -> Response {
+        try target.storedValues.requireUnchanged(since: request.fields)
+        var preview: Response?
+        switch try request.staff.action(Action.self) {
+        case .set:
+            try save(GradeOverride(share: points() / max(target.maximum, .leastNormalMagnitude), reason: reason()))
+        case .excuse: try save(GradeOverride(share: nil, reason: reason()))
+        case .clear: if target.grade?.override != nil { try save(nil) }
+        case .accept: preview = try setAccepted(true)
+        case .exclude: preview = try setAccepted(false)
+        case .minutes: preview = try ExamTimeForm(target).addMinutes()
+        case .retake: preview = try ExamTimeForm(target).grantRetake()
+        }
+        return preview ?? .seeOther(target.path, notice: Change.grade)
+    }
+
+    private func save(_ override: GradeOverride?) throws {
+        try target.grader.setOverride(
+            override, of: target.lab, for: target.person.id, in: request.labClass, by: request.visitor.id,
+            now: request.now)
+    }
+
+    private func points() throws -> Double {
+        guard let points = request.fields["points"].flatMap(Points.value), (0...target.maximum).contains(points) else {
+            throw SiteError(.badRequest, "Enter a grade from 0 to \(Points.text(target.maximum)).")
+        }
+        return Points.rounded(points)
+    }
+
+    private func reason() throws -> String {
+        let text: String = request.fields.message("reason")
+        guard !text.isEmpty else { throw SiteError(.badRequest, "Enter a reason.") }
+        guard text.utf8.count <= GradeOverride.maxReasonBytes else {
+            throw SiteError(.contentTooLarge, "The reason is longer than \(GradeOverride.maxReasonBytes) bytes.")
+        }
+        return text
+    }
+
+    private func setAccepted(_ isAccepted: Bool) throws -> Response? {
+        let id: Int64? = request.staff.id("attempt")
+        guard let attempt = target.work.attempts.first(where: { $0.attempt.id == id && $0.isGradedWork }) else {
+            throw SiteError(.notFound, "This learner has no such attempt at this lab.")
+        }
+        let reason: String = isAccepted ? "Other work accepted" : "Other work no longer accepted"
+        return try Decision(
+            request: request, reason: reason, path: target.path, tab: .gradebook, people: [target.person.id]
+        ).make { try request.classes.setAccepted(isAccepted, attempt, in: request.labClass.id) }
+    }
+}

@@ -1,0 +1,143 @@
+import Classroom
+import Grading
+import LabEngine
+import LabFormat
+import LabServer
+import LabViews
+import Storage
+import Wording
+
+/// One learner's grade in one assignment: its breakdown and history, and the forms that change it.
+struct GradePage {
+    private typealias Action = GradeForm.Action
+
+    let target: GradeRequest
+
+    private var request: ClassRequest { target.request }
+    private var person: Person { target.person }
+    private var canChange: Bool { request.isInstructor && request.labClass.ended == nil }
+
+    func html(notice: Notice?) throws -> String {
+        let title: String = target.grader.lab(target.lab).map { $0.withoutValues($0.title) } ?? target.lab
+        let breakdown: Markup =
+            target.grade.map { GradeBreakdown(grade: $0, dates: request.dates).markup }
+            ?? "<p class=\"grade-total dim\">Not started</p>"
+        return request.frame(.gradebook).page(
+            "\(person.name) - \(title)", notice: notice,
+            """
+            \(request.address.backLink())
+            <div class="page-head"><h1>\(title)</h1></div>
+            <div class="columns even">
+              <div class="stack">
+                <section class="card box roomy">
+                  <div class="grade-head"><h2><bdi>\(person.name)</bdi>\(try request.member(person.id).identifierNote)</h2>\(breakdown)</div>
+                  \(try platformRows())
+                  <p class="buttons">\(links)</p>
+                </section>
+                \(otherWork)\(try history())
+              </div>
+              \(if: canChange, "<div class=\"stack\">\(form)\((try? ExamTimeForm(target))?.markup)</div>")
+            </div>
+            """)
+    }
+
+    private func platformRows() throws -> Markup? {
+        let scores: [QueuedScore] = try request.classes.scores(of: target.lab, for: person.id, in: request.labClass.id)
+        let rows: [Markup] = scores.filter { $0.state != .suspended }.map { score in
+            let state: String =
+                score.state == .sent ? "sent" : score.state == .waiting ? "waiting to be sent" : "not sent"
+            let pending: String? =
+                score.points == target.grade?.points ?? 0 ? nil : "The new grade has not been queued yet."
+            let excused: String? = target.grade?.isExcused == true ? "Excuse the learner on the platform too." : nil
+            return GradeBreakdown.row(
+                "On the learning platform: \(state)", note: excused ?? pending ?? score.problem ?? "",
+                "\(Points.text(score.points)) of \(Points.text(score.maxPoints))")
+        }
+        return rows.isEmpty ? nil : "<dl class=\"breakdown\" id=\"platform-scores\">\(rows)</dl>"
+    }
+
+    private var links: Markup {
+        let address: ClassAddress = request.address
+        let work: Markup? = target.grade?.work.map { work in
+            switch work.source {
+            case .attempt(let id):
+                "<a class=\"button\" href=\"\(url: address.work(of: person.id, lab: target.lab, attempt: id))\">Replay their work</a>"
+            case .upload(let id): "<a class=\"button\" href=\"\(url: address.upload(id))\">See the upload</a>"
+            }
+        }
+        let extend: String = address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
+        let more: Markup = "<a class=\"button\" href=\"\(url: extend)\">Give an extension</a>"
+        let answers = (target.grade?.work?.written ?? []).compactMap(\.answer).filter { $0.creditPercent > 0 }.map {
+            answer -> Markup in
+            "<a class=\"button\" href=\"\(url: request.path(of: answer))\">Written answer \(answer.key.question.description)</a>"
+        }
+        return "\(work)\(answers)\(if: canChange && target.assignment.due != nil, more)"
+    }
+
+    private var otherWork: Markup? {
+        let accepted: [Markup] = target.work.attempts.filter(\.isAccepted).map {
+            row($0, $0.cutoff == nil ? "accepted" : "before the retake", .exclude)
+        }
+        let omitted: [Markup] = (target.grade?.omissions ?? []).compactMap { omission in
+            switch omission {
+            case .attempt(let id, let reason):
+                target.work.attempts.first { $0.attempt.id == id }
+                    .map { row($0, reason.text, reason == .modifiedCopy ? nil : .accept) }
+            case .upload(let id):
+                "<li><a href=\"\(url: request.address.upload(id))\">An upload that needs your decision</a></li>"
+            }
+        }
+        guard !accepted.isEmpty || !omitted.isEmpty else { return nil }
+        return .box("Other work", id: "other-work", "<ul class=\"rows\" role=\"list\">\(accepted + omitted)</ul>")
+    }
+
+    private func row(_ work: MemberAttempt, _ note: String, _ action: Action?) -> Markup {
+        let path: String = request.address.work(of: person.id, lab: target.lab, attempt: work.attempt.id)
+        let form: Markup? = action.map {
+            """
+            <form method="post" action="\(url: target.path)">\(Decision.previewField)\(Markup.hidden("attempt", String(work.attempt.id)))
+              \(Markup.submit($0, $0 == .accept ? "Accept" : "Stop accepting", style: "small"))</form>
+            """
+        }
+        return """
+            <li><span><a href="\(url: path)">\(counted(work.status.points, "point")), started \(request.dates.text(work.attempt.began))</a> <span
+              class="dim">\(note)</span></span>\(canChange ? form : nil)</li>
+            """
+    }
+
+    private func history() throws -> Markup? {
+        let entries: [HistoryEntry] = try request.classes.history(
+            of: target.lab, for: person.id, in: request.labClass.id)
+        let items: [Markup] = entries.map { entry in
+            let author: Markup? = entry.author.map { " \u{B7} <bdi>\($0)</bdi>" }
+            return """
+                <li><b>\(entry.change.old) \u{2192} \(entry.change.new)</b> \u{B7} <bdi>\(entry.reason)</bdi><span
+                  class="dim">\(request.dates.text(entry.time))\(author)</span></li>
+                """
+        }
+        return items.isEmpty
+            ? nil : .box("History", id: "grade-history", "<ol class=\"history\" role=\"list\">\(items)</ol>")
+    }
+
+    /// After a rejected submission, the form shows what was entered.
+    private var form: Markup {
+        let sent: FormFields? = request.fields["do"] == nil ? nil : request.fields
+        let points: String = sent?["points"] ?? target.grade?.points.map { Points.text($0) } ?? ""
+        let clear: Markup =
+            "<button name=\"do\" value=\"\(Action.clear.rawValue)\" formnovalidate>Remove override</button>"
+        return """
+            <form class="card box roomy" method="post" action="\(url: target.path)">
+              <h2>Change grade</h2>\(target.storedValues.markup())
+              <p class="dim">Later work does not change a grade that you set.</p>
+              <label class="field"><span>Grade <span class="dim">of \(Points.text(target.maximum))</span></span>
+                <input type="number" name="points" value="\(points)" min="0" max="\(Points.text(target.maximum))" step="any">
+              </label>
+              <label class="field"><span>Reason <span class="dim">The learner sees it.</span></span>
+                <textarea class="reason" name="reason" rows="3" required>\(sent?["reason"] ?? "")</textarea>
+              </label>
+              <p class="buttons">\(Markup.submit(Action.set, "Set grade", style: "main"))\(Markup.submit(Action.excuse, "Excuse"))
+                \(if: target.grade?.override != nil, clear)</p>
+            </form>
+            """
+    }
+}

@@ -1,0 +1,45 @@
+import Classroom
+import Grading
+import LabServer
+import LabViews
+import Wording
+
+/// What may make the grades wrong or incomplete, with links to the pages that fix it.
+struct GradeWarnings {
+    let grades: ClassGrades
+    let labClass: LabClass
+
+    var markup: Markup {
+        let address = ClassAddress(labClass)
+        let states = grades.uploads.map { UploadState($0, in: grades.schedule) }
+        let uploadCounts: [String] = [
+            (UploadState.waiting, "is being replayed", "are being replayed"),
+            (.unmatched, "is not matched to a learner", "are not matched to a learner"),
+            (.fromHome, "does not count unless you accept it", "do not count unless you accept them"),
+        ].compactMap { (state: UploadState, one: String, many: String) in
+            let count = states.count { $0 == state }
+            return count == 0 ? nil : counted(count, "upload \(one)", plural: "uploads \(many)")
+        }
+        let differing = counted(
+            grades.differingAttempts, "attempt differs from its replay", plural: "attempts differ from their replays")
+        let replays: Markup = """
+            <p class="notice bad">\(differing). <a href="\(url: address.path("verify"))">See why</a></p>
+            """
+        let files: Markup = """
+            <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(url: address.path("uploads"))">Review uploads</a></p>
+            """
+        let accounts = SecondAccount.notice(among: grades.rows.map(\.member), at: address)
+        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(accounts)\(ungraded)"
+    }
+
+    private var ungraded: [Markup] {
+        grades.labs.compactMap { lab in
+            let count = grades.rows.reduce(0) { $0 + ($1.grades[lab.id]?.ungradedAnswers ?? 0) }
+            guard count > 0 else { return nil }
+            return """
+                <p class="notice">\(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a
+                  href="\(url: ClassAddress(labClass).questions(of: lab.id))">Grade answers</a></p>
+                """
+        }
+    }
+}

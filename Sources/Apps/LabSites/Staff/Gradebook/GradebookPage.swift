@@ -1,0 +1,110 @@
+import Classroom
+import Grading
+import LabServer
+import LabViews
+import Storage
+import Wording
+
+/// The table of grades, with a row for each learner and a column for each lab.
+struct GradebookPage {
+    let membership: Membership
+    let grades: ClassGrades
+    let progress: ReplayProgress
+    let passback: PassbackLink?
+    let regrades: RegradeNotice
+
+    private var address: ClassAddress { ClassAddress(membership.labClass) }
+
+    var html: String {
+        let download: Markup = "<a class=\"button main\" href=\"\(url: address.path("grades"))\">Download grades</a>"
+        return ClassFrame(membership: membership, tab: .gradebook).page(
+            "Gradebook",
+            """
+            <div class="page-head">
+              <h1>Gradebook</h1>
+              <p class="dim">\(summary)</p>
+              <p class="buttons">
+                \(passback?.button)
+                <a class="button" href="\(url: address.path("uploads"))">Uploads</a>
+                <a class="button" href="\(url: address.path("verify"))">\(progress.isRunning ? "Verifying…" : "Verify")</a>
+                \(if: membership.canGrade && grades.labs.contains(where: \.hasWork), download)
+              </p>
+            </div>
+            \(passback?.warning)\(regrades.markup)
+            \(GradeWarnings(grades: grades, labClass: membership.labClass).markup)
+            \(grades.rows.isEmpty || grades.labs.isEmpty ? empty : table)
+            """)
+    }
+
+    private var summary: String {
+        guard !grades.rows.isEmpty else { return "" }
+        let work = grades.rows.flatMap { $0.grades.values.compactMap(\.work) }
+        let verified = work.count { $0.state == .verified }
+        let learners = counted(grades.rows.count, "learner")
+        return verified == 0 ? learners : "\(learners), \(verified) of \(counted(work.count, "grade")) verified"
+    }
+
+    private var empty: Markup {
+        let text: Markup =
+            grades.rows.isEmpty
+            ? "Nobody has joined yet. <a href=\"\(url: address.path("projector"))\">Show the join code</a>"
+            : "Nobody has started a lab yet. Points appear here as learners work, with nothing to submit."
+        return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
+    }
+
+    private var table: Markup {
+        """
+        <div class="card sheet gradebook" tabindex="0" role="region" aria-label="Points by learner and lab">
+          <table>
+            <thead><tr>
+              <th scope="col">Learner</th>
+              \(grades.labs.map(heading))
+              <th scope="col" class="number">Total<small>\(Points.counted(grades.maxTotal))</small></th>
+            </tr></thead>
+            <tbody>\(zip(grades.rows, grades.rows.map(\.member).labelledPeople).map(row))</tbody>
+            <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
+          </table>
+        </div>
+        <p class="dim legend">Click a grade for its breakdown, or to change it. <span
+          aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
+        """
+    }
+
+    private func heading(_ lab: ClassGrades.Column) -> Markup {
+        let dates = ClassDate(timeZone: membership.labClass.timeZone)
+        let due: Markup? = lab.deadline.map { "<small>due \(dates.text($0))</small>" }
+        return "<th scope=\"col\">\(lab.title)<small>\(Points.counted(lab.maxPoints))</small>\(due)</th>"
+    }
+
+    private func row(_ row: ClassGrades.Row, of person: Person) -> Markup {
+        let cells: [Markup] = grades.labs.map { lab in
+            let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
+            return GradeCell(
+                grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension, address: address
+            ).markup
+        }
+        let name: Markup =
+            membership.canGrade
+            ? "<a href=\"\(url: address.person(person.id))\">\(person.name)</a>" : .text(person.name)
+        let possible: Double = grades.maxTotal(for: row)
+        let own: Markup? = possible == grades.maxTotal ? nil : " <small>of \(Points.text(possible))</small>"
+        return
+            "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(Points.text(row.total))\(own)</td></tr>"
+    }
+
+    private func average(_ lab: ClassGrades.Column) -> Markup {
+        let points: [Double] = grades.rows.compactMap { $0.grades[lab.id]?.points }
+        guard !points.isEmpty else { return "<td></td>" }
+        let mean = (points.reduce(0, +) / Double(points.count) * 10).rounded() / 10
+        return "<td><b>\(Points.text(mean))</b> <small>(\(counted(points.count, "learner")))</small></td>"
+    }
+}
+
+extension ClassAddress {
+    func upload(_ id: Int64) -> String { path("uploads/\(id)") }
+
+    /// The link back from the pages below the gradebook.
+    func backLink(to part: String = "gradebook", _ title: String = "Gradebook") -> Markup {
+        "<a class=\"up\" href=\"\(url: path(part))\"><span aria-hidden=\"true\">← </span>\(title)</a>"
+    }
+}

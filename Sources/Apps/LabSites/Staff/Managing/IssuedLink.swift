@@ -1,0 +1,37 @@
+import Classroom
+import Hummingbird
+import LabServer
+import LabViews
+import Storage
+
+/// Shows a new personal link to pass on. The form responds with it directly, because the token is not stored.
+struct IssuedLink {
+    let person: Person
+    private let url: String
+
+    /// Creates an additional link.
+    init(for person: Person, _ request: StaffRequest) throws {
+        let token = try request.classes.progress.addLink(for: person.id, clock: request.now)
+        self.person = person
+        url = request.context.absoluteURL("/me/\(token)")
+    }
+
+    var title: String { "Personal link for \(person.name)" }
+
+    /// The link is not clickable: opening it would sign the visitor in as that person.
+    func markup(back: String) -> Markup {
+        """
+        <section class="confirmation card">
+          <h1>\(title)</h1>
+          <p>Send it privately. Anyone who opens it is signed in as this person.</p>
+          \(Markup.copyable(url, label: "Personal link"))
+          <p class="dim">The link is only shown once. You can create another one at any time.</p>
+          <p class="buttons"><a class="button main" href="\(url: back)">Done</a></p>
+        </section>
+        """
+    }
+
+    func response(to request: ClassRequest, back: String) -> Response {
+        .secretPage(request.frame(.people).page(title, markup(back: back)))
+    }
+}

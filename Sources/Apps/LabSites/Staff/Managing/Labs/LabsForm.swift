@@ -1,0 +1,78 @@
+import Classroom
+import Hummingbird
+import LabFormat
+import LabHosting
+import LabServer
+import Storage
+
+/// Saves which labs a class has, and their deadlines.
+struct LabsForm {
+    enum Action: String, CaseIterable {
+        case save
+    }
+
+    let request: ClassRequest
+
+    static func storedValues(_ schedule: Schedule, _ request: ClassRequest) -> StoredValues {
+        let dates: ClassDate = request.dates
+        return StoredValues(
+            request.catalogue.orderedLabs.filter(schedule.contains).flatMap { lab -> [(String, String?)] in
+                [("lab", lab), (LabGroup.field(ofLab: lab), schedule.assignments[lab]?.due.map(dates.fieldValue))]
+            })
+    }
+
+    func perform() throws -> Response {
+        _ = try self.request.staff.action(Action.self)
+        var change = try RuleChange(self.request)
+        let stored: StoredValues = Self.storedValues(change.old, self.request)
+        let request: ClassRequest = self.request.with(try stored.merged(into: self.request.fields, checkboxes: "lab"))
+        let catalogue: Catalogue = request.catalogue
+        let deadlines: [String: Int64] = change.schedule.deadlines
+        let ticked = Set(request.fields.all("lab"))
+        var labs: [String: Int64?] = [:]
+        for lab in catalogue.orderedLabs {
+            let subject = "The due date of “\(catalogue.title(ofLab: lab))”"
+            let due = try DeadlineField.seconds(
+                LabGroup.field(ofLab: lab), in: request, subject: subject, was: deadlines[lab])
+            // A new deadline selects its lab.
+            if ticked.contains(lab) || (due != nil && due != deadlines[lab]) { labs[lab] = .some(due) }
+        }
+        for group in LabGroup.all(in: catalogue) {
+            let subject = "The due date of “\(group.title)”"
+            guard let due = try DeadlineField.seconds(group.field, in: request, subject: subject) else { continue }
+            let selected = group.labs.filter { labs[$0] != nil }
+            for lab in selected.isEmpty ? group.labs : selected {
+                try stored.requireUnchanged(LabGroup.field(ofLab: lab), since: request.fields)
+                labs[lab] = due
+            }
+        }
+        change.schedule.labClass.hasAllLabs = catalogue.labs.keys.allSatisfy {
+            labs[$0] != nil || change.old.hiddenUnlessAssigned.contains($0)
+        }
+        // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
+        for (id, lab) in catalogue.labs {
+            change.schedule.assignments[id] = try labs[id].map { try assignment(of: lab, due: $0, in: change.schedule) }
+        }
+        let path: String = request.address.path("labs")
+        return try change.save(reason: "Labs or due dates changed", from: path, on: .labs)
+            ?? .seeOther(path, notice: Change.labs)
+    }
+
+    /// A lab that is new to the class becomes Homework. The others keep their rules.
+    private func assignment(of lab: Lab, due: Int64?, in schedule: Schedule) throws -> Assignment {
+        // In a class with all labs, those that still have no due date stay as open as they were.
+        let isUntouched: Bool =
+            request.labClass.hasAllLabs && schedule.hasAllLabs && due == nil && !schedule.hides(lab.id)
+        let initial = isUntouched ? Assignment() : Assignment(homework: lab, courses: request.catalogue.courses)
+        var rules: Assignment = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
+        guard due != rules.due else { return rules }
+        let old: Assignment = rules
+        (rules.due, rules.followsPlatform) = (due, false)
+        rules.limitModesIfFirstDue(since: old, lab: lab, courses: request.catalogue.courses)
+        let problems: [Assignment.Field: String] = rules.problems(for: lab)
+        guard let problem = problems[.due] ?? problems[.closes] else { return rules }
+        throw SiteError(
+            .badRequest, "\u{201C}\(request.catalogue.title(ofLab: lab.id))\u{201D}: \(problem) Change its rules first."
+        )
+    }
+}

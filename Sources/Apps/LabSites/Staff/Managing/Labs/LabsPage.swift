@@ -1,0 +1,102 @@
+import Classroom
+import LabEngine
+import LabFormat
+import LabHosting
+import LabServer
+import LabViews
+import Storage
+import Wording
+
+/// The labs of the server by course, to choose from and give deadlines.
+struct LabsPage {
+    private let request: ClassRequest
+    private let schedule: Schedule
+    private let groups: [LabGroup]
+    private let packs: PackList
+    /// The rejected form, whose values are shown again.
+    private let sent: FormFields?
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        schedule = try request.classes.schedule(of: request.labClass)
+        groups = LabGroup.all(in: request.catalogue)
+        packs = try PackList(request)
+        sent = request.fields["do"] == LabsForm.Action.save.rawValue ? request.fields : nil
+    }
+
+    func html(notice: Notice?) -> String {
+        let labs = request.catalogue.orderedLabs
+        let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
+        let selection: String =
+            schedule.hasAllLabs
+            ? "All labs, including those added later"
+            : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
+        let form: Markup = """
+            <form class="stack" id="labs" method="post" action="\(url: request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
+              \(Decision.previewField)\(LabsForm.storedValues(schedule, request).markup(refused: sent))\(groups.map(table))
+              <div class="save-bar card">
+                <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset. Use the link beside a lab to change its rules.</p>
+                \(Markup.submit(LabsForm.Action.save, "Save", style: "main"))
+              </div>
+            </fieldset></form>
+            """
+        return request.frame(.labs).page(
+            "Assignments", script: "managing.js", notice: notice,
+            """
+            <div class="page-head"><h1>Assignments</h1><p class="dim">\(selection)</p>
+              <p class="buttons"><a class="button" href="\(url: request.address.path("extensions"))">
+                Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
+            </div>
+            \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
+            \(packs.markup)
+            \(labs.isEmpty ? "<p class=\"card empty\">This server has no labs.</p>" : form)
+            """)
+    }
+
+    private func table(_ group: LabGroup) -> Markup {
+        let field = DeadlineField.markup(
+            name: group.field, value: sent?[group.field] ?? "", label: "One due date for all of \(group.title)")
+        return """
+            <section class="card lab-group">
+              <div class="group-head"><h2>\(group.title)</h2>
+                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
+              </div>
+              <ul role="list">\(group.labs.map { row($0, in: group) })</ul>
+            </section>
+            """
+    }
+
+    /// A lab that is in several courses has its controls in the first one.
+    private func row(_ id: String, in group: LabGroup) -> Markup {
+        let title = request.catalogue.title(ofLab: id)
+        if let first = groups.first(where: { $0.labs.contains(id) }), first.field != group.field {
+            return """
+                <li data-lab="\(id)"><span class="repeated">\(title)</span><span class="dim">Set under \(first.title)</span></li>
+                """
+        }
+        let facts: String =
+            request.catalogue.labs[id].map { lab in
+                let points = lab.writtenQuestions.reduce(lab.points) { $0 + $1.block.points }
+                return "\(lab.minutes) min, \(counted(points, "point"))"
+            } ?? ""
+        let rules: Assignment? = schedule.assignment(of: id)
+        let isModified: Bool =
+            request.catalogue.labs[id].flatMap { rules?.deviations(for: $0, courses: request.catalogue.courses) }?
+            .isEmpty == false
+        let tag: Markup? =
+            schedule.hides(id)
+            ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
+        let preset: String = rules?.preset.title ?? "Rules"
+        let name = LabGroup.field(ofLab: id)
+        let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
+        let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
+        return """
+            <li data-lab="\(id)">
+              <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
+              \(tag)<span class="dim">\(facts)</span>
+              \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
+              <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
+            </li>
+            """
+    }
+}

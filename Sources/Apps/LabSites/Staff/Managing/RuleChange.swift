@@ -1,0 +1,45 @@
+import Classroom
+import Hummingbird
+import LabServer
+import Storage
+
+/// A change of a class's rules. If it alters grades or exposes an exam, a page asks before it is saved.
+struct RuleChange {
+    private let request: ClassRequest
+    let old: Schedule
+    var schedule: Schedule
+    /// The people whose grades it can affect; nil for all.
+    var people: [PersonID]?
+    var question: Decision.Question?
+    var warnings: [String] = []
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        old = try request.classes.schedule(of: request.labClass)
+        schedule = old
+    }
+
+    /// Returns the preview instead, if it has to be confirmed first.
+    ///
+    /// - Parameters:
+    ///   - reason: For the history of the grades that change.
+    ///   - path: Where the form was sent.
+    ///   - more: Further writes that belong to the change.
+    func save(reason: String, from path: String, on tab: ClassFrame.Tab, and more: () throws -> Void = {}) throws
+        -> Response?
+    {
+        let exposures: [String] = try ExamExposure(request: request, old: old, new: schedule).warnings()
+        let decision = Decision(
+            request: request, reason: reason, path: path, tab: tab, people: people, question: question,
+            warnings: warnings + exposures)
+        return try decision.make {
+            if schedule != old { try request.classes.save(schedule, replacing: old) }
+            try more()
+        } precondition: {
+            let stored: Schedule = try request.classes.schedule(of: request.labClass)
+            for lab in old.labs.union(schedule.labs) where old.assignments[lab] != schedule.assignments[lab] {
+                guard stored.assignments[lab] == old.assignments[lab] else { throw StaleForm() }
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import Classroom
+import Grading
+import HTTPTypes
+import Hummingbird
+import LabEngine
+import LabFormat
+import LabServer
+import Storage
+
+/// Saves the points and the comment for a written answer, and continues with the next one.
+struct AnswerForm {
+    enum Outcome: String, FormOutcome {
+        case graded
+
+        var text: String { "Saved. All answers to this question are graded." }
+    }
+
+    let queue: AnswerQueue
+
+    private var target: LabAnswers { queue.target }
+    private var request: ClassRequest { target.request }
+
+    func perform() throws -> Response {
+        do {
+            try request.classes.progress.transaction(save)
+        } catch is StaleForm {
+            let fresh = try AnswerQueue(LabAnswers(request))
+            return .page(try AnswerPage(queue: fresh).html(notice: StaleForm.notice), status: .conflict)
+        } catch let error as SiteError {
+            let page = AnswerPage(queue: queue, refused: request.fields)
+            return .page(try page.html(notice: Notice(problem: error.message)), status: error.status)
+        }
+        guard let next = queue.nextUngraded else {
+            return .seeOther(request.address.questions(of: target.lab.id), notice: Outcome.graded)
+        }
+        return .seeOther(request.path(of: next))
+    }
+
+    private func save() throws {
+        let (fields, key) = (request.fields, queue.current.key)
+        guard fields["answer"] != nil else { throw SiteError(.badRequest, "The form names no answer.") }
+        // The queue was read before this transaction, so that the class's inputs need not wait for it.
+        let work = try StoredWork(of: request.labClass.id, in: request.classes, people: [key.person], lab: key.lab)
+        let answers = try target.grader.answers(in: work, target.schedule, now: request.now)
+        guard let answer = answers.first(where: { $0.key == key }) else { throw StaleForm() }
+        guard let points = fields["points"].flatMap(Points.value).map(Points.rounded),
+            (0...Double(answer.maxPoints)).contains(points)
+        else { throw SiteError(.badRequest, "Enter points from 0 to \(answer.maxPoints).") }
+        let comment = fields.message("comment")
+        guard comment.utf8.count <= AnswerGrade.maxCommentBytes else {
+            throw SiteError(.contentTooLarge, "The comment is longer than \(AnswerGrade.maxCommentBytes) bytes.")
+        }
+        // The form was sent twice, or without a change.
+        if answer.points.map(Points.rounded) == points, answer.grade?.comment == comment { return }
+        try answer.storedValues.requireUnchanged(since: fields)
+        try target.grader.setGrade(
+            of: answer, points: points, comment: comment, in: request.labClass, by: request.visitor.id, now: request.now
+        )
+    }
+}

@@ -1,0 +1,89 @@
+import Classroom
+import Grading
+import LabEngine
+import LabFormat
+import LabMarkup
+import LabServer
+import LabViews
+
+/// One written answer, without its learner's name, beside the model answer.
+struct AnswerPage {
+    let queue: AnswerQueue
+    /// A rejected form, whose values are shown again.
+    var refused: FormFields?
+
+    private static let maxSuggestions = 20
+
+    private var target: LabAnswers { queue.target }
+    private var request: ClassRequest { target.request }
+    private var answer: WrittenAnswer { queue.current }
+
+    func html(notice: Notice? = nil) throws -> String {
+        let title = "Written answer \(answer.key.question)"
+        let (graded, count) = (queue.answers.count { !$0.awaitsGrade }, queue.answers.count)
+        let late: Markup = " <span class=\"tag warn\">late, counts \(answer.creditPercent)%</span>"
+        return request.frame(.gradebook).page(
+            title, script: "grading.js", notice: notice,
+            """
+            \(request.address.backLink(to: "questions/\(target.lab.id)", target.lab.withoutValues(target.lab.title)))
+            <div class="page-head">
+              <h1>\(title)</h1><p class="dim" id="graded">\(graded) of \(count) graded</p>
+              <p class="buttons">\(link("Previous", "prev", by: -1))\(link("Next", "next", by: 1))</p>
+            </div>
+            <progress class="meter" max="\(count)" value="\(graded)" aria-hidden="true"></progress>
+            <div class="columns even">
+              <section class="card box roomy">
+                <h2>Answer \(queue.index + 1) of \(count)\(if: !answer.awaitsGrade, " <span class=\"tag good\">graded</span>")\(if: answer.creditPercent < 100, late)</h2>
+                <p id="written-text" dir="auto">\(try target.grader.text(of: answer))</p>
+                \(form)
+              </section>
+              <div class="stack">\(try question())</div>
+            </div>
+            """)
+    }
+
+    private func link(_ title: String, _ relation: String, by offset: Int) -> Markup {
+        guard queue.answers.indices.contains(queue.index + offset) else { return "<button disabled>\(title)</button>" }
+        let path = request.path(of: queue.answers[queue.index + offset])
+        return "<a class=\"button\" rel=\"\(relation)\" href=\"\(url: path)\">\(title)</a>"
+    }
+
+    private func question() throws -> Markup {
+        guard let (block, values) = try target.grader.question(of: answer) else {
+            return .box("Question", "<p class=\"dim\">The lab no longer has this question.</p>")
+        }
+        var prose = ProseMarkup(target.lab)
+        (prose.values, prose.isStatic) = (values, true)
+        return
+            "\(Markup.box("Question", prose.blocks(block.ask)))\(Markup.box("Model answer", prose.blocks(block.model)))"
+    }
+
+    private var form: Markup {
+        let points: String = refused?["points"] ?? answer.points.map { Points.text($0) } ?? ""
+        let comment: String = refused?["comment"] ?? answer.grade?.comment ?? ""
+        return """
+            <form id="grading" method="post" action="\(url: request.path(of: answer))">
+              \(Markup.hidden("answer", request.alias(of: answer)))\(answer.storedValues.markup(refused: refused))
+              <label class="field"><span>Points <span class="dim">of \(answer.maxPoints)</span></span>
+                <input type="number" name="points" value="\(points)" min="0" max="\(answer.maxPoints)" step="any"
+                  autocomplete="off" aria-describedby="written-text" required autofocus>
+              </label>
+              <label class="field"><span>Comment <span class="dim">The learner sees it.</span></span>
+                <input name="comment" value="\(comment)" list="comments" autocomplete="off" dir="auto">
+              </label>
+              <datalist id="comments">\(suggestions)</datalist>
+              <button class="main"\(request.disabledAfterEnd)>Save and next</button>
+            </form>
+            <p class="dim">Type the points and press <kbd>Enter</kbd>. In that field, <kbd>J</kbd> shows the next answer \
+            and <kbd>K</kbd> the previous one, without saving.</p>
+            """
+    }
+
+    /// The most frequent comments on this question.
+    private var suggestions: [Markup] {
+        let comments: [String] = queue.answers.compactMap(\.grade?.comment).filter { !$0.isEmpty }
+        let counts = Dictionary(comments.map { ($0, 1) }, uniquingKeysWith: +)
+        let sorted = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+        return sorted.prefix(Self.maxSuggestions).map { .option("", value: $0.key) }
+    }
+}

@@ -1,0 +1,89 @@
+import Classroom
+import Grading
+import LabEngine
+import LabFormat
+import LabMarkup
+import LabServer
+import LabViews
+import Wording
+
+/// A class's results by question: the written answers that are left to grade, and the options that were chosen.
+struct QuestionsPage {
+    let target: LabAnswers
+    private let prose: ProseMarkup
+
+    init(target: LabAnswers) { (self.target, prose) = (target, ProseMarkup(target.lab)) }
+
+    private var lab: Lab { target.lab }
+    private var address: ClassAddress { target.request.address }
+
+    func html(notice: Notice?) throws -> String {
+        let title = lab.withoutValues(lab.title)
+        let quizzes = try target.grader.quizResults(of: lab, attempts: target.work.attempts).map(quiz)
+        // An earlier edition may have had other questions.
+        let ids = Set(
+            lab.writtenQuestions.filter { $0.block.points > 0 }.map(\.id) + target.answers.map(\.key.question))
+        let download: Markup =
+            "<a class=\"button\" href=\"\(url: address.path("answers/\(lab.id)"))\">Download written answers</a>"
+        let empty: Markup = "<p class=\"card empty\">This lab has no multiple-choice questions or written answers.</p>"
+        return target.request.frame(.gradebook).page(
+            "Questions - \(title)", notice: notice,
+            """
+            \(address.backLink())
+            <div class="page-head">
+              <h1>\(title)</h1><p class="dim">Results by question</p>
+              <p class="buttons">\(if: target.request.isInstructor && !target.answers.isEmpty, download)</p>
+            </div>
+            \(ids.isEmpty && quizzes.isEmpty ? empty : "<div class=\"question-results\">\(ids.sorted().map(written))\(quizzes)</div>")
+            """)
+    }
+
+    private func written(_ id: QuestionID) -> Markup {
+        let answers = target.answers.filter { $0.key.question == id }
+        let shares: [Double] = answers.compactMap(\.grade?.share)
+        let open = answers.count - shares.count
+        let average = shares.isEmpty ? "" : ", average \(Self.percent(shares.reduce(0, +), of: shares.count))"
+        let button: Markup = """
+            <p class="buttons"><a class="button\(if: open > 0, " main")"
+              href="\(url: address.questions(of: lab.id))/\(id.description)">\(open > 0 ? "Grade \(counted(open, "answer"))" : "Review")</a></p>
+            """
+        let none = target.schedule.isGraded(lab.id) ? "No answers yet" : "This assignment is not graded"
+        return card(
+            "Written answer \(id)",
+            ask: lab.writtenQuestions.first { $0.id == id }?.block.ask ?? "A question of an earlier edition",
+            summary: answers.isEmpty ? none : "\(shares.count) of \(answers.count) graded\(average)",
+            answers.isEmpty ? "" : button)
+    }
+
+    private func quiz(_ result: QuizResult) -> Markup {
+        let total = result.answerCount
+        let rows = result.options.sorted { $0.count > $1.count }.map { option, count -> Markup in
+            """
+            <li class="\(option.right ? "right" : "wrong")">
+              <span>\(prose.inline(option.text))\(if: option.right, " <span class=\"tag good\">correct</span>")</span>
+              <span class="figure">\(count)</span>
+              <progress class="meter" max="\(max(total, 1))" value="\(count)" aria-hidden="true"></progress>
+            </li>
+            """
+        }
+        let share = Self.percent(Double(result.rightCount), of: total)
+        return card(
+            "Step \(result.id.step), \(result.quiz.predict ? "prediction" : "question") \(result.id.number)",
+            ask: result.quiz.ask,
+            summary: total == 0
+                ? "No answers yet" : "\(result.rightCount) of \(total) correct on the first try (\(share))",
+            "<ul class=\"bars\" role=\"list\">\(rows)</ul>")
+    }
+
+    private func card(_ name: String, ask: String, summary: String, _ content: Markup) -> Markup {
+        """
+        <section class="card box">
+          <p class="dim">\(name) \u{B7} \(summary)</p><h2>\(prose.question(ask).lead)</h2>\(content)
+        </section>
+        """
+    }
+
+    private static func percent(_ part: Double, of total: Int) -> String {
+        "\(Int((100 * part / Double(max(total, 1))).rounded()))%"
+    }
+}
