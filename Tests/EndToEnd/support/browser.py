@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import base64
 import os
 import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -21,10 +22,15 @@ PROXY_HOST = "labs.localhost"
 OPTIONS = [
     # The pages load nothing from other hosts, so no other name resolves.
     f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-    # A page in a learning platform's frame must work without third-party cookies.
-    "--test-third-party-cookie-phaseout",
     # Emulating a GPU costs more CPU time than drawing without one.
     "--disable-gpu",
+    "--disable-software-rasterizer",
+    # With this limit, no spare process is started for a next page. Each profile still gets its own.
+    "--renderer-process-limit=1",
+    # Lazy images load at the same distance as in the full browser. This replaces Playwright's own settings, which
+    # declare a mouse, so they are repeated.
+    "--blink-settings=lazyLoadingImageMarginPxUnknown=1250,"
+    "primaryHoverType=2,availableHoverTypes=2,primaryPointerType=4,availablePointerTypes=4",
 ]
 DEJAVU = [
     Path(f"/usr/share/fonts/truetype/dejavu/DejaVu{family}{weight}.ttf")
@@ -40,6 +46,11 @@ FONT_SETTINGS = """<fontconfig>
   <match><edit name="hintstyle"><const>hintslight</const></edit><edit name="rgba"><const>none</const></edit></match>
 </fontconfig>
 """
+BLANK_IMAGE = {
+    "responseCode": 200,
+    "responseHeaders": [{"name": "Content-Type", "value": "image/svg+xml"}],
+    "body": base64.b64encode(b'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 720 300"/>').decode(),
+}
 MAX_TABS = 200
 
 
@@ -50,7 +61,8 @@ def launch_chromium(extra_fonts: Iterable[Path] = ()) -> Iterator[Chromium]:
         from playwright.sync_api import sync_playwright
     except ImportError:
         missing("The Python package playwright")
-    executable = require("chromium")
+    # The shell has the same engine as the full browser, and needs half the CPU time.
+    executable = require("chromium-headless-shell")
     if not all(font.exists() for font in DEJAVU):
         missing("fonts-dejavu-core")
     with tempfile.TemporaryDirectory(prefix="shardlab-fonts-") as folder, sync_playwright() as playwright:
@@ -62,6 +74,25 @@ def launch_chromium(extra_fonts: Iterable[Path] = ()) -> Iterator[Chromium]:
         environment = {**os.environ, "FONTCONFIG_FILE": str(settings)}
         with playwright.chromium.launch(executable_path=executable, args=OPTIONS, env=environment) as chromium:
             yield chromium
+
+
+def block_third_party_cookies(page: Page) -> None:
+    devtools = page.context.new_cdp_session(page)
+    devtools.send("Network.enable")
+    devtools.send("Network.setCookieControls", {"enableThirdPartyCookieRestriction": True})
+
+
+def blank_thumbnails(page: Page) -> None:
+    """A server takes seconds to compute them. `page.route` would intercept every request and disable the cache."""
+    from playwright.sync_api import Error
+
+    def respond(request: dict) -> None:
+        with suppress(Error):  # The page may have been left or closed.
+            devtools.send("Fetch.fulfillRequest", {"requestId": request["requestId"], **BLANK_IMAGE})
+
+    devtools = page.context.new_cdp_session(page)
+    devtools.on("Fetch.requestPaused", respond)
+    devtools.send("Fetch.enable", {"patterns": [{"urlPattern": "*/thumbnail.svg"}]})
 
 
 class Browser:
@@ -78,20 +109,28 @@ class Browser:
         width: int = 1280,
         height: int = 900,
         cards: bool = False,
+        thumbnails: bool = False,
         **options: Any,
     ) -> Person:
         """Paths are relative to `address`. With a name, the person has joined. Options are those of `new_context`.
 
-        Without `cards`, the person has chosen "Show all".
+        Without `cards`, the person has chosen "Show all". Without `thumbnails`, the labs' pictures are blank.
+        Motion is reduced by default, so a playback does not start by itself.
+        A person without an address arrives from a learning platform, whose frame must work without third-party
+        cookies. They are blocked in this person's first window, and the thumbnails are real.
         """
-        context = self.chromium.new_context(viewport={"width": width, "height": height}, base_url=address, **options)
+        options = {"viewport": {"width": width, "height": height}, "reduced_motion": "reduce", **options}
+        context = self.chromium.new_context(base_url=address, **options)
         if not cards:
             context.add_init_script("try { localStorage.cards ??= 'all' } catch {}")
         context.set_default_timeout(1000 * TIMEOUT)
         person = Person(context, context.new_page())
         self.people.append(person)
+        if not address:
+            block_third_party_cookies(person.page)
+        elif not thumbnails:
+            blank_thumbnails(person.page)
         if name:
-            # The form would lead to the catalogue, whose thumbnails take seconds to compute.
             response = context.request.post("/name", form={"name": name}, max_redirects=0)
             assert response.status == 303, f"{name} cannot join: {response.text()}"
         return person
@@ -153,7 +192,7 @@ class Person:
     def wait(self) -> None:
         """Waits until the response is on the page."""
         self.page.wait_for_load_state()
-        self.page.wait_for_selector("body:not(.busy)")
+        self.page.locator("body:not(.busy)").wait_for()
 
     @contextmanager
     def slow_network(self) -> Iterator[None]:
@@ -197,11 +236,11 @@ class Person:
 
     def wait_for_scene(self) -> None:
         """While a playback loads, the previous scene stays."""
-        self.page.wait_for_selector("#sandbox:not([data-state=loading])")
+        self.page.locator("#sandbox:not([data-state=loading])").wait_for()
 
     def wait_for_present(self) -> None:
         """Waits until no playback is loading or running."""
-        self.page.wait_for_selector("#sandbox:not([data-state=loading], [data-state=playing])")
+        self.page.locator("#sandbox:not([data-state=loading], [data-state=playing])").wait_for()
 
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is fully visible and not covered."""
@@ -213,8 +252,10 @@ class Person:
 
     def tab_to(self, target: Locator) -> None:
         """Moves the focus to the target with the Tab key."""
+        target.wait_for(state="attached")
+        focused = target.and_(self.page.locator(":focus"))
         for _ in range(MAX_TABS):
-            if target.evaluate("element => element === document.activeElement"):
+            if focused.count():
                 return
             self.page.keyboard.press("Tab")
         raise AssertionError(f"The Tab key does not reach {target}.")

@@ -79,7 +79,7 @@ def write_gif(frames: list[tuple[float, bytes]], path: Path) -> None:
 
 def main() -> None:
     with session(__doc__, preferred_fonts=True) as (program, browser), serve(program) as site:
-        person = browser.person(site.address, LEARNER, width=1240, height=700, cards=True)
+        person = browser.person(site.address, LEARNER, 1240, 700, cards=True, reduced_motion="no-preference")
         prepare(person)
         frames = capture(person)
     path = IMAGES / "page.gif"

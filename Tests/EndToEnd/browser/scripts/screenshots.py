@@ -15,7 +15,7 @@ from ..layout import IMAGES_LOADED
 from ..samples import SHARED, serve
 from .session import IMAGES, session, solve_steps
 
-WINDOW = {"width": 1366, "height": 800, "reduced_motion": "reduce"}
+WINDOW = {"width": 1366, "height": 800, "thumbnails": True}
 # How many steps of the first lab each learner of the class has passed.
 PROGRESS = [3, 2, 1, 1, 3, 0, 2]
 
