@@ -1,11 +1,34 @@
+import functools
+import zlib
+
 import pytest
+from support import accessibility
+from support.program import Program
+from support.visitor import Visitor
 
 from .samples import SHARED, serve
 
 
+@pytest.fixture(scope="package")
+def learner_site(program_path, tmp_path_factory):
+    """The server of `learner`. A module overrides this fixture to serve its own labs."""
+    with serve(Program(program_path, tmp_path_factory.mktemp("site"))) as server:
+        yield server
+
+
+@pytest.fixture
+def learner(browser, learner_site, request):
+    """`learner(**options)` is a new browser profile of this test's learner. Options are those of `Browser.person`.
+
+    Tests share a server for one learner. It stores work by name, so each test starts afresh under a name of its own.
+    """
+    Visitor(learner_site.port).post("/name", {"name": f"Learner {zlib.crc32(request.node.nodeid.encode()):08x}"})
+    return functools.partial(browser.person, learner_site.address)
+
+
 @pytest.fixture
 def site(program):
-    """A server for one learner."""
+    """A new server for one learner, with its data in the test's folder."""
     with serve(program) as server:
         yield server
 
@@ -15,3 +38,14 @@ def shared_site(program):
     """A server for a class, with an instructor."""
     with serve(program, *SHARED) as server:
         yield server
+
+
+@pytest.fixture
+def assert_accessible(sample, rng):
+    """Checks each of the widths in another colour scheme. With --all, it checks every width in both schemes."""
+
+    def check(person, name, widths=(1280, 320)):
+        screens = zip(widths, rng.sample(("light", "dark"), 2))
+        accessibility.assert_accessible(person, name, sample(screens, accessibility.SCREENS))
+
+    return check

@@ -48,9 +48,9 @@ db.items.insertMany([{ _id: 1 }, { _id: 2 }])
 """
 
 
-def serve(program: Program, *options: object) -> Server:
-    """The server stores its data in the folder `data`."""
-    return Server(program, "serve", "--data-dir", program.folder / "data", *options)
+def serve(program: Program, *options: object, workers: int = 1) -> Server:
+    """The server stores its data in the folder `data`. Each worker takes as long to start as the server itself."""
+    return Server(program, "serve", "--data-dir", program.folder / "data", "--workers", workers, *options)
 
 
 def bundled_labs() -> list[str]:

@@ -1,6 +1,6 @@
 """The pages meet the Web Content Accessibility Guidelines, according to axe."""
 
-from support.accessibility import assert_accessible, findings
+from support.accessibility import findings
 from support.browser import LEARNER
 from support.first_lab import PATH
 
@@ -12,8 +12,11 @@ ADD_FAINT_TEXT = """() => {
     text.style.cssText = 'position: fixed; inset: 0; z-index: 1000; padding: 40px; color: #888; background: #999'
 }"""
 
+# Other tests run axe on a lab in progress on a wide screen.
+PHONE = [320]
 
-def test_every_page(browser, site):
+
+def test_every_page(browser, site, assert_accessible):
     """A learner can use every page with low vision or a screen reader."""
     person = browser.person(site.address, reduced_motion="reduce")
     person.open("/")
@@ -27,18 +30,18 @@ def test_every_page(browser, site):
     assert_accessible(person, "The menu")
     person.page.keyboard.press("Escape")
     person.press("Check")
-    assert_accessible(person, "A failed check")
+    assert_accessible(person, "A failed check", PHONE)
     person.type(":solution run")
-    assert_accessible(person, "A lab after a wait")
+    assert_accessible(person, "A lab after a wait", PHONE)
     person.type("db.test_coll.fnid()")
-    assert_accessible(person, "An error in the shell")
+    assert_accessible(person, "An error in the shell", PHONE)
     person.press("Try on a copy")
-    assert_accessible(person, "A copy of the sandbox")
+    assert_accessible(person, "A copy of the sandbox", PHONE)
     person.press("Back to your sandbox")
     person.type("cluster.tiers()")
     person.type("sh.status()")
     person.press("Hint")
-    assert_accessible(person, "A table, a folded value and a hint")
+    assert_accessible(person, "A table, a folded value and a hint", PHONE)
     for _ in range(3):
         person.type(":solution run")
         person.press("Check")

@@ -1,7 +1,7 @@
 """Accidental clicks."""
 
 import pytest
-from support.browser import LEARNER, Person
+from support.browser import Person
 from support.first_lab import PATH
 
 
@@ -14,9 +14,9 @@ def double_click(person: Person, name: str):
         person.wait()
 
 
-def test_double_clicks(browser, site):
+def test_double_clicks(learner):
     """A learner can double-click a button, which acts once."""
-    person = browser.person(site.address, LEARNER, height=1600, reduced_motion="reduce")
+    person = learner(height=1600)
     person.open(PATH)
     person.type("db.items.insertOne({})")
     double_click(person, "Run line 3")
@@ -66,12 +66,12 @@ def restart_and_resume(person: Person):
     assert "Step 2 of" in person.text, "Continue does not open the resumed attempt."
 
 
-def test_restart(browser, site):
+def test_restart(learner):
     """A learner can restart a lab after confirming, and resume the earlier attempt."""
-    restart_and_resume(browser.person(site.address, LEARNER))
+    restart_and_resume(learner())
 
 
 @pytest.mark.full
-def test_restart_without_scripts(browser, site):
+def test_restart_without_scripts(learner):
     """A learner can restart a lab and resume the earlier attempt without JavaScript."""
-    restart_and_resume(browser.person(site.address, LEARNER, java_script_enabled=False))
+    restart_and_resume(learner(java_script_enabled=False))

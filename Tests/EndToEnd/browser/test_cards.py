@@ -1,7 +1,7 @@
 """A step is shown one card at a time, and its predictions are settled by the experiment."""
 
 import pytest
-from support.browser import LEARNER
+from support.program import Program
 
 from .samples import serve, write_lab
 
@@ -71,23 +71,23 @@ db.items.insertOne({})
 """
 
 
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("cards")
+    write_lab(folder, LAB).with_name("long.md").write_text(LAB.replace("Welcome to the shop.", "Welcome. " * 400))
+    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
+        yield server
+
+
 @pytest.fixture
-def start(program, browser):
-    file = write_lab(program.folder, LAB)
-    file.with_name("long.md").write_text(
-        LAB.replace("Welcome to the shop.", "Welcome. " * 400)
-    )
-    with serve(program, "--labs", program.folder / "labs") as site:
+def start(learner, browser):
+    def start(lab="first", **options):
+        person = learner(width=1366, height=650, cards=True, **options)
+        person.open(f"/labs/shop/{lab}")
+        return person
 
-        def start(lab="first", **options):
-            person = browser.person(
-                site.address, LEARNER, width=1366, height=650, cards=True, **options
-            )
-            person.open(f"/labs/shop/{lab}")
-            return person
-
-        yield start
-        assert not [fault for person in browser.people for fault in person.faults]
+    yield start
+    assert not [fault for person in browser.people for fault in person.faults]
 
 
 def predict(person, value):
@@ -126,7 +126,7 @@ def test_the_right_card(start):
 
 
 def test_the_playback_pauses_at_the_deciding_event(start, screenshot):
-    person = start()
+    person = start(reduced_motion="no-preference")
     predict(person, "60")
     person.press("Run line 2")
     task = person.page.locator("#task-check-1")
@@ -147,7 +147,7 @@ def test_the_playback_pauses_at_the_deciding_event(start, screenshot):
 
 
 def test_tasks_follow_a_copy(start):
-    person = start()
+    person = start(reduced_motion="no-preference")
     person.press("Try on a copy")
     person.type("db.items.insertMany([{}, {}])")
     assert "2 items" in person.page.locator("#task-check-1").inner_text()

@@ -2,8 +2,7 @@
 
 from pathlib import Path
 
-from support.accessibility import assert_accessible
-from support.browser import LEARNER, Person
+from support.browser import Person
 from support.first_lab import LAB_ID, PATH
 
 from .layout import IMAGES_LOADED
@@ -26,10 +25,14 @@ def download(person: Person, name: str, folder: Path) -> Path:
     return path
 
 
-def test_catalogue(browser, site):
-    """A learner can see each lab's picture and description in the catalogue."""
-    person = browser.person(site.address, LEARNER, width=1366, height=768)
-    person.open("/")
+def test_catalogue(learner):
+    """A learner can load a first page with all its files in 80 kB, and see each lab's picture and description."""
+    for path in (PATH, "/sandbox", "/"):
+        person = learner(width=1366, height=768, thumbnails=True)
+        person.page.goto(path, wait_until="networkidle")
+        size = person.page.evaluate(WIRE_BYTES)
+        assert 0 < size <= MAX_FIRST_PAGE_BYTES, f"{path} takes {size} bytes with its files."
+
     person.page.wait_for_function(f"() => {IMAGES_LOADED}")
     card = person.page.locator(".lab-cards li").first
     assert card.locator("img").evaluate("image => image.naturalWidth"), "The first lab has no picture."
@@ -39,17 +42,7 @@ def test_catalogue(browser, site):
     assert fill != "rgb(0, 0, 0)", "The content security policy blocks the style of a thumbnail."
 
 
-def test_page_weight(browser, site):
-    """A learner can load a first page with all its files in 80 kB."""
-    browser.person(site.address, LEARNER).context.close()
-    for path in (PATH, "/sandbox", "/"):
-        person = browser.person(site.address, width=1366, height=768)
-        person.page.goto(path, wait_until="networkidle")
-        size = person.page.evaluate(WIRE_BYTES)
-        assert 0 < size <= MAX_FIRST_PAGE_BYTES, f"{path} takes {size} bytes with its files."
-
-
-def test_closing_views(browser, site, program, tmp_path):
+def test_closing_views(browser, site, program, tmp_path, assert_accessible):
     """A learner can hand in a lab and a course from their closing views."""
     person = browser.person(site.address, "Zoë")
     run_lab(program, LAB_ID, [":solution run", ":check", ":next"] * 3, "Zoë")
@@ -68,9 +61,9 @@ def test_closing_views(browser, site, program, tmp_path):
     assert_accessible(person, "A course")
 
 
-def test_free_sandbox(browser, site):
+def test_free_sandbox(learner, assert_accessible):
     """A learner can experiment in the free sandbox."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open("/")
     link(person, "Free sandbox").click()
     link(person, "Hash ring").click()
@@ -83,11 +76,10 @@ def test_free_sandbox(browser, site):
     assert "extra" not in person.page.locator("[data-scene=ring]").first.text_content(), "Reset keeps the new node."
 
 
-def test_exercises(browser, site):
+def test_exercises(learner, assert_accessible):
     """A learner can answer an exercise in place, with and without JavaScript."""
-    browser.person(site.address, LEARNER).context.close()
     for scripts in (False, True):
-        person = browser.person(site.address, java_script_enabled=scripts)
+        person = learner(java_script_enabled=scripts)
         person.open(PATH)
         person.page.get_by_text("More on this").click()
         box = person.page.locator(".exercise").first

@@ -1,12 +1,11 @@
 """The command field: completion, history, drafts and editing."""
 
-from support.browser import LEARNER
 from support.first_lab import PATH
 
 
-def test_typing(browser, site):
+def test_typing(learner):
     """A learner can complete a name, recall a command, and see where an error is."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")
     keyboard.press("/")
@@ -35,9 +34,9 @@ def test_typing(browser, site):
     assert lines[mark].index("^") == lines[mark - 1].index("missing"), f"The mark is not at the error: {lines}"
 
 
-def test_stray_letters(browser, site):
+def test_stray_letters(learner):
     """A learner can type outside the command field without losing points or leaving the step."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")
     keyboard.type("sh.shardCollection(")
@@ -55,9 +54,9 @@ def test_stray_letters(browser, site):
     assert person.page.get_by_role("heading", name="Step 2").count() == 1, "Alt+N does not press Next."
 
 
-def test_typing_ahead(browser, site):
+def test_typing_ahead(learner):
     """A learner can keep typing while a command runs."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")
     with person.slow_network():
@@ -71,9 +70,9 @@ def test_typing_ahead(browser, site):
     assert outputs == [["1+1", "2"], ["2+2", "4"]], f"An input was dropped or changed: {outputs}"
 
 
-def test_drafts(browser, site):
+def test_drafts(learner):
     """A learner can return to an unfinished command after history navigation, a link, a reload or a failed request."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")
     person.type("1 + 1")
@@ -98,9 +97,9 @@ def test_drafts(browser, site):
     assert field.input_value() == "", "A command that ran comes back after a reload."
 
 
-def test_input_method(browser, site):
+def test_input_method(learner):
     """A learner can compose text with an input method."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     field = person.field("Command")
     person.type("1 + 1")
@@ -112,18 +111,18 @@ def test_input_method(browser, site):
     assert len(person.answers) == 1, "The Enter that confirms a composition runs the command."
 
 
-def test_silent_commands(browser, site):
+def test_silent_commands(learner):
     """A learner can see commands that have no output in the shell."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     person.type("const total = 41")
     person.page.reload()
     assert [answer.strip() for answer in person.answers] == ["const total = 41"], f"The shell shows {person.answers}."
 
 
-def test_spaces(browser, site):
+def test_spaces(learner):
     """A learner can get suggestions for a line with spaces, which are sent as %20."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     with person.page.expect_request("**/complete?*") as asked:
         person.field("Command").fill("1 + sh.getBalancerS")
@@ -131,11 +130,10 @@ def test_spaces(browser, site):
     person.page.get_by_role("option", name="getBalancerState").wait_for()
 
 
-def test_editing(browser, site):
+def test_editing(learner):
     """A learner can edit a shown line in the command field, with or without JavaScript."""
-    browser.person(site.address, LEARNER)
     for has_scripts in (True, False):
-        person = browser.person(site.address, java_script_enabled=has_scripts)
+        person = learner(java_script_enabled=has_scripts)
         person.open(PATH)
         person.page.get_by_role("link", name="Edit line 3").click()
         person.wait()
@@ -143,9 +141,9 @@ def test_editing(browser, site):
         assert not person.answers, "Edit runs the line."
 
 
-def test_folding(browser, site):
+def test_folding(learner):
     """A learner can unfold a long value, which stays open after the next command."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     person.type("sh.status()")
     assert "databases" not in person.answers[0], "A long value is not folded."

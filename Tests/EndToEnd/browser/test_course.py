@@ -4,7 +4,6 @@ import os
 import re
 
 import pytest
-from support.accessibility import assert_accessible
 from support.browser import LEARNER
 from support.server import Server
 from support.visitor import Visitor
@@ -73,7 +72,7 @@ def test_catalogue_starts_with_the_course(shared_site):
         assert cards[:2] == [f"{lab}?course={course}" for lab in labs]
 
 
-def test_summary(browser, program, shop):
+def test_summary(browser, program, shop, assert_accessible):
     """A learner sees the rules when the lab is finished, and can print those of the course."""
     with serve(program) as server:
         person = browser.person(server.address, LEARNER)

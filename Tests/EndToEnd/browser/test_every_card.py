@@ -4,22 +4,26 @@ import random
 
 import pytest
 from support.accessibility import findings
-from support.browser import LEARNER, Person
+from support.browser import Person
+from support.program import Program
 
 from .samples import bundled_labs, serve
 
 
 def pytest_generate_tests(metafunc):
     option = metafunc.config.getoption
-    labs = bundled_labs() if option("all") else random.Random(option("seed")).sample(bundled_labs(), 2)
+    # The test of every step takes the first lab of the same sample.
+    labs = bundled_labs() if option("all") else random.Random(option("seed")).sample(bundled_labs(), 2)[1:]
     metafunc.parametrize("lab", option("lab") or labs)
 
 
-@pytest.fixture
-def site(program, pytestconfig):
-    folder = pytestconfig.getoption("lab_folder")
-    with serve(program, *(("--labs", folder.absolute()) if folder else ())) as server:
-        yield server
+@pytest.fixture(scope="module")
+def learner_site(learner_site, program_path, tmp_path_factory, pytestconfig):
+    if folder := pytestconfig.getoption("lab_folder"):
+        with serve(Program(program_path, tmp_path_factory.mktemp("site")), "--labs", folder.absolute()) as server:
+            yield server
+    else:
+        yield learner_site
 
 
 def current(person: Person) -> str | None:
@@ -50,16 +54,9 @@ def act(person: Person) -> None:
 
 
 @pytest.mark.timeout(900)
-def test_every_card(browser, site, screenshot, pytestconfig, lab):
+def test_every_card(learner, screenshot, pytestconfig, lab):
     """On a small laptop, each card is fully in view with its action."""
-    person = browser.person(
-        site.address,
-        LEARNER,
-        width=1366,
-        height=650,
-        cards=True,
-        reduced_motion="reduce",
-    )
+    person = learner(width=1366, height=650, cards=True)
     person.open(f"/labs/{lab}")
     found, seen, audited = [], [], set()
 

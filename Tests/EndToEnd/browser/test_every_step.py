@@ -4,7 +4,7 @@ import random
 
 import pytest
 from support.accessibility import findings
-from support.browser import LEARNER, Person
+from support.browser import Person
 
 from .layout import TEXT_PROBLEMS, out_of_view
 from .samples import bundled_labs
@@ -32,9 +32,9 @@ def problems(person: Person) -> list[str]:
 
 
 @pytest.mark.timeout(900)
-def test_every_step(browser, site, screenshot, lab):
+def test_every_step(learner, screenshot, lab):
     """A learner can see tasks, scene and shell together in every step."""
-    person = browser.person(site.address, LEARNER, reduced_motion="reduce")
+    person = learner()
     person.open(f"/labs/{lab}")
     found = []
 

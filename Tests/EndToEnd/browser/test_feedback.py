@@ -2,9 +2,9 @@
 
 import pytest
 from support.accessibility import findings
-from support.browser import LEARNER
+from support.program import Program
 
-from .samples import serve
+from .samples import serve, write_lab
 
 LAB = """\
 ---
@@ -46,14 +46,19 @@ atMost: 1
 """
 
 
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("feedback")
+    write_lab(folder, LAB)
+    with serve(Program(program_path, folder)) as server:
+        yield server
+
+
 @pytest.fixture
-def person(browser, program, tmp_path):
-    (tmp_path / "labs/ops").mkdir(parents=True)
-    (tmp_path / "labs/ops/sizes.md").write_text(LAB)
-    with serve(program) as site:
-        person = browser.person(site.address, LEARNER)
-        person.open("/labs/ops/sizes")
-        yield person
+def person(learner):
+    person = learner()
+    person.open("/labs/shop/first")
+    return person
 
 
 def test_unreadable_answer(person):

@@ -4,7 +4,6 @@ import socket
 from pathlib import Path
 
 import pytest
-from support.accessibility import assert_accessible
 from support.server import Server
 
 from .samples import LAB, png, write_lab
@@ -42,7 +41,7 @@ def follow_changes(person, image: Path):
     frame.locator("img[alt='A shelf'][width='30']").wait_for()
 
 
-def test_images(browser, program, tmp_path):
+def test_images(browser, program, tmp_path, assert_accessible):
     """A learner can see an image at full size, and active content in an SVG is blocked."""
     image = write_lab(tmp_path, LAB.replace("Insert one item.", "![A shelf](shelf.svg)")).with_name("shelf.svg")
     with socket.create_server(("127.0.0.1", 0)) as listener:

@@ -39,9 +39,9 @@ def test_many_tasks(browser, program, tmp_path):
         assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
-def test_short_windows(browser, site):
+def test_short_windows(learner):
     """A learner can read a few lines of output in a short window."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     for width, height in ((1366, 650), (1093, 520), (911, 433), (683, 325)):
         person.page.set_viewport_size({"width": width, "height": height})
@@ -54,9 +54,9 @@ def test_short_windows(browser, site):
         )
 
 
-def test_resizing(browser, site):
+def test_resizing(learner):
     """A learner can resize the panes with the mouse and the keyboard, and keep their sizes."""
-    person = browser.person(site.address, LEARNER, width=1366, height=768)
+    person = learner(width=1366, height=768)
     person.open(PATH)
     page = person.page
 
@@ -82,9 +82,9 @@ def test_resizing(browser, site):
     assert sizes()[1] == height, "Enter does not reset the size."
 
 
-def test_feedback(browser, site):
+def test_feedback(learner):
     """A learner can see a hint, the explanation, the next button and a new chart without searching for them."""
-    person = browser.person(site.address, LEARNER, width=1366, height=768, reduced_motion="reduce")
+    person = learner(width=1366, height=768)
     person.open(PATH)
     person.press("Hint")
     assert person.sees(person.page.get_by_role("heading", name="Hint 1")), "The hint is out of view."
@@ -100,9 +100,9 @@ def test_feedback(browser, site):
     assert person.sees(person.page.get_by_role("heading", name="Step 2")), "The next step does not begin in view."
 
 
-def test_on_a_phone(browser, site):
+def test_on_a_phone(learner):
     """A learner can keep the scene and the main button in view on a phone, and see answers without scrolling."""
-    person = browser.person(site.address, LEARNER, reduced_motion="reduce", **PHONE)
+    person = learner(**PHONE)
     person.open(PATH)
     scene = person.page.locator("#scene")
     assert scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], (

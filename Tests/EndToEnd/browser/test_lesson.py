@@ -8,6 +8,8 @@ from support.accessibility import findings
 from support.browser import Person
 from support.first_lab import PATH, Player
 
+from .samples import SHARED, serve
+
 TITLE = "Add a shard under load"
 QUESTION = "Why is <b>nothing</b> moving?"
 REPLY = "Run line 3, <i>then</i> look again."
@@ -66,23 +68,27 @@ class Lesson:
         self.follow("Live")
         return code
 
-    def join(self, name: str, code: str, is_checked: bool = False) -> Person:
+    def join(self, name: str, code: str) -> Person:
         learner = self.person()
         learner.open("/")
-        if is_checked:
-            self.check(learner, "join")
+        self.check(learner, "join")
         learner.field("Join code").fill(code)
         learner.press("Continue")
         learner.field("Name").fill(name)
         learner.press("Join")
         assert "1 Jun 2099" in learner.text, f"{name} does not see the deadline."
-        if is_checked:
-            self.check(learner, "catalogue")
+        self.check(learner, "catalogue")
+        return learner
+
+    def join_without_page(self, name: str, code: str) -> Person:
+        learner = self.person()
+        catalogue = learner.context.request.post(f"/join/{code}", form={"name": name}).text()
+        assert "1 Jun 2099" in catalogue, f"{name} does not see the deadline."
         return learner
 
     def work(self, code: str):
-        first = self.join("Participant 01", code, is_checked=True)
-        asking, stuck, _ = (self.join(f"Participant 0{number}", code) for number in (2, 3, 4))
+        first = self.join("Participant 01", code)
+        asking, stuck, _ = (self.join_without_page(f"Participant 0{number}", code) for number in (2, 3, 4))
         for learner in (first, asking, stuck):
             learner.open(PATH)
 
@@ -145,6 +151,13 @@ class Lesson:
             instructor.button("Download CSV").click()
         with open(download.value.path(), encoding="utf-8-sig", newline="") as file:
             return {row["Student"].strip(): row[f"{TITLE} (71)"] for row in csv.DictReader(file)}
+
+
+@pytest.fixture
+def shared_site(program):
+    """The learners are spread over several workers."""
+    with serve(program, *SHARED, workers=2) as server:
+        yield server
 
 
 @pytest.mark.timeout(900)

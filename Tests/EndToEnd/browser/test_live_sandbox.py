@@ -2,14 +2,13 @@
 
 from urllib.parse import urlsplit
 
-from support.accessibility import assert_accessible
 from support.sandbox import Sandbox
 from support.visitor import Visitor
 
 MARKUP = "<img src=x onerror=alert(1)>"
 
 
-def test_watching(browser, program):
+def test_watching(browser, program, assert_accessible):
     """A learner can watch the cluster while their application uses it."""
     with Sandbox(program, "--web") as sandbox:
         learner = browser.person(sandbox.ready["web"], width=1366, height=768)

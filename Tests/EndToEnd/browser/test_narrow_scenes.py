@@ -1,7 +1,7 @@
 """The scene on a phone."""
 
 import pytest
-from support.browser import LEARNER, Person
+from support.browser import Person
 from support.first_lab import PATH
 
 from .layout import TEXT_PROBLEMS
@@ -23,10 +23,10 @@ def assert_readable(person: Person, when: str) -> None:
     assert not scene.evaluate(TEXT_PROBLEMS), f"{scene.evaluate(TEXT_PROBLEMS)} {when}."
 
 
-@pytest.mark.parametrize(("width", "height"), [(390, 844), (360, 640)])
-def test_text_size(browser, site, width, height):
+@pytest.mark.parametrize(("width", "height"), [pytest.param(390, 844, marks=pytest.mark.full), (360, 640)])
+def test_text_size(learner, width, height):
     """A learner can read the scene on a phone, also during a playback, and has room for the card."""
-    person = browser.person(site.address, LEARNER, width, height, reduced_motion="no-preference", **PHONE)
+    person = learner(width=width, height=height, reduced_motion="no-preference", **PHONE)
     # With the page's timers stopped, the playback cannot end before it is measured.
     person.page.clock.install(time=0)
     person.page.clock.pause_at(3600)
@@ -46,9 +46,9 @@ def test_text_size(browser, site, width, height):
     assert room >= 230, f"The card has {room} px."
 
 
-def test_rotating(browser, site):
+def test_rotating(learner):
     """A learner can turn a phone during a playback, and continue at the same time in the other layout."""
-    person = browser.person(site.address, LEARNER, 390, 844, reduced_motion="reduce", **PHONE)
+    person = learner(width=390, height=844, **PHONE)
     page = person.page
     person.open(PATH)
     person.type('wait("1m")')
@@ -66,10 +66,8 @@ def test_rotating(browser, site):
     assert "sh.status()" in page.locator(".part-menu.open").inner_text(), "The router has no menu."
 
 
-def test_without_scripts(browser, site):
+def test_without_scripts(learner):
     """A learner gets the narrow scene on a phone without JavaScript."""
-    person = browser.person(
-        site.address, LEARNER, 360, 640, java_script_enabled=False, user_agent=PHONE_BROWSER, **PHONE
-    )
+    person = learner(width=360, height=640, java_script_enabled=False, user_agent=PHONE_BROWSER, **PHONE)
     person.open(PATH)
     assert person.page.locator(NARROW).count() == 1, "The scene has the wide layout."

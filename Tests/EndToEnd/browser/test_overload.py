@@ -11,8 +11,8 @@ from support.waiting import eventually
 from .samples import ENDLESS, SHARED, TRAFFIC, serve
 
 
-def test_queued_input_is_announced(browser, site):
-    person = browser.person(site.address, LEARNER)
+def test_queued_input_is_announced(learner):
+    person = learner()
     person.open("/sandbox")
     assert person.page.request.get("/sandbox/queue").text() == ""
     held = []
@@ -29,7 +29,7 @@ def test_queued_input_is_announced(browser, site):
 @pytest.mark.full
 def test_queued_input_runs_once_when_the_overload_ends(browser, program):
     count = 3 * len(os.sched_getaffinity(0)) + 2
-    with concurrent.futures.ThreadPoolExecutor(count) as pool, serve(program, *SHARED, "--workers", 1) as server:
+    with concurrent.futures.ThreadPoolExecutor(count) as pool, serve(program, *SHARED, workers=1) as server:
         person = browser.person(server.address, LEARNER, reduced_motion="reduce")
         person.open("/sandbox")
         others = [Learner(f"Other {number}", "sandbox").enter(server) for number in range(count)]

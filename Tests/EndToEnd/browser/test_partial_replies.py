@@ -1,7 +1,6 @@
 """Replies to inputs leave out what the page already has."""
 
 import pytest
-from support.browser import LEARNER
 
 # Sends a form as forms.js does, and loads the page again.
 SEND = """async (fields) => {
@@ -24,8 +23,8 @@ STEP = ["1 + 1", ":hint", "print('<!--part x--><!--end--><!--version--> $&')", "
 
 
 @pytest.mark.parametrize("lab", ["scale-out/overview", "patterns/load-balancing"])
-def test_completed_page_equals_a_fresh_load(browser, site, lab):
-    person = browser.person(site.address, LEARNER)
+def test_completed_page_equals_a_fresh_load(learner, lab):
+    person = learner()
     person.open(f"/labs/{lab}")
     for line in STEP * 2 + ["wait('5s')", ":undo", "1", "2"]:
         result = person.page.evaluate(SEND, {"do": "line", "line": line})

@@ -1,13 +1,12 @@
 """Previewing and reloading a lab while it is being written."""
 
-from support.accessibility import assert_accessible
 from support.browser import LEARNER
 from support.server import Server
 
 from .samples import LAB, serve, write_lab
 
 
-def test_preview_reloads_on_save(browser, program, tmp_path):
+def test_preview_reloads_on_save(browser, program, tmp_path, assert_accessible):
     """An author can edit a lab and see the preview update."""
     with Server(program, "preview", write_lab(tmp_path, LAB)) as preview:
         person = browser.person(preview.address)

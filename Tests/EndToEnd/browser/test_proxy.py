@@ -20,7 +20,7 @@ def test_behind_nginx(browser, program, tmp_path):
     )
     url = command[command.index("--public-url") + 1]
     with serve(program, "--public-url", url) as site, nginx(tmp_path, port, site.address):
-        learner, instructor = (browser.person(url, ignore_https_errors=True) for _ in range(2))
+        learner, instructor = (browser.person(url, thumbnails=True, ignore_https_errors=True) for _ in range(2))
         outside = []
         for person in (learner, instructor):
             person.page.on("request", lambda request: request.url.startswith(url) or outside.append(request.url))

@@ -24,10 +24,11 @@ def test_two_learners(browser, shared_site):
             "The menu does not have the personal link."
         )
         assert f"'{other}'" not in person.text, f"A learner sees the work of {other}."
-    assert own_link(first) != own_link(second), "Two learners have the same link."
+    link = own_link(first)
+    assert link != own_link(second), "Two learners have the same link."
 
     elsewhere = browser.person(shared_site.address)
-    elsewhere.open(own_link(first))
+    elsewhere.open(link)
     elsewhere.open(PATH)
     assert "'Learner 1'" in elsewhere.answers[-1], (
         "The personal link does not bring the learner's work to another browser."

@@ -1,7 +1,7 @@
 """The scene, its menus and its playback."""
 
-from support.browser import LEARNER
 from support.first_lab import PATH
+from support.waiting import eventually
 
 
 def run_first_step(person):
@@ -14,9 +14,9 @@ def wait_for_state(person, state):
     person.page.wait_for_selector(f"#sandbox[data-state={state}]")
 
 
-def test_playback(browser, site):
-    """A learner can watch a wait as a playback, pause it, and return to the present."""
-    person = browser.person(site.address, LEARNER, reduced_motion="no-preference")
+def test_playback(learner):
+    """A learner can watch a wait as a playback, pause it, return to the present, and play it to its end."""
+    person = learner(reduced_motion="no-preference")
     # With the page's timers stopped, the playback cannot end before it is paused.
     person.page.clock.install(time=0)
     person.page.clock.pause_at(3600)
@@ -28,10 +28,19 @@ def test_playback(browser, site):
     person.button("Now").click()
     assert clock.inner_text() == "0:15:00", "Now does not show the present."
 
+    def has_ended() -> bool:
+        person.page.clock.fast_forward(10_000)
+        return person.page.locator("#sandbox").get_attribute("data-state") == "now"
 
-def test_events(browser, site):
+    person.button("Play").click()
+    wait_for_state(person, "playing")
+    eventually(has_ended, "the playback to end")
+    assert not person.faults
+
+
+def test_events(learner):
     """A learner can step through the events of a wait with reduced motion, and read why a range moved."""
-    person = browser.person(site.address, LEARNER, reduced_motion="reduce")
+    person = learner()
     run_first_step(person)
     slider = person.page.get_by_role("slider", name="Time")
     slider.wait_for()
@@ -48,9 +57,9 @@ def test_events(browser, site):
     assert person.page.locator("#scene").text_content() == end, "The playback does not end with the present."
 
 
-def test_fork(browser, site):
+def test_fork(learner):
     """A learner can see what happened inside a fork."""
-    person = browser.person(site.address, LEARNER, reduced_motion="reduce")
+    person = learner()
     person.open(PATH)
     person.type('fork(() => { sh.addShard("trial"); wait("1m") })')
     wait_for_state(person, "paused")
@@ -61,9 +70,9 @@ def test_fork(browser, site):
     assert "trial" not in scene.text_content(), "The scene still shows the copy."
 
 
-def test_menu(browser, site):
+def test_menu(learner):
     """A learner can choose a command from the menu of a part with the keyboard."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     person.page.locator("#scene .part").first.focus()
     person.page.keyboard.press("Enter")
@@ -74,9 +83,9 @@ def test_menu(browser, site):
     assert not person.faults
 
 
-def test_without_scripts(browser, site):
+def test_without_scripts(learner):
     """A learner can use the scene's menus and the playback without scripts."""
-    person = browser.person(site.address, LEARNER, java_script_enabled=False)
+    person = learner(java_script_enabled=False)
     run_first_step(person)
     person.page.get_by_role("link", name="Play", exact=True).click()
     person.page.get_by_role("link", name="Next event").click()

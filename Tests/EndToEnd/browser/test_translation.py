@@ -1,6 +1,5 @@
 """A page that the browser has translated."""
 
-from support.browser import LEARNER
 from support.first_lab import PATH
 
 # Like Chrome, this replaces text nodes by <font> elements, except in code and where the page forbids it.
@@ -15,9 +14,9 @@ TRANSLATE = """() => {
 }"""
 
 
-def test_translated(browser, site):
+def test_translated(learner):
     """A learner can work with a translated page, whose commands and values stay as they are."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     page = person.page
     for command in ("({ name: 'tea' })", "cluster.tiers()", "missing"):

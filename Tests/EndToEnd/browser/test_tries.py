@@ -2,7 +2,7 @@
 
 import pytest
 from support.accessibility import findings
-from support.browser import LEARNER
+from support.program import Program
 
 from .samples import serve, write_lab
 
@@ -76,18 +76,23 @@ def play(program):
     return lambda *lines: program.run("run", file, "--script", "-", input="\n".join(lines) + "\n").stdout
 
 
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("tries")
+    write_lab(folder, LAB + PRICE)
+    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
+        yield server
+
+
 @pytest.fixture
-def start(program, browser):
-    write_lab(program.folder, LAB + PRICE)
-    with serve(program, "--labs", program.folder / "labs") as site:
+def start(learner, browser):
+    def start(**options):
+        person = learner(**options)
+        person.open("/labs/shop/first")
+        return person
 
-        def start(**options):
-            person = browser.person(site.address, LEARNER, **options)
-            person.open("/labs/shop/first")
-            return person
-
-        yield start
-        assert not [fault for person in browser.people for fault in person.faults]
+    yield start
+    assert not [fault for person in browser.people for fault in person.faults]
 
 
 def test_tries_start_from_the_same_state(play):
@@ -155,7 +160,7 @@ def test_lint(program, old, new, message):
 
 
 def test_on_a_small_laptop(start):
-    person = start(width=1093, height=520, cards=True)
+    person = start(width=1093, height=520, cards=True, reduced_motion="no-preference")
     page = person.page
     person.press("Order")
     page.get_by_role("radio", name="Rice").check()

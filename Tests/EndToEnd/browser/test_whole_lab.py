@@ -68,9 +68,9 @@ def test_with_keyboard(browser, site, program):
 
 
 @pytest.mark.full
-def test_with_touch(browser, site):
+def test_with_touch(learner):
     """A learner can finish a lab by touch alone, on a phone."""
-    person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
+    person = learner(width=320, height=640, has_touch=True, is_mobile=True)
     person.open("/")
     person.page.locator(f"li a[href^='{PATH}']").first.tap()
     person.page.wait_for_selector("#tasks")

@@ -16,9 +16,9 @@ def wait_until_running(person):
     eventually(lambda: 'data-running=""' not in page_source(person), "the input to start")
 
 
-def test_two_windows(browser, site):
+def test_two_windows(learner):
     """A learner can work in two windows without losing or repeating an input."""
-    first = browser.person(site.address, LEARNER)
+    first = learner()
     first.open(PATH)
     second = first.second_window()
     second.open(PATH)
@@ -39,9 +39,9 @@ def test_two_windows(browser, site):
     assert second.answers[-1].split()[-1] == "1", "A double click runs a command twice."
 
 
-def test_reload_shows_a_running_input(browser, site):
+def test_reload_shows_a_running_input(learner):
     """After a reload, the page says that an input is still running, and notices when it ends."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     person.field("Command").fill(ENDLESS)
     person.button("Run").click()
@@ -54,22 +54,22 @@ def test_reload_shows_a_running_input(browser, site):
     person.page.wait_for_selector("#content[data-running='']")
 
 
-def test_reload_keeps_the_input(browser, site):
+def test_reload_keeps_the_input(learner):
     """A learner can reload the page in the middle of a wait, and still get its answer."""
-    person = browser.person(site.address, LEARNER, reduced_motion="reduce")
+    person = learner()
     person.open(PATH)
-    person.field("Command").fill(f'{TRAFFIC}; wait("2h")')
+    person.field("Command").fill(f'{TRAFFIC}; wait("30m")')
     person.button("Run").click()
-    # The input takes seconds, but the test also holds if it has ended before the reload.
+    # The input takes about a second, but the test also holds if it has ended before the reload.
     eventually(lambda: "rate: 1000" in (page := page_source(person)) or "requests answered" in page, "the input")
     person.page.reload()
     person.page.get_by_role("log").get_by_text("requests answered").wait_for()
-    assert len(person.answers) == 1 and person.clock == "2:00:00", "The input did not run exactly once."
+    assert len(person.answers) == 1 and person.clock == "0:30:00", "The input did not run exactly once."
 
 
-def test_stop(browser, site):
+def test_stop(learner):
     """A learner can stop a long-running input, with and without JavaScript."""
-    person = browser.person(site.address, LEARNER)
+    person = learner()
     person.open(PATH)
     assert not person.button("Stop").is_visible(), "Stop is offered although nothing runs."
     person.field("Command").fill(ENDLESS)
@@ -79,7 +79,7 @@ def test_stop(browser, site):
     assert "Stopped" in person.status, f"The page does not say that the input was stopped: {person.status}"
     assert person.field("Command").input_value() == ENDLESS, "The stopped command is lost."
 
-    plain = browser.person(site.address, java_script_enabled=False)
+    plain = learner(java_script_enabled=False)
     plain.open(PATH)
     other = plain.second_window()
     other.open(PATH)

@@ -1,13 +1,12 @@
 """The pages in a browser that runs no scripts."""
 
 import pytest
-from support.browser import LEARNER
 from support.first_lab import PATH, Player
 
 
-def test_inputs_work_through_plain_forms(browser, site):
+def test_inputs_work_through_plain_forms(learner):
     """A learner can try something on a copy without JavaScript, and see the result of each input."""
-    person = browser.person(site.address, LEARNER, java_script_enabled=False)
+    person = learner(java_script_enabled=False)
     person.open(PATH)
 
     person.press("Try on a copy")
@@ -25,8 +24,8 @@ def test_inputs_work_through_plain_forms(browser, site):
 
 
 @pytest.mark.full
-def test_whole_lab(browser, site):
+def test_whole_lab(learner):
     """A learner can finish a lab without JavaScript."""
-    person = browser.person(site.address, LEARNER, java_script_enabled=False)
+    person = learner(java_script_enabled=False)
     person.open(PATH)
     Player(person).play()

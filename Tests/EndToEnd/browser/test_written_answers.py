@@ -1,7 +1,6 @@
 """Written answers: in the browser, at a terminal, on paper, and on the grading page."""
 
 import pytest
-from support.accessibility import assert_accessible
 from support.waiting import eventually
 
 from .samples import LAB, SHARED, serve, write_lab
@@ -51,7 +50,7 @@ def test_draft(browser, program):
         assert not person.faults
 
 
-def test_grading_by_keyboard(browser, program):
+def test_grading_by_keyboard(browser, program, assert_accessible):
     with serve(program, *SHARED) as site:
         for name in ("Learner 07", "Learner 08"):
             learner = browser.person(site.address, name)
