@@ -2,15 +2,17 @@
 
 import json
 import random
+import shutil
 import warnings
 from pathlib import Path
 
 import pytest
 from support.paths import TOOLS
+from support.program import Program
 from support.tools import missing
 
 from ..known_failures import reason_for
-from .playing import play
+from .playing import play, run
 
 TESTS = TOOLS / "pymongo-tests/test"
 FOLDERS = [
@@ -32,6 +34,20 @@ def pytest_generate_tests(metafunc):
         sampled = random.Random(metafunc.config.getoption("seed")).sample(names, SAMPLE)
         cases = [name if name in sampled else pytest.param(name, marks=pytest.mark.full) for name in names]
         metafunc.parametrize("name", cases)
+
+
+@pytest.fixture(scope="module")
+def data(program_path, tmp_path_factory):
+    """A data folder with a store, which takes longer to create than most files take to run."""
+    program = Program(program_path, tmp_path_factory.mktemp("drivers"))
+    run(program, [])
+    return program.folder / "data"
+
+
+@pytest.fixture
+def program(program, data):
+    shutil.copytree(data, program.folder / "data")
+    return program
 
 
 def test_file(program, name):
