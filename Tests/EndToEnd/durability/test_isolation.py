@@ -45,7 +45,7 @@ def test_crashing_input_is_isolated(serve):
 @pytest.mark.quick
 def test_crashing_replay_is_isolated(serve):
     culprit = Learner("culprit")
-    with serve() as server:
+    with serve(*ONE_WORKER) as server:
         culprit.enter(server).type(TRAP)
     with serve(*ONE_WORKER, trap=TRAP) as server:
         culprit.enter(server)
@@ -64,7 +64,8 @@ def test_full_sandboxes_stay_within_the_memory_limit(serve):
     """Together the shells' values would take twice the server's memory."""
     with serve("--memory", MEMORY_MIB) as server:
         fillers = [Learner(f"filler {number}").enter(server) for number in range(10)]
-        with working(others(server), PAUSE_SECONDS):
+        # Their attempts are evicted again and again, and every input makes the next replay longer.
+        with working(others(server), pause=0.2):
             with concurrent.futures.ThreadPoolExecutor(len(fillers)) as pool:
                 list(pool.map(lambda filler: filler.type(fill(50)), fillers))
             assert fillers[0].evaluate("a.length") == "50"

@@ -105,7 +105,7 @@ def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
     shutil.copytree(old, new)
     (new / f"{LAB}.md").write_text(LAB_TEXT.replace("== 1", ">= 1"))
     learner = Learner("learner")
-    with serve("--labs", old) as server:
+    with serve("--labs", old, "--workers", 1) as server:
         for line in [fill(strings), SOLUTION, ":check"]:
             learner.enter(server).type(line)
     with (
@@ -120,7 +120,7 @@ def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
 
 
 def test_workers_replay_uploads_and_attempts_from_the_store(serve, sql):
-    with serve() as server:
+    with serve("--workers", 1) as server:
         learner, staff = Learner("Ada").enter(server), instructor(server)
         for line in [SOLUTION, ":check"]:
             learner.type(line)
@@ -136,7 +136,7 @@ def test_workers_replay_uploads_and_attempts_from_the_store(serve, sql):
 
 
 def test_job_is_paused_after_three_crashes(serve, sql):
-    with serve() as server:
+    with serve("--workers", 1) as server:
         staff = instructor(server)
         for crashes in [1, 2, 3]:
             eventually(lambda: not sql("SELECT 1 FROM lease"), "the last run to end")
@@ -151,7 +151,7 @@ def test_job_is_paused_after_three_crashes(serve, sql):
 
 
 def test_uploads_in_progress_are_limited(serve):
-    with serve() as server:
+    with serve("--workers", 1) as server:
         staff = instructor(server)
         headers = {
             "Cookie": "; ".join(

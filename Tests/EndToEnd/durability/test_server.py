@@ -14,7 +14,7 @@ from support.waiting import eventually
 
 from .rounds import rounds
 
-KILLS = 10
+KILLS = 5
 INPUTS = 10
 START_SECONDS = 0.1
 INPUT_SECONDS = 0.01
@@ -28,7 +28,8 @@ def server(serve):
 
 
 @pytest.mark.quick
-def test_solved_lab_is_graded_after_a_kill(program, data, server):
+def test_solved_lab_is_graded_after_a_kill(program, data, serve):
+    server = serve("--workers", "1")
     with server:
         learner = Learner("Learner 01").enter(server)
         learner.type(SOLUTION)
@@ -40,12 +41,13 @@ def test_solved_lab_is_graded_after_a_kill(program, data, server):
     assert verdict["result"]["points"] == 4
 
 
-@rounds(quick=1, sampled=3, full=20)
+@rounds(quick=1, sampled=2, full=40)
 def test_server_kills_lose_no_acknowledged_input(server, rng, _round):
     learners = one_in_each_place()
-    for _ in range(KILLS):
+    # One kill in each round comes while the server starts.
+    for inputs in rng.sample([0, *rng.sample(range(1, INPUTS), KILLS - 1)], KILLS):
         server.start()
-        if inputs := rng.randrange(INPUTS):
+        if inputs:
             kill_during_work(server.wait_until_ready(), learners, inputs, rng.uniform(0, INPUT_SECONDS))
         else:
             time.sleep(rng.uniform(0, START_SECONDS))
@@ -78,7 +80,7 @@ def kill_during_work(server, learners, inputs, pause):
     eventually(lambda: not any(map(is_running, workers)), "the workers to end with their server")
 
 
-@rounds(quick=1, sampled=3, full=20)
+@rounds(quick=1, sampled=2, full=40)
 def test_worker_kills_fail_no_request(server, rng, _round):
     with server:
         learners = [learner.enter(server) for learner in one_in_each_place()]

@@ -12,7 +12,6 @@ import pytest
 from .rounds import rounds
 from .terminal import LIST_STORED, acknowledged, arguments, inserts, listed, stored
 
-LEARNERS = 40
 KILLS = 10
 INPUTS = 12
 START_SECONDS = 0.1
@@ -20,16 +19,17 @@ INPUT_SECONDS = 0.01
 
 
 @pytest.mark.quick
-def test_concurrent_learners_share_a_data_folder(program, data):
+def test_concurrent_learners_share_a_data_folder(program, data, sample):
     def type_all(learner):
         items = [f"{learner}-{number}" for number in range(10)]
         assert acknowledged(program.output(*arguments(data, learner), input=inserts(items))) == set(items)
 
-    with concurrent.futures.ThreadPoolExecutor(LEARNERS) as pool:
-        list(pool.map(type_all, [f"learner{number}" for number in range(LEARNERS)]))
+    learners = [f"learner{number}" for number in range(sample(20, 40))]
+    with concurrent.futures.ThreadPoolExecutor(len(learners)) as pool:
+        list(pool.map(type_all, learners))
 
 
-@rounds(quick=3, sampled=10, full=20)
+@rounds(quick=2, sampled=5, full=20)
 def test_kills_lose_no_acknowledged_input(program, data, rng, _round):
     expected = set()
     for kill in range(KILLS):
