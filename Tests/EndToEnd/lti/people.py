@@ -70,10 +70,10 @@ class Instructor(Visitor):
         self.post(f"{self.path}/platform", do=action)
 
     def wait_until_idle(self):
-        eventually(lambda: self.queue["isIdle"], "the queue to be idle", interval=0.1)
+        eventually(lambda: self.queue["isIdle"], "the queue to be idle", interval=0.25)
 
     def wait_for_text(self, text: str):
-        eventually(lambda: text in self.get(f"{self.path}/platform").text, repr(text), interval=0.1)
+        eventually(lambda: text in self.get(f"{self.path}/platform").text, repr(text), interval=0.25)
 
 
 class Class:

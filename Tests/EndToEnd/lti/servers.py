@@ -52,7 +52,7 @@ class ShardLab(Server):
         self.public_url = public_url
         self.store = ["--store", store] if store else ["--data-dir", program.folder / "data"]
         reach = ["--public-url", public_url] if public_url else ["--host", "127.0.0.1"]
-        super().__init__(program, "serve", *self.store, *reach, log_file=program.folder / "server.log")
+        super().__init__(program, "serve", "--workers", 1, *self.store, *reach, log_file=program.folder / "server.log")
         lab = program.folder / f"labs/{LAB}.md"
         if not lab.exists():
             lab.parent.mkdir(parents=True)

@@ -8,7 +8,7 @@ from support.program import free_port
 from support.proxy import nginx
 from support.waiting import eventually
 
-from .frames import in_new_window
+from .frames import in_new_window, picker_user
 from .lms import Canvas, Client, Moodle, names
 from .people import Class, Visitor, assert_refused
 from .servers import LAB, Balancer
@@ -24,7 +24,7 @@ def test_behind_nginx(world, browser, tmp_path):
     # The platform does not trust the proxy's certificate.
     platform.tool.jwks_url = f"{server.address}/shardlab/lti/jwks"
     course = platform.add_course()
-    instructor, framed = (browser.person(ignore_https_errors=True) for _ in range(2))
+    instructor, framed = picker_user(browser, ignore_https_errors=True), browser.person(ignore_https_errors=True)
     instructor.open(platform.launch(course, course.enrol("Instructor", names.INSTRUCTOR)).frame_url)
     frame = instructor.page.frame_locator("iframe")
     frame.get_by_role("radio", name="Four items").check()

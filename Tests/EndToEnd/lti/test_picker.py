@@ -1,8 +1,9 @@
 """The page for choosing labs, in Chromium and in the platform's frame."""
 
-from support.accessibility import assert_accessible
+from support.accessibility import SCREENS, assert_accessible
 from support.learners import zipped
 
+from .frames import picker_user
 from .lms import Canvas, Client, Listener, Moodle
 from .lms.listener import Response
 from .people import Class, Instructor
@@ -26,7 +27,7 @@ def test_cookies_are_blocked(world, browser):
 
 def test_selecting_several_labs(world, browser, screenshot):
     """An instructor can select single labs and a whole course, and filter the list."""
-    lesson, person = Class(world, Moodle()), browser.person(**FRAME)
+    lesson, person = Class(world, Moodle()), picker_user(browser, **FRAME)
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).frame_url)
     frame = person.page.frame_locator("iframe")
     frame.get_by_label("Filter labs").wait_for()
@@ -46,16 +47,16 @@ def test_selecting_several_labs(world, browser, screenshot):
     assert (person.faults, person.context.cookies()) == ([], [])
 
 
-def test_accessible_and_works_without_scripts(world, browser, screenshot):
+def test_accessible_and_works_without_scripts(world, browser, screenshot, sample):
     """The picker is accessible, and works without JavaScript."""
-    lesson, person = Class(world, Canvas()), browser.person(**FRAME)
+    lesson, person = Class(world, Canvas()), picker_user(browser, **FRAME)
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).url)
     person.page.get_by_role("radio", name="Four items").check()
     screenshot(person, "picker-one")
-    assert_accessible(person, "The picker")
+    assert_accessible(person, "The picker", sample([(1280, "dark"), (320, "light")], SCREENS))
     screenshot(person, "picker-phone")
 
-    person = browser.person(java_script_enabled=False)
+    person = browser.person(lesson.server.url, java_script_enabled=False)
     form = Client().open(lesson.platform.launch(lesson.course, lesson.instructor.user).url, until="id_token")
     page = world.start(
         Listener(lambda request: Response(form.source.replace("</form>", "<button>Launch</button></form>")))
@@ -73,7 +74,7 @@ def test_accessible_and_works_without_scripts(world, browser, screenshot):
 
 def test_uploaded_labs(world, browser, tmp_path, screenshot):
     """Uploaded labs are offered to their own class only."""
-    lesson, person = Class(world, Moodle()), browser.person(**FRAME)
+    lesson, person = Class(world, Moodle()), picker_user(browser, **FRAME)
     platform, instructor, title = lesson.platform, lesson.instructor, "Mine & <i>yours</i>"
     person.open(platform.launch(lesson.link, instructor.user).url)
     person.page.wait_for_url(f"**/labs/{LAB}")

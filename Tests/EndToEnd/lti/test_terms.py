@@ -89,7 +89,7 @@ def test_regrade(world, browser, screenshot):
 def test_exam(world, browser, screenshot):
     """An instructor creates an exam, a learner takes it, and an overridden grade reaches the platform."""
     lesson, problems = Class(world, Moodle()), []
-    teacher, learner = (browser.person(width=1366, height=768, reduced_motion="reduce") for _ in range(2))
+    teacher, learner = (browser.person(lesson.server.url, width=1366, height=768) for _ in range(2))
     user = lesson.course.enrol("Learner 07")
 
     def check(person, name: str):

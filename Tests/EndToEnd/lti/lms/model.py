@@ -36,7 +36,7 @@ class Model(Launches, Services, Registration):
         self.issuer, self.client_id, self.deployments = issuer, str(10_000 + next(NUMBERS)), [opaque_id()]
         self.tool: Tool | None = None
         self.courses: dict[str, Course] = {}
-        self.key = signing.Key()
+        self.key = signing.Key(private=signing.shared_private_key())
         self.published_keys = [self.key]
         # Messages from the tool that violate the specification.
         self.violations: list[str] = []

@@ -1,6 +1,7 @@
 """JSON Web Tokens with the `cryptography` package, independently of the program under test."""
 
 import base64
+import functools
 import hmac
 import json
 import secrets
@@ -39,9 +40,17 @@ def verify(token: str, keys: list[dict]) -> dict:
     return claims
 
 
+def new_private_key() -> rsa.RSAPrivateKey:
+    return rsa.generate_private_key(65537, 2048)
+
+
+# Generating a key is slow, so every platform starts with this one, under a key ID of its own.
+shared_private_key = functools.cache(new_private_key)
+
+
 class Key:
-    def __init__(self, kid: str | None = None):
-        self.kid, self.private = kid or secrets.token_hex(8), rsa.generate_private_key(65537, 2048)
+    def __init__(self, kid: str | None = None, private: rsa.RSAPrivateKey | None = None):
+        self.kid, self.private = kid or secrets.token_hex(8), private or new_private_key()
 
     @property
     def jwk(self) -> dict:
