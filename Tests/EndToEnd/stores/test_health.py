@@ -56,7 +56,7 @@ def assert_fault(server, learner, cause, text):
     return instructor
 
 
-def test_read_only_database(program):
+def test_read_only_database(program, sample):
     with (
         Postgres(fsync="off") as postgres,
         lesson(program, "--store", postgres.url()) as (server, learner),
@@ -67,7 +67,7 @@ def test_read_only_database(program):
         )
         Visitor(server.port).sign_in(server.instructor_link).post("/sign-out")
         # The command exits while a background thread looks for a writable host. One run would rarely show a crash.
-        for _ in range(40):
+        for _ in range(sample(20, 40)):
             assert "Ada" in program.learners("--store", postgres.url())
         assert "is read-only" in program.refusal(
             "serve", "--port", 0, "--store", postgres.url()

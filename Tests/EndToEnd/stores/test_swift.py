@@ -12,6 +12,12 @@ TEST_PROGRAM = BUILD / "ShardLabPackageTests.xctest"
 TIMEOUT = 1200
 # They run separately, because rows would expire while their tasks wait for other tests.
 EXPIRING = "RemoteStopTests"
+# These suites do not use PostgreSQL, and `make test` runs them.
+WITHOUT_POSTGRES = """
+    AsyncLock AttemptLock AttemptScore BadFile BatchWriter ClassDate CommandHistory CourseRules DataFolder
+    LongComputationQueue Migration ReplacedFile Sharing ZoneFile""".split()
+# These test scheduling and caches, with queries that other suites run too.
+ONLY_WITH_ALL = ["Computation", "External", "Fairness", "Memory"]
 
 pytestmark = pytest.mark.timeout(TIMEOUT + 60)
 
@@ -39,8 +45,9 @@ def run_swift_tests(url, *selection):
     "StorageTests", "ClassroomTests", "LabHostingTests",
     pytest.param("GradingTests", marks=pytest.mark.full), pytest.param("LabServerTests", marks=pytest.mark.full),
 ])
-def test_target(url, target):
-    run_swift_tests(url, "--filter", rf"^{target}\.", "--skip", EXPIRING)
+def test_target(url, target, sample):
+    skipped = "|".join(sample(WITHOUT_POSTGRES + ONLY_WITH_ALL, []))
+    run_swift_tests(url, "--filter", rf"^{target}\.", "--skip", rf"{EXPIRING}|\.({skipped})Tests/")
 
 
 def test_suite_with_expiring_rows(url):

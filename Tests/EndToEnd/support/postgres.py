@@ -1,5 +1,8 @@
 """A temporary PostgreSQL server on loopback, from Debian's package, either installed or unpacked in .build/tools."""
 
+import base64
+import hashlib
+import hmac
 import itertools
 import os
 import re
@@ -24,6 +27,14 @@ def find_programs(prefix: Path) -> Path | None:
     """The folder with the newest version's programs."""
     found = [path.parent for path in prefix.glob("lib/postgresql/*/bin/initdb")]
     return max(found, key=lambda path: int(path.parent.name), default=None)
+
+
+def scram_verifier(password: str) -> str:
+    """It has one iteration instead of 4,096, which a client would compute for every connection."""
+    salted = hashlib.pbkdf2_hmac("sha256", password.encode(), b"salt", 1)
+    client, server = (hmac.digest(salted, name, "sha256") for name in (b"Client Key", b"Server Key"))
+    parts = (b"salt", hashlib.sha256(client).digest(), server)
+    return "SCRAM-SHA-256$1:{}${}:{}".format(*(base64.b64encode(part).decode() for part in parts))
 
 
 class Postgres:
@@ -69,7 +80,7 @@ class Postgres:
         self.create_data()
 
     def create_data(self) -> None:
-        (self.folder / "password").write_text(PASSWORD)
+        (self.folder / "password").write_text(scram_verifier(PASSWORD))
         options = ["--username=shardlab", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-locale"]
         self.run("initdb", "--no-sync", *options, "data")
 
