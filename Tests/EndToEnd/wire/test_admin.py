@@ -33,9 +33,9 @@ def test_ttl_index_expires_documents_with_client_dates(sandbox, client):
 def test_waits_longer_than_a_lab_may(start):
     sandbox = start("--shards", 0, "--replicas", 1)
     documents = sandbox.client().db.a
-    documents.create_index("at", expireAfterSeconds=90 * 86_400)
+    documents.create_index("at", expireAfterSeconds=62 * 86_400)
     documents.insert_one({"at": datetime.now(UTC)})
-    sandbox.admin("wait", "89d")
+    sandbox.admin("wait", "61d")
     assert documents.count_documents({}) == 1
     sandbox.admin("wait", "2d")
     assert documents.count_documents({}) == 0
