@@ -15,6 +15,13 @@ from support.visitor import Visitor
 VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/classes.json"))
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
+# The classes that had ended when a release stored them.
+ENDED_CLASSES = {"0.5.0": {"Evening course"}}
+# Unfinished attempts that cannot continue, because their exam or their class had ended.
+ENDED_ATTEMPTS = {"0.5.0": {
+    ("Hana Sato", "yard/final"), ("Jörg Weiß", "yard/final"), ("Uma Patel", "yard/final"),
+    ("Jörg Weiß", "scale-up/overview"), ("Noor Aziz", "mongodb/removing-a-shard"), ("Noor Aziz", "scale-out/overview"),
+}}
 
 
 @pytest.fixture(params=VERSIONS)
@@ -105,7 +112,9 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
     for name in recorded(folder, "links.json").keys() - {"(administrator)"}:
         assert name in signed_in(server, folder, name).get("/account")
     for title, entry in recorded(folder, "classes.json").items():
-        assert title in Visitor(server.port).get(f"/join/{entry['code']}")
+        has_ended = title in ENDED_CLASSES.get(folder.name, ())
+        page = Visitor(server.port).request("GET", f"/join/{entry['code']}", status=403 if has_ended else 200).text
+        assert ("closed to new learners" if has_ended else title) in page
     administrator = signed_in(server, folder, "(administrator)")
     exports = sorted(folder.glob("*-class-*.csv"))
     assert len(exports) >= 3
@@ -124,7 +133,9 @@ def test_verify_and_class_report_the_grades(program, store, folder):
 def test_unfinished_attempts_continue(program, store, server, folder):
     before = recorded(folder, "progress.json")
     latest = {(row["learner"], row["course"], row["lab"], row["mode"]): row for row in before if not row["practice"]}
-    unfinished = [row for row in latest.values() if row["passed"] < row["steps"]]
+    ended = ENDED_ATTEMPTS.get(folder.name, ())
+    unfinished = [
+        row for row in latest.values() if row["passed"] < row["steps"] and (row["learner"], row["lab"]) not in ended]
     assert len(unfinished) >= 5
     for row in unfinished:
         learner = signed_in(server, folder, row["learner"])
