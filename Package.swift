@@ -75,11 +75,12 @@ let tools = Group(name: "Tools")
 let system = Group(name: "System")
 
 /// Links Swift's libraries into the program, so that it runs without Swift. `--static-swift-stdlib` would also change
-/// how modules are compiled, and the tests could not share them. Foundation's libraries must be listed.
+/// how modules are compiled, and the tests could not share them. Foundation's libraries must be listed. The default
+/// linker would warn about Foundation's use of `mktemp`.
 let staticSwiftLibraries = LinkerSetting.unsafeFlags(
     [
         "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims", "-l_FoundationCollections",
-        "-lswiftSynchronization",
+        "-lswiftSynchronization", "-use-ld=lld",
     ],
     .when(configuration: .release))
 
@@ -239,7 +240,7 @@ let package = Package(
         // Every test target depends on TestSupport, so a dependency here would recompile all of them when it changes.
         .target(name: "TestSupport", path: "Tests/Support", exclude: ["Released"], swiftSettings: testSettings),
         .target(
-            name: "StoreTestSupport", dependencies: ["Classroom"], path: "Tests/Classes/StoreTestSupport",
+            name: "StoreTestSupport", dependencies: ["Classroom", grdb], path: "Tests/Classes/StoreTestSupport",
             swiftSettings: testSettings),
     ]
 )

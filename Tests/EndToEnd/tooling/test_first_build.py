@@ -182,10 +182,11 @@ def test_interrupted_tools_are_installed_from_scratch(machine):
 def test_only_the_warnings_about_a_dependencys_files_are_hidden(machine):
     ours = f"warning: 'shardlab': {UNHANDLED}\n    /Sources/notes.txt\nerror: fatalError\n"
     theirs = f"warning: 'swift-distributed-tracing': {UNHANDLED}\n    /.build/checkouts/Tracing/CMakeLists.txt\n"
+    theirs += f"warning: 'swift-async-algorithms': {UNHANDLED}\n    /.build/checkouts/AsyncStreaming/notes.md\n"
     machine.during_build(f'printf %s "{theirs}{theirs}{ours}" >&2; exit 7')
     output = machine.run("make", "build").stdout
     assert ours in output and "Error 7" in output
-    assert "tracing" not in output and "CMakeLists" not in output
+    assert "tracing" not in output and "algorithms" not in output and "checkouts" not in output
 
 
 def test_progress_goes_straight_to_the_terminal(machine):
