@@ -4,3 +4,8 @@ import Foundation
 package func sampled<Size>(_ sample: Size, full: Size) -> Size {
     ProcessInfo.processInfo.environment["SHARDLAB_TEST_ALL"] == "1" ? full : sample
 }
+
+/// Every `stride`th element from `offset` on, or all of them in `make test-all`.
+package func sampled<Element>(every stride: Int, of all: [Element], offset: Int = 0) -> [Element] {
+    sampled(all.indices.filter { $0 % stride == offset % stride }.map { all[$0] }, full: all)
+}

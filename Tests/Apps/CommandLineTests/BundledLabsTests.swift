@@ -79,19 +79,20 @@ extension CommandLineTests {
             #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run scale-out/overview\n"))
         }
 
-        @Test("Every released edition of a lab can still be graded", arguments: Release.earlier.map(\.version))
-        func released(version: String) throws {
-            let release = Checkout.released.appending(path: "\(version)/editions.json")
-            let editions = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: release))
+        @Test("Every released edition of a lab can still be graded")
+        func released() throws {
             let archive = "Sources/System/CEmbeddedLabs/released"
             let versions = try FileManager.default.contentsOfDirectory(
                 atPath: Checkout.root.appending(path: archive).path)
             let kept = try (["labs"] + versions.map { "\(archive)/\($0)" }).map(self.editions)
-            for (lab, edition) in editions {
-                #expect(
-                    kept.contains { $0[lab] == edition },
-                    "\(lab) is scored differently than in \(version). Copy its released file to \(archive)/\(version)."
-                )
+            for version in Release.earlier.map(\.version) {
+                let release = Checkout.released.appending(path: "\(version)/editions.json")
+                for (lab, edition) in try JSONDecoder().decode([String: String].self, from: Data(contentsOf: release)) {
+                    #expect(
+                        kept.contains { $0[lab] == edition },
+                        "\(lab) is scored differently than in \(version). Copy its released file to \(archive)/\(version)."
+                    )
+                }
             }
         }
 

@@ -139,21 +139,26 @@ extension CommandLineTests {
         @Test("A typed solution of every lab verifies with the same points, step by step", arguments: typed)
         func typedSolutions(folder: String) throws {
             let shardlab = try shardlab(folder)
-            try copy(file("submissions.tar.xz", of: folder), to: ".", of: shardlab)
+            let archive = file("submissions.tar.xz", of: folder).path
+            try TestProcess.output(of: ["python3", "-m", "tarfile", "--extract", archive], in: shardlab.folder)
+            let json = try Data(contentsOf: file("points.json", of: folder))
+            let recorded = try JSONDecoder().decode([String: [Int]].self, from: json)
+            // Each release has a different sample, so that together they cover the labs.
+            let labs = sampled(every: 4, of: recorded.keys.sorted(), offset: Self.typed.firstIndex(of: folder) ?? 0)
+            let files = labs.map { $0.replacing("/", with: "-") + ".submission" }
             var points: [String: [Int]] = [:]
-            for record in try records(Data(shardlab("verify", "submissions.tar.xz", "--json").output.utf8)) {
+            for record in try records(Data(shardlab(["verify", "--json"] + files).output.utf8)) {
                 let result = try #require(record["result"] as? Record)
                 #expect(result["reason"] == nil, "\(record["file"] ?? NSNull())")
                 points[try #require(result["lab"] as? String)] =
                     (result["steps"] as? [Record])?.compactMap { $0["points"] as? Int }
             }
-            let recorded = try Data(contentsOf: file("points.json", of: folder))
-            #expect(try points == JSONDecoder().decode([String: [Int]].self, from: recorded))
+            #expect(!points.isEmpty && points == recorded.filter { labs.contains($0.key) })
         }
 
         @Test(
             "Unfinished work verifies with the same points, before and after it is continued with --replay",
-            arguments: typed)
+            arguments: sampled(every: 2, of: typed, offset: typed.count - 1))
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
             for row in try recorded("progress.json", of: folder) {

@@ -7,11 +7,15 @@ import Testing
 
 extension CommandLineTests {
     /// Each `shell wrong` of each lab, typed by a learner who has solved the steps before it.
+    ///
+    /// `shardlab test` checks the verdicts of all of them. This test adds what the learner is told.
     @Suite("Wrong answers explain themselves")
     struct WrongAnswerTests {
         private static let seed: UInt64 = 7
 
-        @Test("A wrong answer fails the checks that it names, with an explanation", arguments: labs)
+        @Test(
+            "A wrong answer fails the checks that it names, with an explanation", arguments: sampled(every: 4, of: labs)
+        )
         func wrongAnswers(lab id: String) throws {
             let shardlab = try Shardlab()
             try shardlab.copyLabs("labs")

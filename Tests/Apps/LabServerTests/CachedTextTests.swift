@@ -2,6 +2,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Texts that are rendered once")
 struct CachedTextTests {

@@ -8,6 +8,7 @@ import SystemIO
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Login and launch")
 final class LaunchRouteTests {

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("A running server")
 struct LiveServerTests {

@@ -9,6 +9,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Health checks and metrics")
 struct MonitoringTests {

@@ -1,5 +1,6 @@
 @testable import Grading
 @testable import LabServer
+@testable import LabSites
 
 extension PackChecker {
     /// Runs a shell script in place of the worker.

@@ -4,6 +4,7 @@ import LabHosting
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("The preview of a lab that is being written")
 struct PreviewTests {

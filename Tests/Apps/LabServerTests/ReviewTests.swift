@@ -4,6 +4,7 @@ import Storage
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("The read-only page of a learner's attempt")
 struct ReviewTests {

@@ -9,6 +9,7 @@ import Storage
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Every route with every role")
 struct RoleTests {

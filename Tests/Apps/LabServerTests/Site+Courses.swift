@@ -9,7 +9,7 @@ extension Site {
     /// A site with the course "shops" of the labs `sample/shop`, `sample/two` and `sample/three`, which requires the
     /// first, and the course "extras" of `sample/extra`.
     static func withCourses(
-        learner: String? = "Ann", access: LabSite.Access = .owner, adding more: [String: String] = [:]
+        learner: String? = "Ann", access: SiteAccess = .owner, adding more: [String: String] = [:]
     ) throws -> Site {
         var files = [
             "courses/shops.md": """

@@ -15,6 +15,7 @@ import StoreTestSupport
 import TestSupport
 
 @testable import LabServer
+@testable import LabSites
 
 /// A site with one lab, `sample/shop`, and its own data folder. Requests go directly to its router.
 struct Site {
@@ -50,7 +51,7 @@ struct Site {
     ///   - learner: the owner's name. Without one the site asks for it, or learners join with their links.
     ///   - files: more labs and courses, by their paths in the folder `labs`.
     init(
-        learner: String? = "Ann", access: LabSite.Access = .owner, uploadSeconds: Double = 30,
+        learner: String? = "Ann", access: SiteAccess = .owner, uploadSeconds: Double = 30,
         text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil, listsShippedLabs: Bool = false
     ) throws {
         folder = try temporaryFolder()
@@ -157,6 +158,6 @@ struct Site {
 
 extension Visitor {
     static func owner(_ name: String) throws -> Visitor {
-        Visitor(person: try DataStore().addedPerson(learner: name, clock: 0), isOwner: true)
+        Visitor(person: try TestStore.open().addedPerson(learner: name, clock: 0), isOwner: true)
     }
 }

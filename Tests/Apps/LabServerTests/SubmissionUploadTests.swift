@@ -8,6 +8,7 @@ import SystemIO
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 /// Submissions that an instructor uploads to a class.
 @Suite struct SubmissionUploadTests {

@@ -10,6 +10,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Any request can go to any server")
 struct TwoSitesTests {

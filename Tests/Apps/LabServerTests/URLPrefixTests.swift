@@ -67,9 +67,9 @@ struct URLPrefixTests {
     }
 
     /// This covers the pages that a crawl does not reach, such as confirmations.
-    @Test("No template writes a URL without the url: interpolation")
-    func templates() throws {
-        let folder: URL = Checkout.root.appending(path: "Sources/Apps/LabServer")
+    @Test("No template writes a URL without the url: interpolation", arguments: ["LabServer", "LabSites"])
+    func templates(module: String) throws {
+        let folder: URL = Checkout.root.appending(path: "Sources/Apps/\(module)")
         let bare = try NSRegularExpression(pattern: ##"(href|action|src|data-source)=\\?"(/|\\#?\((?!url: ))"##)
         for file in try FileManager.default.subpathsOfDirectory(atPath: folder.path) where file.hasSuffix(".swift") {
             let text = try String(contentsOf: folder.appending(path: file), encoding: .utf8)

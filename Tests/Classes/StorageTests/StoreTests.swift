@@ -36,11 +36,12 @@ struct StoreTests {
     @Test("Learners who begin at the same time in a new folder all find its tables")
     func beginningAtOnce() throws {
         let errors = Mutex<[any Error]>([])
-        for _ in 0..<(TestStore.isPostgres ? 3 : 20) {
+        for _ in 0..<(TestStore.isPostgres ? 3 : sampled(8, full: 20)) {
             let folder = try temporaryFolder()
             DispatchQueue.concurrentPerform(iterations: 8) { number in
                 do {
-                    let store = try TestStore.open(folder: folder)
+                    // `TestStore` would copy a file that has the tables.
+                    let store = try TestStore.isPostgres ? TestStore.open(folder: folder) : DataStore(folder: folder)
                     _ = try store.begin(Samples.header(learner: "\(number)"), texts: Samples.texts, clock: 1)
                 } catch {
                     errors.withLock { $0.append(error) }

@@ -1,6 +1,8 @@
 package import Classroom
 package import Foundation
 package import LTI
+import SQLDatabase
+import Storage
 package import Synchronization
 package import SystemIO
 
@@ -64,8 +66,17 @@ package final class SimulatedPlatform: Sendable {
     package var scores: [JSON] { requests.filter(\.isScore).map(\.json) }
     package var query: String { product == .moodle ? "?type_id=7" : "" }
 
-    /// Returns the platform's id.
+    /// Generating a key takes longer than most tests, so they share one.
+    private static let toolKey = Result { try SigningKey.generate() }
+
+    /// Returns the platform's id. Also gives the store a signing key, if it has none.
     package func register(in classes: ClassStore) throws -> Int64 {
+        let key: SigningKey = try Self.toolKey.get()
+        try classes.progress.write { db in
+            guard try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM tool_key") == 0 else { return }
+            try db.execute(
+                sql: "INSERT INTO tool_key (id, private_key, created) VALUES (?, ?, 0)", arguments: [key.id, key.der])
+        }
         let settings = LearningPlatform(
             name: "Campus", issuer: origin, clientID: "tool", authURL: "\(origin)/auth", tokenURL: "\(origin)/token",
             jwksURL: "\(origin)/jwks", deployments: ["1"])

@@ -19,7 +19,7 @@ struct GivingUpTests {
 
     @Test(
         arguments: sampled(
-            ["scale-out/overview", "scale-up/overview", "mongodb/shard-keys", "patterns/cap"],
+            ["scale-out/overview", "scale-up/overview", "mongodb/shard-keys"],
             full: LabsFolder.bundled.ids()))
     func everyStepCanBeGivenUpAndTheNextOneSolved(lab: String) throws {
         var session = try start(lab)

@@ -1,5 +1,6 @@
 import CloudPlatform
 import SimKernel
+import TestSupport
 import Testing
 
 /// Compares a node's queue with Erlang C and Little's law; arrivals and departures use the event queue.
@@ -65,7 +66,7 @@ import Testing
     private static let customers = 1_000_000
     #endif
 
-    @Test(arguments: [(1, 0.5), (1, 0.9), (2, 0.9), (10, 0.5), (10, 0.9)])
+    @Test(arguments: sampled([(2, 0.9)], full: [(1, 0.5), (1, 0.9), (2, 0.9), (10, 0.5), (10, 0.9)]))
     func waitingTimeMatchesErlangC(servers: Int, load: Double) {
         let outcome = simulate(customers: Self.customers, servers: servers, load: load, seed: 7)
         let expected = Queueing.meanWait(servers: servers, offeredLoad: load * Double(servers), meanService: 1)

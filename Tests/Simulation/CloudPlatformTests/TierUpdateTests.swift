@@ -3,6 +3,7 @@ import CloudPlatform
 import QueryLanguage
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 /// Rolling updates: secondaries first, the primary's step-down, and what an inserter sees of it.
@@ -113,7 +114,7 @@ import Testing
         #expect(log?.contains("0 errors") == true && log?.contains("Terminated") == true)
     }
 
-    @Test(arguments: 1...5)
+    @Test(arguments: 1...sampled(2, full: 5))
     func retriesNeitherLoseNorDuplicateWrites(seed: Int) throws {
         var world = try inserters([
             ("retried", "", "skip"), ("skipped", "&retryWrites=false", "skip"),

@@ -12,14 +12,25 @@ import Testing
         var description: String { "\(file) imports \(module)" }
     }
 
+    private static let importsByModule = Result {
+        try Dictionary(
+            uniqueKeysWithValues: Manifest.loaded.get().modules.map { ($0.name, try Self().imports(in: $0)) })
+    }
+
     private func imports(of module: String) throws -> [Import] {
-        let target = try #require(try Manifest.loaded.get().modules.first { $0.name == module })
+        try #require(try Self.importsByModule.get()[module])
+    }
+
+    private func imports(in target: Manifest.Target) throws -> [Import] {
         let root = Checkout.root.appending(path: target.path)
         let paths = try FileManager.default.subpathsOfDirectory(atPath: root.path)
         return try paths.filter { $0.hasSuffix(".swift") }.sorted().flatMap { path in
-            let text = try String(contentsOf: root.appending(path: path), encoding: .utf8)
-            return text.split(separator: "\n").compactMap { line in
-                importedModule(line).map { Import(file: "\(module)/\(path)", module: $0) }
+            let bytes = try Data(contentsOf: root.appending(path: path))
+            // Only the lines up to the last import are decoded, since that is slow without optimisation.
+            guard let last = bytes.range(of: Data("import ".utf8), options: .backwards) else { return [Import]() }
+            let end = bytes[last.upperBound...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.endIndex
+            return String(decoding: bytes[..<end], as: UTF8.self).split(separator: "\n").compactMap { line in
+                importedModule(line).map { Import(file: "\(target.name)/\(path)", module: $0) }
             }
         }
     }

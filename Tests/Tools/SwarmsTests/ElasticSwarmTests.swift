@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct ElasticSwarmTests {
-    @Test(arguments: 1...12 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(4, full: 12))
     func holds(seed: UInt64) {
         let report = ElasticSwarm.run(seed: seed)
         #expect(report.violations == [], "\(report.replay)")
@@ -11,8 +11,8 @@ struct ElasticSwarmTests {
     }
 
     @Test func sameSeedSameTrace() {
-        #expect(ElasticSwarm.run(seed: 3).traceHash == ElasticSwarm.run(seed: 3).traceHash)
-        #expect(ElasticSwarm.run(seed: 3).traceHash != ElasticSwarm.run(seed: 4).traceHash)
+        let hashes = [3, 3, 4].map { ElasticSwarm.run(seed: $0).traceHash }
+        #expect(hashes[0] == hashes[1] && hashes[0] != hashes[2])
     }
 
     @Test(arguments: InjectedElasticBug.allCases.prefix(sampled(3, full: .max)))

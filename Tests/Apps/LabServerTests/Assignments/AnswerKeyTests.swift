@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("No route reveals what an assignment withholds")
 struct AnswerKeyTests {

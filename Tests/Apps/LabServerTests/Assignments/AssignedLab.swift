@@ -9,6 +9,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 /// A class with one learner, and a lab whose hints, solutions and answers all contain "secret".
 final class AssignedLab {

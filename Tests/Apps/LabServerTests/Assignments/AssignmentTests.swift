@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("A learner in an assignment")
 struct AssignmentTests {

@@ -18,7 +18,7 @@ import Testing
 
 @Suite("Every place that shows a grade agrees with a reference model")
 struct GradeModelTests {
-    @Test(arguments: UInt64(1)...3)
+    @Test(arguments: UInt64(1)...sampled(1, full: 3))
     func randomTerm(seed: UInt64) async throws {
         let term = try RandomTerm(seed: seed)
         let platforms = try term.connectPlatforms(seed: seed)

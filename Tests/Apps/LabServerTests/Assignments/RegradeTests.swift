@@ -10,6 +10,7 @@ import TestSupport
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("A corrected lab changes grades only through a confirmed regrade")
 struct RegradeTests {

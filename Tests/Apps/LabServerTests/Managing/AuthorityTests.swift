@@ -4,6 +4,7 @@ import Storage
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 @Suite("Who may manage whom")
 struct AuthorityTests {

@@ -4,6 +4,7 @@ import Storage
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 extension FuzzTests {
     private static let roster = "First name,Last name,Email address\nAda,L,ada@example.org\nBo,C,bo@example.org\n"

@@ -8,6 +8,7 @@ import Storage
 import Testing
 
 @testable import LabServer
+@testable import LabSites
 
 /// A site with courses and its first class, which has an instructor.
 final class ManagedSite {

@@ -40,7 +40,7 @@ struct TeachingLabsTests {
 
     @Test("Tasks that are only re-evaluated after a change agree with a full check")
     func standing() throws {
-        for lab in Self.labs {
+        for lab in sampled(every: 3, of: Self.labs) {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: .demo)
             var known = session.currentVerdicts
             for _ in 0..<500 {

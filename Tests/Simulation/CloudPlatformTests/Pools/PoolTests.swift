@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -152,7 +153,7 @@ import Testing
     }
 
     /// The primary dies: its pools are cleared, a new generation begins, and nothing leaks.
-    @Test(arguments: [UInt64(1), 2, 3]) func aDeadServerClearsItsPool(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(1, full: 3)) func aDeadServerClearsItsPool(seed: UInt64) throws {
         var world = try world(seed: seed)
         try world.call(
             "pools.run",
