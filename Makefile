@@ -72,7 +72,7 @@ setup:
 $(SETUP): setup-%: setup
 	@.ci/setup $*
 
-setup-install:
+setup-install: $(if $(SUDO_USER),,setup)
 	@.ci/setup install
 
 build-tests: build

@@ -7,7 +7,8 @@ from enum import Enum
 
 SKIPPED_IN_PYTEST = re.compile(r"SKIPPED \[(?P<count>\d+)\] \S+: (?P<reason>.*)")
 SKIPPED_IN_SWIFT = re.compile(r'➜ Test .*? skipped(?:\.|: "(?P<reason>.*)")$')
-FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|✘ ")
+# pytest's summary, pytest's progress, and Swift Testing.
+FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$|✘ ")
 PASSED_TEST = re.compile(r"✔ ")
 # The arguments of a test case can span several lines.
 STARTED_TEST = re.compile(r"^◇ .*? started\.$", re.DOTALL | re.MULTILINE)

@@ -42,7 +42,7 @@ def shared_site(program):
 
 @pytest.fixture
 def assert_accessible(sample, rng):
-    """Checks each of the widths in another colour scheme. With --all, it checks every width in both schemes."""
+    """Checks each of the widths in a different colour scheme. With --all, it checks every width in both schemes."""
 
     def check(person, name, widths=(1280, 320)):
         screens = zip(widths, rng.sample(("light", "dark"), 2))

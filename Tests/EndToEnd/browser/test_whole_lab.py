@@ -70,7 +70,7 @@ def test_with_keyboard(browser, site, program):
 @pytest.mark.full
 def test_with_touch(learner):
     """A learner can finish a lab by touch alone, on a phone."""
-    person = learner(width=320, height=640, has_touch=True, is_mobile=True)
+    person = learner(width=320, height=640, has_touch=True, is_mobile=True, reduced_motion="no-preference")
     person.open("/")
     person.page.locator(f"li a[href^='{PATH}']").first.tap()
     person.page.wait_for_selector("#tasks")

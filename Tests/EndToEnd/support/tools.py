@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import subprocess
 from pathlib import Path
 from typing import NoReturn
 
@@ -24,3 +25,8 @@ def require(name: str) -> Path:
         if found := shutil.which(name, path=search):
             return Path(found)
     missing(name)
+
+
+def require_libmongoc() -> None:
+    if subprocess.run(["pkg-config", "--exists", "libmongoc-1.0"], check=False).returncode != 0:
+        missing("libmongoc-dev")

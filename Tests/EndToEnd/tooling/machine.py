@@ -100,6 +100,7 @@ class Machine:
         """Like swiftly, it puts proxies on PATH. Returns the folder of the toolchain's libraries."""
         libraries = self.path / f"swift {version}/usr/lib"
         self.script(libraries / "swift_static/linux/static-stdlib-args.lnk", "")
+        self.script(libraries.parent / "bin/ld.lld", "")
         for name in ("swift", "swiftc"):
             self.tool(name, SWIFT.format(version=version, libraries=libraries))
         return libraries

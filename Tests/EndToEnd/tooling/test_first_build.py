@@ -48,6 +48,11 @@ def test_toolchain_without_static_libraries(machine):
     assert "static libraries" in machine.refusal("build")
 
 
+def test_toolchain_without_its_linker(machine):
+    (machine.install_swift(SUPPORTED).parent / "bin/ld.lld").unlink()
+    assert "needs the linker ld.lld" in machine.refusal("build")
+
+
 def test_other_operating_systems_are_refused(machine):
     machine.tool("uname", "echo Darwin")
     machine.remove_tools("nproc")

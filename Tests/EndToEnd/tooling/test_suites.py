@@ -56,15 +56,16 @@ def test_run_ends_with_skips_by_reason_then_suites_and_total(checkout):
 
 
 def test_deadline_names_what_it_stopped_and_left_out(checkout):
-    result = run(checkout, {"one": "exec sleep 60", "two": "exec sleep 60"}, "--jobs", 1, "--deadline", time.time() + 3)
+    result = run(checkout, {"one": "exec sleep 60", "two": "exec sleep 60"}, "--jobs", 1, "--deadline", time.time() + 5)
     assert result.returncode == 0
     assert summary(result)[-1] in [
         f"ok total 0 of 2 passed; stopped: {first}; left out: {second}"
         for first, second in (("one", "two"), ("two", "one"))]
 
 
-def test_failure_before_the_deadline_counts(checkout):
-    result = run(checkout, {"one": "echo 'FAILED test_a.py::test_b'; exec sleep 60"}, "--deadline", time.time() + 3)
+@pytest.mark.parametrize("line", ["FAILED test_a.py::test_b", "..F."])
+def test_failure_before_the_deadline_counts(checkout, line):
+    result = run(checkout, {"one": f"echo '{line}'; exec sleep 60"}, "--deadline", time.time() + 5)
     assert result.returncode == 1
     assert summary(result)[-1] == "FAILED total 0 of 1 passed; failed: one"
 

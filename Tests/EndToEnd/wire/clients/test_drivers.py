@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from support.tools import missing
+from support.tools import missing, require_libmongoc
 
 HERE = Path(__file__).parent
 NODE_MODULES = Path("/usr/share/nodejs")
@@ -14,6 +14,7 @@ def assert_shop_ran(output, db):
 
 
 def test_libmongoc(cluster, db, call, tmp_path):
+    require_libmongoc()
     flags = call("pkg-config", "--cflags", "--libs", "libmongoc-1.0").split()
     call("clang", "-Wall", "-Werror", HERE / "shop.c", "-o", "shop", *flags)
     assert_shop_ran(call(tmp_path / "shop", cluster.uri, db.name), db)

@@ -1,8 +1,14 @@
 import uuid
 
 import pytest
+from support.tools import require_libmongoc
 
 from .shell import Shell
+
+
+@pytest.fixture(scope="package", autouse=True)
+def libmongoc():
+    require_libmongoc()
 
 
 @pytest.fixture
