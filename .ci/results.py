@@ -9,7 +9,7 @@ SKIPPED_IN_PYTEST = re.compile(r"SKIPPED \[(?P<count>\d+)\] \S+: (?P<reason>.*)"
 SKIPPED_IN_SWIFT = re.compile(r'➜ Test .*? skipped(?:\.|: "(?P<reason>.*)")$')
 # pytest's summary, pytest's progress, and Swift Testing.
 FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$|✘ ")
-PASSED_TEST = re.compile(r"✔ ")
+PASSED_OR_SKIPPED_TEST = re.compile(r"[✔➜] ")
 # The arguments of a test case can span several lines.
 STARTED_TEST = re.compile(r"^◇ .*? started\.$", re.DOTALL | re.MULTILINE)
 
@@ -51,7 +51,7 @@ class Output:
 
     @property
     def failures(self) -> list[str]:
-        return [line for line in self.lines if not PASSED_TEST.match(line)][-200:]
+        return [line for line in self.lines if not PASSED_OR_SKIPPED_TEST.match(line)][-200:]
 
     @property
     def skipped_tests(self) -> Counter[str]:
