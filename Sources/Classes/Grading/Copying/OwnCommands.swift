@@ -4,14 +4,20 @@ import LabFormat
 
 /// Tells the commands that a learner wrote from those that the lab gives them.
 struct OwnCommands {
+    /// For each byte, whether it is white space, a control character, a quote or a semicolon.
+    private static let isIgnored: [Bool] = (UInt8.min ... .max).map { $0 <= 0x20 || "\"'`;".utf8.contains($0) }
+
     private let plan: LabPlan
     /// The learner's values, longest first. A single character would mostly match by chance.
     private let values: [[UInt8]]
+    /// For each byte, whether a value starts with it.
+    private var startsValue = [Bool](repeating: false, count: 256)
     private lazy var labText = normalized(Self.texts(of: plan).joined(separator: "\n"), masksNumbers: true)
 
     init(_ plan: LabPlan) {
         self.plan = plan
         values = plan.variables.map { Array($0.value.utf8) }.filter { $0.count > 1 }.sorted { $0.count > $1.count }
+        for value in values { startsValue[Int(value[0])] = true }
     }
 
     /// The forms in which a command is compared, with and without its numbers. Nil if it has no arguments, like
@@ -27,22 +33,20 @@ struct OwnCommands {
     }
 
     /// Removes white space, quotes and semicolons, and replaces the learner's values with `#`.
+    ///
+    /// It reads the whole lab for each submission, so it avoids closures and ranges, which are slow unoptimised.
     private func normalized(_ text: String, masksNumbers: Bool) -> String {
-        let (bytes, mask) = (Array(text.utf8), UInt8(ascii: "#"))
+        let (bytes, mask, period) = (Array(text.utf8), UInt8(ascii: "#"), UInt8(ascii: "."))
         var (result, index) = ([UInt8](), 0)
         while index < bytes.count {
-            if let length = lengthOfValue(at: index, in: bytes) {
+            let byte: UInt8 = bytes[index]
+            let length: Int? = startsValue[Int(byte)] ? lengthOfValue(at: index, in: bytes) : nil
+            index += length ?? 1
+            if length != nil || masksNumbers && isdigit(Int32(byte)) != 0 {
                 if result.last != mask { result.append(mask) }
-                index += length
-                continue
+            } else if !Self.isIgnored[Int(byte)], !(masksNumbers && byte == period && result.last == mask) {
+                result.append(byte)
             }
-            switch Unicode.Scalar(bytes[index]) {
-            case "\0"..." ", "\"", "'", "`", ";": break
-            case "0"..."9" where masksNumbers: if result.last != mask { result.append(mask) }
-            case "." where masksNumbers && result.last == mask: break
-            default: result.append(bytes[index])
-            }
-            index += 1
         }
         return String(decoding: result, as: UTF8.self)
     }
