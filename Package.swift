@@ -14,9 +14,9 @@ let settings: [SwiftSetting] = [
 
 /// How a module is compiled in a release build. The optimiser takes most of the build time.
 enum Optimisation: String {
-    /// For the simulation's inner loops.
+    /// For the simulation, and other modules with tight loops.
     case speed = "-O"
-    /// For other code that runs for every input. Compiles a fifth faster.
+    /// For other code that runs for every input. Compiles about a tenth faster.
     case size = "-Osize"
     /// For code in which the program spends little time. Compiles in a quarter of the time.
     case off = "-Onone"
