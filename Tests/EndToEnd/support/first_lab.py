@@ -35,6 +35,8 @@ class Player:
         """Presses Continue until a part of the step is shown."""
         onward = self.person.page.locator(".card-actions [data-card=continue]")
         self.person.wait_for_scene()
+        # A page that is still loading shows neither.
+        part.or_(onward).filter(visible=True).first.wait_for()
         while not part.is_visible():
             self.press(onward)
         return part
