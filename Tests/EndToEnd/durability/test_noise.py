@@ -93,7 +93,7 @@ def test_noisy_learner_does_not_fail_other_requests(serve, sql, sample):
     ("strings", "status"), [(25, 200), pytest.param(100, 403, marks=pytest.mark.full)]
 )
 def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
-    serve, program, strings, status
+    serve, program, sql, strings, status
 ):
     """The attempt unlocks the next lab, unless its replay does not fit into the server's memory."""
     old, new = program.folder / "labs", program.folder / "new"
@@ -108,6 +108,8 @@ def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
     with serve("--labs", old, "--workers", 1) as server:
         for line in [fill(strings), SOLUTION, ":check"]:
             learner.enter(server).type(line)
+    # Force a replay: work in an edition that a server has offered counts without one.
+    sql("UPDATE logic SET is_offered = FALSE")
     with (
         serve("--labs", new, "--memory", 400) as server,
         concurrent.futures.ThreadPoolExecutor(3) as pool,
