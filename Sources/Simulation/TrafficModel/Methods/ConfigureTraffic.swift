@@ -9,6 +9,7 @@ extension TrafficWorld {
         let given: Options = try arguments.options(1, refusesUnknown: false)
         let (part, place) = try trafficPart(named: name, taking: given)
         let options: Options = given.reading(part.options)
+        if part == .call { try refuseServiceOptions(given, ofCall: place) }
         try options.refuseUndeclared()
         guard !callIndices.isEmpty else { return try configure(part, at: place, options) }
         // A copy, because new routes or a new session store can close a cycle of calls.
@@ -17,6 +18,17 @@ extension TrafficWorld {
         try changed.checkCalls()
         self = changed
         return reply
+    }
+
+    /// Learners often set `queue` or `workers` on a call instead of its service.
+    private func refuseServiceOptions(_ given: Options, ofCall c: Int) throws(CommandError) {
+        guard let key = given.document.keys.first(where: { key in !CallSettings.options.contains { $0.name == key } }),
+            ServiceSettings.options.contains(where: { $0.name == key }),
+            case let targets = services(behind: clients[c].target), targets.count == 1
+        else { return }
+        throw .badValue(
+            "\(key) is an option of a service, not of a call. Use traffic.configure(\"\(services[targets[0]].settings.name)\", { \(key): ... })."
+        )
     }
 
     private mutating func configure(_ part: TrafficPart, at place: Int, _ options: Options) throws(CommandError)

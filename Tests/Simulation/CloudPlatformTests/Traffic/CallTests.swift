@@ -166,6 +166,10 @@ import Testing
                 "a/lb: an async call goes to the queue of a service"
             ),
             ("traffic.configure", ["a/lb", ["rate": 5]], 2, "traffic.configure has no option \"rate\"."),
+            (
+                "traffic.configure", ["a/lb", ["queue": 5]], 2,
+                "queue is an option of a service, not of a call. Use traffic.configure(\"b\", { queue: ... })."
+            ),
             ("traffic.stop", ["web/a"], 20, "web/a is a call"),
             ("traffic.rate", ["web/a", 5], 20, "web/a is a call"),
             ("traffic.start", ["web/a", ["to": "a", "rate": 5]], 20, "web/a is a call"),
