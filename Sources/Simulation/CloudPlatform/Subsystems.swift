@@ -70,7 +70,8 @@ extension Platform {
 
     /// When the platform next has to advance the traffic.
     var nextTrafficTime: Micros? {
-        traffic.nextEventTime.map { max($0, now) / Self.trafficBatch &* Self.trafficBatch &+ Self.trafficBatch }
+        guard let next = traffic.nextEventTime else { return nil }
+        return max(next, now) / Self.trafficBatch &* Self.trafficBatch &+ Self.trafficBatch
     }
 
     /// Handles all traffic up to `time`, and publishes its events.

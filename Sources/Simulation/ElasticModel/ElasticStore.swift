@@ -3,6 +3,7 @@ package import SimKernel
 
 /// Nodes with their partitions, the rebalancer, the manager that puts a load on them, and the scalers.
 package struct ElasticStore: Subsystem, Sendable {
+    private let indirectPassing = IndirectPassing()
     package var now: Micros
     /// Whether an HPA without `behavior` uses the default policies, as in earlier releases.
     package var assumesPodBehavior = false

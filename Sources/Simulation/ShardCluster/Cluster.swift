@@ -14,9 +14,7 @@ package import SimKernel
 /// cluster = before  // nothing has happened
 /// ```
 package struct Cluster: Sendable {
-    /// A struct with an existential field is passed by reference. Without this one, each call of a method that only reads the
-    /// cluster would copy its 1,500 bytes.
-    private let forcesIndirectPassing: any Sendable = Int8(0)
+    private let indirectPassing = IndirectPassing()
     package internal(set) var topology: Topology
     package internal(set) var now: Micros
     /// Digest of every event and command.

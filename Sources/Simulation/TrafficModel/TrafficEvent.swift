@@ -42,6 +42,7 @@ enum TrafficEvent: Sendable, Hashable {
     case tick
 
     /// The event as a word of the world's trace.
+    @inline(__always)
     var traceWord: UInt64 {
         switch self {
         case .arrival(let client, let epoch): 1 | Self.word(client, UInt32(bitPattern: epoch))
@@ -66,6 +67,7 @@ enum TrafficEvent: Sendable, Hashable {
         }
     }
 
+    @inline(__always)
     private static func word(_ place: Int32, _ rest: UInt32) -> UInt64 {
         UInt64(UInt32(bitPattern: place)) << 8 | UInt64(rest) << 40
     }

@@ -11,6 +11,7 @@ package import SimKernel
 /// - figures: `figures(of:from:to:)` over any window;
 /// - `brokenInvariant()`: no request is lost, counted twice, or sent to a closed server.
 package struct TrafficWorld: Sendable, Subsystem {
+    private let indirectPassing = IndirectPassing()
     package var rules = TrafficRules()
     /// Its events are the ticks of stress tests, by the test's index. Requests are in `queue`.
     package var outbox = Outbox<Int>()
@@ -122,7 +123,9 @@ package struct TrafficWorld: Sendable, Subsystem {
     }
 
     private mutating func mark() {
-        for service in services { for server in service.servers { servers[Int(server)].mark(now) } }
+        for service in services.indices {
+            for server in services[service].servers { servers[Int(server)].mark(now) }
+        }
         queue.schedule(.tick, at: now &+ Self.tick)
     }
 

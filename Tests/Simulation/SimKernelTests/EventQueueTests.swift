@@ -16,7 +16,7 @@ import Testing
         var sorted: [Planned] = []
         for number in 0..<2_000 {
             if generator.below(3) > 0 {
-                let planned = Planned(time: generator.int(in: 0...40), number: number)
+                let planned = Planned(time: generator.int(in: -20...20), number: number)
                 queue.schedule(number, at: planned.time)
                 sorted.insert(planned, at: sorted.firstIndex { $0.time > planned.time } ?? sorted.endIndex)
             } else {

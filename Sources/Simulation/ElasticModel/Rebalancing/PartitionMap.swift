@@ -75,11 +75,13 @@ package struct PartitionMap: Sendable {
         owners[partition] = node
         while totals.count <= node { totals.append(Totals()) }
         // Subtracting the partition's requests would round differently than summing the others.
-        for changed in [donor, node] {
-            var sum = Totals()
-            for index in owners.indices where owners[index] == changed { sum.add(partitions[index]) }
-            totals[changed] = sum
+        var (kept, received) = (Totals(), Totals())
+        for (owner, held) in zip(owners, partitions) {
+            if owner == donor { kept.add(held) }
+            if owner == node { received.add(held) }
         }
+        totals[donor] = kept
+        totals[node] = received
     }
 
     /// How many of the next `count` numbered keys fall into each partition.

@@ -24,7 +24,7 @@ extension Generator {
     }
 
     /// A uniformly distributed multiple of 2^-53 in `[0, 1)`.
-    @inlinable
+    @inlinable @inline(__always)
     package mutating func unit() -> Double {
         Double(next() >> 11) * 0x1p-53
     }

@@ -19,7 +19,7 @@ package struct Generator: Sendable, Hashable {
         (s0, s1, s2, s3) = state
     }
 
-    @inlinable
+    @inlinable @inline(__always)
     package mutating func next() -> UInt64 {
         let result = rotated(s1 &* 5, by: 7) &* 9
         let shifted = s1 << 17
@@ -38,9 +38,9 @@ package struct Generator: Sendable, Hashable {
     }
 }
 
-@inlinable
+@inlinable @inline(__always)
 func rotated(_ word: UInt64, by count: UInt64) -> UInt64 {
-    (word << count) | (word >> (64 - count))
+    (word &<< count) | (word &>> (64 &- count))
 }
 
 /// Turns a seed into the state of a larger generator.

@@ -17,12 +17,16 @@ package struct EventQueue<Event: Sendable>: Sendable {
             self.event = event
         }
 
-        @inlinable
-        func precedes(_ other: Entry) -> Bool {
-            time != other.time ? time < other.time : sequence < other.sequence
-        }
+        /// Time and sequence as one number, which is compared without a branch.
+        @inlinable @inline(__always)
+        var order: Int128 { Int128(truncatingIfNeeded: time) &<< 64 | Int128(truncatingIfNeeded: sequence) }
+
+        @inlinable @inline(__always)
+        func precedes(_ other: Entry) -> Bool { order < other.order }
     }
 
+    /// An event that was the earliest when it was scheduled. It is usually popped next, and never enters the heap.
+    @usableFromInline var front: Entry?
     @usableFromInline var heap: [Entry] = []
     @usableFromInline var scheduled: UInt64 = 0
 
@@ -30,18 +34,25 @@ package struct EventQueue<Event: Sendable>: Sendable {
     package init() {}
 
     @inlinable
-    package var count: Int { heap.count }
+    package var count: Int { heap.count + (front == nil ? 0 : 1) }
 
     @inlinable
-    package var isEmpty: Bool { heap.isEmpty }
+    package var isEmpty: Bool { count == 0 }
 
-    @inlinable
-    package var nextTime: Micros? { heap.first?.time }
+    @inlinable @inline(__always)
+    package var nextTime: Micros? { front?.time ?? heap.first?.time }
 
     @inlinable
     package mutating func schedule(_ event: Event, at time: Micros) {
         let entry = Entry(time: time, sequence: scheduled, event: event)
         scheduled &+= 1
+        if let nextTime, nextTime <= time { return push(entry) }
+        if let front { push(front) }
+        front = entry
+    }
+
+    @inlinable
+    mutating func push(_ entry: Entry) {
         heap.append(entry)
         let last = heap.count - 1
         heap.withUnsafeMutableBufferPointer { heap in
@@ -51,6 +62,7 @@ package struct EventQueue<Event: Sendable>: Sendable {
 
     @inlinable
     package mutating func pop() -> (time: Micros, event: Event)? {
+        if let first = front.take() { return (first.time, first.event) }
         guard let moved = heap.popLast() else { return nil }
         guard !heap.isEmpty else { return (moved.time, moved.event) }
         return heap.withUnsafeMutableBufferPointer { heap in
@@ -61,7 +73,7 @@ package struct EventQueue<Event: Sendable>: Sendable {
     }
 
     /// Moves parents down until `entry` fits.
-    @inlinable
+    @inlinable @inline(__always)
     static func rise(_ entry: Entry, from start: Int, in heap: UnsafeMutableBufferPointer<Entry>) {
         var hole = start
         while hole > 0 {
@@ -82,11 +94,11 @@ package struct EventQueue<Event: Sendable>: Sendable {
         while true {
             let child = (hole << 2) &+ 1
             guard child < count else { break }
-            var earliest = child
+            var (earliest, order) = (child, heap[child].order)
             let end = min(child &+ 4, count)
             var other = child &+ 1
             while other < end {
-                if heap[other].precedes(heap[earliest]) { earliest = other }
+                if heap[other].order < order { (earliest, order) = (other, heap[other].order) }
                 other &+= 1
             }
             heap[hole] = heap[earliest]

@@ -115,7 +115,7 @@ package struct LatencyHistogram: Sendable, Hashable {
     private static func bucket(of latency: Micros) -> Int {
         let bits = Int64.bitWidth - latency.leadingZeroBitCount
         let shift = Swift.max(bits - precisionBits - 1, 0)
-        return (shift << precisionBits) + Int(latency >> Int64(shift))
+        return (shift << precisionBits) + Int(latency &>> Int64(shift))
     }
 
     private static func upperEnd(of bucket: Int) -> Micros {

@@ -17,6 +17,7 @@ extension Arithmetic {
     }
 
     /// (e^r - 1 - r) / r^2 = 1/2! + r/3! + ... + r^12/14!.
+    @inline(__always)
     private static func series(_ r: Double) -> Double {
         var sum = 1.0 / 87_178_291_200
         sum = sum * r + 1.0 / 6_227_020_800

@@ -1,4 +1,7 @@
 extension Arithmetic {
+    /// The 52 fraction bits of sqrt(2).
+    private static let sqrt2Fraction: UInt64 = 0x6_A09E_667F_3BCD
+
     /// The natural logarithm; NaN for negative numbers, minus infinity for 0.
     ///
     /// With x = 2^k (1 + f) and 1 + f between sqrt(1/2) and sqrt(2), s = f / (2 + f) turns ln(1 + f) into the quickly
@@ -12,23 +15,20 @@ extension Arithmetic {
             bits = (x * 0x1p54).bitPattern
             exponent = -54
         }
-        exponent += Int(bits >> 52) - 1023
-        var mantissa = Double(bitPattern: (bits & 0x000F_FFFF_FFFF_FFFF) | 0x3FF0_0000_0000_0000)
-        if mantissa > 1.414_213_562_373_095_1 {
-            mantissa *= 0.5
-            exponent += 1
-        }
-        let f = mantissa - 1
-        if f == 0 { return Double(exponent) * ln2High + Double(exponent) * ln2Low }
+        let fraction: UInt64 = bits & 0x000F_FFFF_FFFF_FFFF
+        // 1 if the mantissa exceeds sqrt(2). A branch would often be mispredicted, because most arguments are random.
+        let isHalved: UInt64 = (sqrt2Fraction &- fraction) >> 63
+        exponent += Int(bits >> 52 &+ isHalved) - 1023
+        let f = Double(bitPattern: fraction | (0x3FF &- isHalved) << 52) - 1
         let s = f / (2 + f)
         let halfSquare = 0.5 * f * f
         let rest = s * (halfSquare + tail(s * s))
-        if exponent == 0 { return f - (halfSquare - rest) }
         let k = Double(exponent)
         return k * ln2High - ((halfSquare - (rest + k * ln2Low)) - f)
     }
 
     /// 2 (z/3 + z^2/5 + ... + z^12/25): for z up to 0.0295 the next term is below 2^-62.
+    @inline(__always)
     private static func tail(_ z: Double) -> Double {
         var sum = 2.0 / 25
         sum = sum * z + 2.0 / 23

@@ -13,9 +13,7 @@ extension TrafficWorld {
         guard route >= 0 else { return respond(request, .notFound) }
         let user = Int(requests[request].user)
         guard user >= 0 else {
-            let key = balancers[b].generator.next()
-            guard let server = choose(b, route, key: key) else { return respond(request, .noServer) }
-            balancers[b].pools[route].connect(server)
+            guard let server = balancers[b].connectNewUser(pool: route) else { return respond(request, .noServer) }
             requests[request].pool = Int16(route)
             return admit(request, to: Int(server))
         }

@@ -43,6 +43,14 @@ package struct LoadBalancer: Sendable {
         pools.count == 1 && table.isEmpty ? 0 : table[Int(headers) &* pathCount &+ Int(path)]
     }
 
+    /// Chooses a server for a request from a random address, and counts it as open; nil if no server is eligible.
+    @inline(__always)
+    mutating func connectNewUser(pool: Int) -> Int32? {
+        guard let server = pools[pool].choose(algorithm, slack: slack, key: generator.next()) else { return nil }
+        pools[pool].connect(server)
+        return server
+    }
+
     /// Rebuilds the routing table after paths, headers or routes have changed.
     mutating func resolve(paths: [String], headers: [[BalancerSettings.Header]]) {
         pathCount = paths.count

@@ -29,11 +29,21 @@ package struct CallCache: Sendable {
         var staleAt: Micros = 0
     }
 
+    /// Keys are drawn by the simulation, so a multiplication can replace the much slower SipHash.
+    private struct Key: Sendable, Hashable {
+        let number: Int32
+
+        init(_ number: Int32) { self.number = number }
+
+        /// `Dictionary` calls this instead of `hash(into:)`.
+        func _rawHashValue(seed: Int) -> Int { (Int(number) &* 0x61C8_8646_80B5_83EB) >> 32 }
+    }
+
     package private(set) var settings = CacheSettings()
     /// A ring in the order of use. The first element holds no key, and links the newest entry with the oldest.
     private var entries = [Entry()]
     /// Each key's index in `entries`. It is never iterated, because its order varies between runs.
-    private var places: [Int32: Int32] = [:]
+    private var places: [Key: Int32] = [:]
     /// The keys that a call is fetching, each with the misses that wait for it.
     var fetches: [Int32: RequestQueue] = [:]
     private var generator: Generator
@@ -46,7 +56,7 @@ package struct CallCache: Sendable {
     package var count: Int { entries.count - 1 }
 
     mutating func lookUp(_ key: Int32, at now: Micros) -> CacheLookups.Result {
-        guard let place = places[key] else { return .miss }
+        guard let place = places[Key(key)] else { return .miss }
         let entry = entries[Int(place)]
         if let ttl = settings.ttl,
             Double(now &- entry.storedAt) >= Double(ttl) * (1 - settings.jitter * Double(entry.earliness))
@@ -99,18 +109,18 @@ package struct CallCache: Sendable {
     /// Replaces the key's entry, or the least recently used one if the cache is full.
     private mutating func insert(_ entry: Entry) {
         let place: Int32
-        if let known = places[entry.key] {
+        if let known = places[Key(entry.key)] {
             place = known
             unlink(place)
         } else if count < settings.size {
             place = Int32(entries.count)
             entries.append(entry)
-            places[entry.key] = place
+            places[Key(entry.key)] = place
         } else {
             place = entries[0].newer
             unlink(place)
-            places[entries[Int(place)].key] = nil
-            places[entry.key] = place
+            places[Key(entries[Int(place)].key)] = nil
+            places[Key(entry.key)] = place
         }
         entries[Int(place)] = entry
         linkAsNewest(place)

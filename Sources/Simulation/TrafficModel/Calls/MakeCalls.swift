@@ -2,20 +2,19 @@ import SimKernel
 
 /// How a worker calls other services after its own work.
 extension TrafficWorld {
-    /// Whether a request that a server has worked on leads to calls. Health checks and session reads do not.
+    /// Begins the calls of a request that a server has worked on. Returns false if it makes no calls, as with health
+    /// checks and session reads.
     @inline(__always)
-    func needsCalls(_ request: Int32, of service: Int) -> Bool {
-        !services[service].calls.isEmpty && requests[request].state == .inService
-            && requests[request].kind != .storeRead && requests[request].client >= 0
-            && services[service].means[Int(requests[request].path)] >= 0
-    }
-
-    mutating func beginCalls(for request: Int32, at s: Int) {
-        servers[s].account(now)
-        servers[s].blocked &+= 1
-        requests[request].state = .awaitingCalls
-        requests[request].nextCall = 0
+    mutating func beginCalls(for request: Int32, at s: Int) -> Bool {
+        let service = Int(servers[s].service)
+        guard !services[service].calls.isEmpty, requests[request].state == .inService,
+            requests[request].kind != .storeRead, requests[request].client >= 0,
+            services[service].means[Int(requests[request].path)] >= 0
+        else { return false }
+        servers[s].blockWorker(at: now)
+        update(&requests[request]) { ($0.state, $0.nextCall) = (.awaitingCalls, 0) }
         continueCalls(for: request)
+        return true
     }
 
     /// Makes calls until the worker has to wait. The request departs after the last call, or after a failed one.
@@ -58,7 +57,6 @@ extension TrafficWorld {
     private mutating func start(call request: TrafficRequest) {
         let c = Int(request.client)
         clients[c].begin(at: now, started: now)
-        clients[c].budget.request()
         guard breakerAllows(c) else { return conclude(request, .breakerOpen) }
         guard sent < Self.requestLimit, let slot = requests.take(copying: request) else {
             return conclude(request, .exhausted)
@@ -71,7 +69,8 @@ extension TrafficWorld {
     /// A call is not retried once its caller's process has ended, or the sandbox has reached its limit.
     func mayRetry(call request: Int32) -> Bool {
         let parent = requests[request].parent
-        return sent < Self.requestLimit && (parent < 0 || requests.holds(parent, requests[request].parentGeneration))
+        guard sent < Self.requestLimit else { return false }
+        return parent < 0 ? true : requests.holds(parent, requests[request].parentGeneration)
     }
 
     /// Passes a call's outcome to the worker that waits for it, if any.

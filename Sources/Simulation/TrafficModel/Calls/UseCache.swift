@@ -8,7 +8,7 @@ extension TrafficWorld {
         guard var result = clients[c].cache?.lookUp(request.key, at: now) else { return false }
         if result != .miss {
             answerCaller(of: request, .ok)
-        } else if request.key >= 0, clients[c].cache?.settings.coalesces == true, joinFetch(&request) {
+        } else if request.key >= 0, clients[c].coalescesMisses(), joinFetch(&request) {
             result = .coalesced
         }
         clients[c].log.lookUp(at: now, result)

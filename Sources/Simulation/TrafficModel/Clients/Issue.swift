@@ -37,7 +37,6 @@ extension TrafficWorld {
         guard sent < Self.requestLimit else { return stopAll() }
         let endpoint = clients[c].drawEndpoint()
         clients[c].begin(at: now, started: now)
-        clients[c].budget.request()
         guard breakerAllows(c) else {
             return conclude(
                 client: c, user: user, endpoint: endpoint, intended: intended, started: now, .breakerOpen, attempts: 0)
@@ -46,18 +45,18 @@ extension TrafficWorld {
             return conclude(
                 client: c, user: user, endpoint: endpoint, intended: intended, started: now, .exhausted, attempts: 0)
         }
-        requests[request].kind = .call
-        requests[request].client = Int32(c)
-        requests[request].user = user
-        requests[request].intended = intended
-        requests[request].started = now
-        requests[request].endpoint = Int16(endpoint)
-        requests[request].path = clients[c].paths[endpoint]
-        requests[request].attempt = 1
-        if let keys = clients[c].settings.keys {
-            requests[request].key = keys.draw(&clients[c].generator)
-        } else {
-            requests[request].key = TrafficRequest.none
+        let key: Int32 = clients[c].drawKey()
+        let path: Int16 = clients[c].paths[endpoint]
+        update(&requests[request]) { [now] in
+            $0.kind = .call
+            $0.client = Int32(c)
+            $0.user = user
+            $0.intended = intended
+            $0.started = now
+            $0.endpoint = Int16(endpoint)
+            $0.path = path
+            $0.attempt = 1
+            $0.key = key
         }
         send(request, of: c)
     }
@@ -74,8 +73,7 @@ extension TrafficWorld {
             requests[request].outcome = .noServer
             return settle(request)
         }
-        requests[request].balancer = Int16(balancer)
-        requests[request].state = .travelling
+        update(&requests[request]) { ($0.balancer, $0.state) = (Int16(balancer), .travelling) }
         let delay = clients[c].delays[balancer]
         if delay == 0 {
             dispatch(request)

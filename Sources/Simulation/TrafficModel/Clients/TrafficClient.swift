@@ -76,6 +76,7 @@ package struct TrafficClient: Sendable {
     package internal(set) var call: ServiceCall?
     package internal(set) var cache: CallCache?
 
+    @inline(__always)
     package var isCall: Bool { call != nil }
 
     init(_ settings: ClientSettings, target: Int32, generator: Generator, now: Micros) {
@@ -112,6 +113,9 @@ package struct TrafficClient: Sendable {
         users += repeatElement(TrafficUser(), count: settings.userCount - users.count)
     }
 
+    /// It is mutating because reading the cache's settings would otherwise copy the whole client.
+    mutating func coalescesMisses() -> Bool { cache?.settings.coalesces == true }
+
     /// Draws an endpoint index by weight.
     @inline(__always)
     mutating func drawEndpoint() -> Int {
@@ -123,6 +127,10 @@ package struct TrafficClient: Sendable {
     }
 
     @inline(__always)
+    mutating func drawKey() -> Int32 { settings.keys?.draw(&generator) ?? TrafficRequest.none }
+
+    /// Counts a new request, in the figures and in the retry budget.
+    @inline(__always)
     mutating func begin(at now: Micros, started: Micros) {
         area &+= (now &- accounted) &* inFlight
         accounted = now
@@ -130,6 +138,7 @@ package struct TrafficClient: Sendable {
         inFlight &+= 1
         startSum &+= started
         log.issue(at: now)
+        budget.request()
     }
 
     @inline(__always)
@@ -151,8 +160,7 @@ package struct TrafficClient: Sendable {
     /// Appends to the deadline list. All attempts have the same timeout, so the list stays sorted.
     @inline(__always)
     mutating func link(_ request: Int32, in slots: inout RequestSlots) {
-        slots[request].older = newest
-        slots[request].newer = TrafficRequest.none
+        update(&slots[request]) { ($0.older, $0.newer) = (newest, TrafficRequest.none) }
         if newest >= 0 { slots[newest].newer = request } else { oldest = request }
         newest = request
     }

@@ -107,22 +107,25 @@ struct RequestSlots: Sendable {
     }
 
     /// Takes a free slot, and fills it with a copy of a request.
+    @inline(__always)
     mutating func take(copying request: TrafficRequest) -> Int32? {
         guard let slot = take() else { return nil }
-        let generation = slots[Int(slot)].generation
-        slots[Int(slot)] = request
-        slots[Int(slot)].generation = generation
+        var copy: TrafficRequest = request
+        copy.generation = slots[Int(slot)].generation
+        slots[Int(slot)] = copy
         return slot
     }
 
     @inline(__always)
     mutating func give(back slot: Int32) {
-        slots[Int(slot)].state = .free
-        slots[Int(slot)].generation &+= 1
-        slots[Int(slot)].next = firstFree
-        slots[Int(slot)].server = TrafficRequest.none
-        slots[Int(slot)].pool = -1
-        slots[Int(slot)].consumer = -1
+        update(&slots[Int(slot)]) { [firstFree] in
+            $0.state = .free
+            $0.generation &+= 1
+            $0.next = firstFree
+            $0.server = TrafficRequest.none
+            $0.pool = -1
+            $0.consumer = -1
+        }
         firstFree = slot
         used &-= 1
     }

@@ -9,6 +9,16 @@ package struct PathTally: Sendable, Hashable {
     /// The total time from arrival to answer, over the answered requests.
     var time: Micros = 0
 
+    @inline(__always)
+    mutating func count(_ outcome: Outcome, after span: Micros) {
+        guard outcome == .ok else {
+            failed &+= 1
+            return
+        }
+        answered &+= 1
+        time &+= span
+    }
+
     static func + (left: PathTally, right: PathTally) -> PathTally {
         PathTally(
             arrived: left.arrived &+ right.arrived, answered: left.answered &+ right.answered,

@@ -5,11 +5,9 @@ extension TrafficWorld {
     /// Gives a request to a free worker, queues it, or rejects it.
     mutating func admit(_ request: Int32, to s: Int) {
         requests[request].server = Int32(s)
-        servers[s].arrivals &+= 1
-        let isCall = requests[request].kind == .call
-        if isCall { services[Int(servers[s].service)].tallies[Int(requests[request].path)].arrived &+= 1 }
-        if requests[request].kind == .check { servers[s].checks &+= 1 }
-        if now >= servers[s].closedFrom, isCall { servers[s].strays += 1 }
+        let (kind, path) = (requests[request].kind, Int(requests[request].path))
+        servers[s].countArrival(of: kind, at: now)
+        if kind == .call { services[Int(servers[s].service)].tallies[path].arrived &+= 1 }
         guard servers[s].isRunning else { return reject(request, from: s, .refused) }
         requests[request].enqueued = now
         if servers[s].busy < servers[s].workers {
@@ -38,8 +36,10 @@ extension TrafficWorld {
     /// Starts a request on a worker. The caller must have called `account`.
     @inline(__always)
     private mutating func begin(_ request: Int32, at s: Int) {
-        servers[s].busy &+= 1
-        servers[s].lastStart = now
+        update(&servers[s]) { [now] in
+            $0.busy &+= 1
+            $0.lastStart = now
+        }
         let service = Int(servers[s].service)
         if services[service].store >= 0, requests[request].kind != .check {
             servers[s].blocked &+= 1
@@ -51,11 +51,10 @@ extension TrafficWorld {
 
     @inline(__always)
     private mutating func work(on request: Int32, at s: Int, of service: Int) {
-        requests[request].state = .inService
         let fails =
             servers[s].failureShare > 0 && requests[request].kind != .check
             && services[service].generator.unit() < servers[s].failureShare
-        requests[request].outcome = fails ? .serverError : .ok
+        update(&requests[request]) { ($0.state, $0.outcome) = (.inService, fails ? .serverError : .ok) }
         let time: Micros =
             switch requests[request].kind {
             case _ where fails: Self.checkTime
@@ -92,22 +91,13 @@ extension TrafficWorld {
         } else {
             outcome = session(request, at: s)
         }
-        if outcome == .ok, needsCalls(request, of: Int(servers[s].service)) { return beginCalls(for: request, at: s) }
+        if outcome == .ok, beginCalls(for: request, at: s) { return }
         depart(request, from: s, outcome)
     }
 
     /// Answers a request, and lets its worker take the next one.
     mutating func depart(_ request: Int32, from s: Int, _ outcome: Outcome) {
-        servers[s].account(now)
-        servers[s].busy &-= 1
-        if requests[request].state != .inService { servers[s].blocked &-= 1 }
-        if outcome == .serverError || outcome == .dependencyFailed {
-            servers[s].failed &+= 1
-            servers[s].lastFailure = now
-        } else {
-            servers[s].done &+= 1
-        }
-        if requests[request].kind == .check { servers[s].checksDone &+= 1 }
+        servers[s].freeWorker(from: requests[request], outcome, at: now)
         if requests[request].kind == .call { note(request, at: s, outcome) }
         if servers[s].surplusWorkers > 0 {
             servers[s].surplusWorkers &-= 1
@@ -122,12 +112,7 @@ extension TrafficWorld {
     @inline(__always)
     private mutating func note(_ request: Int32, at s: Int, _ outcome: Outcome) {
         let (service, path) = (Int(servers[s].service), Int(requests[request].path))
-        if outcome == .ok {
-            services[service].tallies[path].answered &+= 1
-            services[service].tallies[path].time &+= now &- requests[request].enqueued
-        } else {
-            services[service].tallies[path].failed &+= 1
-        }
+        services[service].tallies[path].count(outcome, after: now &- requests[request].enqueued)
     }
 
     /// Starts the request at the front of the queue, dropping those that have exceeded the queue timeout.

@@ -183,7 +183,7 @@ extension TrafficWorld {
         servers[s].fault = nil
         servers[s].memory.sessions = 0
         servers[s].incarnation &+= 1
-        servers[s].marks = []
+        servers[s].marks.removeAll()
         let service = Int(servers[s].service)
         services[service].servers.removeAll { $0 == Int32(s) }
         for b in balancers.indices {

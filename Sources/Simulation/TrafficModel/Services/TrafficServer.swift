@@ -59,7 +59,7 @@ package struct TrafficServer: Sendable {
     /// Turned away, dropped from the queue, lost with the process, or failed by `failureShare` or a call.
     var failed: Int64 = 0
     /// Snapshots of `work` and `capacity`, one for each recent second.
-    var marks: [Mark] = []
+    var marks = PersistentArray<Mark>()
 
     // Only scenes read the next three, so they are not hashed.
     /// When a worker last took a request.
@@ -99,7 +99,13 @@ package struct TrafficServer: Sendable {
     }
 
     /// Whether its process runs.
-    package var isRunning: Bool { state == .up || state == .draining }
+    @inline(__always)
+    package var isRunning: Bool {
+        switch state {
+        case .up, .draining: true
+        case .starting, .down, .removed: false
+        }
+    }
 
     /// Requests that it holds.
     package var held: Int32 { busy &+ queued }
@@ -120,6 +126,34 @@ package struct TrafficServer: Sendable {
     }
 
     @inline(__always)
+    mutating func countArrival(of kind: TrafficRequest.Kind, at now: Micros) {
+        arrivals &+= 1
+        if kind == .check { checks &+= 1 }
+        if now >= closedFrom, kind == .call { strays += 1 }
+    }
+
+    @inline(__always)
+    mutating func blockWorker(at now: Micros) {
+        account(now)
+        blocked &+= 1
+    }
+
+    /// Counts the end of a worker's request.
+    @inline(__always)
+    mutating func freeWorker(from request: TrafficRequest, _ outcome: Outcome, at now: Micros) {
+        account(now)
+        busy &-= 1
+        if request.state != .inService { blocked &-= 1 }
+        if outcome == .serverError || outcome == .dependencyFailed {
+            failed &+= 1
+            lastFailure = now
+        } else {
+            done &+= 1
+        }
+        if request.kind == .check { checksDone &+= 1 }
+    }
+
+    @inline(__always)
     private func workerTime(until now: Micros) -> WorkerTime {
         let span = now &- accounted
         var time = workerTime
@@ -137,6 +171,7 @@ package struct TrafficServer: Sendable {
     }
 
     /// The integrals after a further `span`, under a CPU limit.
+    @inline(__always)
     private func limited(_ span: Micros) -> (work: Micros, capacity: Micros) {
         let used = min(Int64(quota.count) &* 1_000, limitMillis)
         return (work &+ span &* used / 1_000, capacity &+ (isRunning ? span &* limitMillis / 1_000 : 0))
@@ -149,7 +184,7 @@ package struct TrafficServer: Sendable {
     static let markLimit = 900
 
     mutating func mark(_ now: Micros) {
-        if marks.count == 2 * Self.markLimit { marks.removeFirst(Self.markLimit) }
+        if marks.count == 2 * Self.markLimit { marks = PersistentArray(marks.dropFirst(Self.markLimit)) }
         let (work, capacity) = integrals(now)
         marks.append(
             Mark(at: now, work: work, capacity: capacity, arrivals: arrivals, workerTime: workerTime(until: now)))

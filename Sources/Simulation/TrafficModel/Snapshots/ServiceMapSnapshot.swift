@@ -61,6 +61,8 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         package let store: String?
     }
 
+    package static let seconds: Int64 = 5
+
     package let callers: [Caller]
     package let balancers: [TrafficSnapshot.Balancer]
     package let services: [Service]
@@ -69,8 +71,6 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
 }
 
 extension TrafficWorld {
-    private static let mapSeconds: Int64 = 5
-
     /// The names of all services and calls.
     package var mapSubjects: [String] { serviceNames + callIndices.map { clients[$0].settings.name } }
 
@@ -119,7 +119,7 @@ extension TrafficWorld {
     private func mapCaller(_ client: TrafficClient, figure: String) -> ServiceMapSnapshot.Caller {
         let second: Micros = .seconds(1 as Int64)
         let end = now / second * second
-        let since = end - Self.mapSeconds * second
+        let since = end - ServiceMapSnapshot.seconds * second
         let seconds = max(1, (end - max(since, client.startedAt)).inSeconds)
         let recent = client.log.recent(since: since, now: now)
         var waits = recent.latencies
@@ -149,7 +149,7 @@ extension TrafficWorld {
     private func mapService(_ index: Int, ejected: Set<Int32>) -> ServiceMapSnapshot.Service {
         let service = services[index]
         let own = service.servers.map { servers[Int($0)] }
-        let usage = usage(ofService: index, since: now - .seconds(Self.mapSeconds))
+        let usage = usage(ofService: index, since: now - .seconds(ServiceMapSnapshot.seconds))
         let ages = own.filter { $0.waiting.first >= 0 }.map { now - requests[$0.waiting.first].enqueued }
         func rank(_ server: TrafficServer) -> Int { server.state == .down ? 0 : server.slowdownFactor > 1 ? 1 : 2 }
         return ServiceMapSnapshot.Service(
