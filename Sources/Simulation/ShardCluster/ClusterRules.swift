@@ -137,4 +137,6 @@ package struct ClusterRules: Sendable, Hashable {
     var appliesOplogSize: Bool { behaviour >= 15 }
     /// Whether a transaction's first read of a collection fails while a change of that collection is waiting.
     var queuesReadsBehindChanges: Bool { behaviour >= 15 }
+    /// Whether migrations and resharding work if the key's only index is multikey. Otherwise they fail with DuplicateKey.
+    var copiesMultikeyDocumentsOnce: Bool { behaviour >= 15 }
 }

@@ -10,10 +10,15 @@ extension Cluster {
             }
             return totals ?? DocumentTotals()
         }
-        let totals = shards[shard.slot].collections.read(entry.namespace) { stored in
-            stored.keyIndex(for: entry.pattern).map { stored.totals(in: entry.pattern.keyRange(range), keyIndex: $0) }
-        }
-        return totals.flatMap { $0 } ?? DocumentTotals()
+        return rangeCounter(of: entry, on: shard)?.totals(in: entry.pattern.keyRange(range)) ?? DocumentTotals()
+    }
+
+    /// Counts a shard's documents by shard key; nil if the shard lacks the collection or an index for the key.
+    func rangeCounter(of entry: CollectionEntry, on shard: ShardID) -> RangeCounter? {
+        shards[shard.slot].collections.read(entry.namespace) { stored -> RangeCounter? in
+            guard let index = stored.keyIndex(for: entry.pattern) else { return nil }
+            return stored.rangeCounter(keyIndex: index)
+        } ?? nil
     }
 
     /// The number of a shard's documents, without orphans.
@@ -82,7 +87,7 @@ extension Cluster {
         guard let donor = self[from].collections[entry.namespace], let index = donor.keyIndex(for: entry.pattern) else {
             return DocumentTotals()
         }
-        let payload = try donor.payload(of: entry.pattern.keyRange(range), keyIndex: index)
+        let payload = try donor.payload(of: entry.pattern.keyRange(range), keyIndex: index, rules: rules)
         saveUndoCopy(of: entry.namespace, on: to)
         if self[to].collections[entry.namespace] == nil {
             shards[to.slot].collections[entry.namespace] = try emptyCopy(of: donor)

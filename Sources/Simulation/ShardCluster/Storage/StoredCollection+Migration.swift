@@ -19,11 +19,15 @@ package struct RangePayload: Sendable {
 
 extension StoredCollection {
     /// Copies the documents of a range, for a migration.
-    package func payload(of range: KeyRange, keyIndex: String) throws(CommandError) -> RangePayload {
+    package func payload(of range: KeyRange, keyIndex: String, rules: ClusterRules = ClusterRules())
+        throws(CommandError) -> RangePayload
+    {
         let index = storedIndexes[try position(ofIndex: keyIndex)]
         var payload = RangePayload()
         var cursor = IndexCursor(index.tree, from: range.lowBound, to: range.highBound)
+        var seen: Set<Int64>? = index.isMultikey && rules.copiesMultikeyDocumentsOnce ? [] : nil
         while let entry = cursor.next() {
+            if seen?.insert(entry.record).inserted == false { continue }
             if let document = records[RecordID(raw: entry.record)] { payload.documents.append(document) }
         }
         WorkMeter.spend(payload.documents.count)

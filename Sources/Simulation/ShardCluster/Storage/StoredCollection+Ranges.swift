@@ -6,14 +6,14 @@ import SimKernel
 extension StoredCollection {
     /// Number and size of the documents in a range of an index; zero for an unknown index.
     package func totals(in range: KeyRange, keyIndex: String) -> DocumentTotals {
-        guard let place = storedIndexes.indices.first(where: { storedIndexes[$0].spec.isNamed(keyIndex) }) else {
-            return DocumentTotals()
-        }
-        let real = storedIndexes[place].tree.totals(from: range.lowBound, to: range.highBound)
-        guard let field = bulk.field, let indexing = BulkIndexing(storedIndexes[place], field: field) else {
-            return real
-        }
-        return real + bulk.totals(in: range, indexing)
+        rangeCounter(keyIndex: keyIndex)?.totals(in: range) ?? DocumentTotals()
+    }
+
+    /// Nil for an unknown index.
+    func rangeCounter(keyIndex: String) -> RangeCounter? {
+        guard let index = storedIndexes.first(where: { $0.spec.isNamed(keyIndex) }) else { return nil }
+        return RangeCounter(
+            tree: index.tree, bulk: bulk, indexing: bulk.field.flatMap { BulkIndexing(index, field: $0) })
     }
 
     package func count(inShardKeyRange range: KeyRange, keyIndex: String) -> Int {
@@ -37,6 +37,19 @@ extension StoredCollection {
     package func key(at position: Int, of range: KeyRange, keyIndex: String) -> BSONDocument? {
         guard let search = RangeSearch(self, keyIndex, range, isReached: { $0.count > position }) else { return nil }
         return search.both(.notReached).max { $0.bound < $1.bound }?.key
+    }
+}
+
+/// Counts the stored and generated documents in ranges of one index.
+struct RangeCounter {
+    let tree: IndexTree
+    let bulk: BulkStore
+    let indexing: BulkIndexing?
+
+    func totals(in range: KeyRange) -> DocumentTotals {
+        let stored = tree.totals(from: range.lowBound, to: range.highBound)
+        guard let indexing else { return stored }
+        return stored + bulk.totals(in: range, indexing)
     }
 }
 

@@ -96,15 +96,34 @@ struct ShardKeyIndexTests {
         #expect(try harness.cluster.chunkFacts(Namespace("test", "m")).map(\.documents) == [1])
     }
 
+    @Test(arguments: [14, 15], [false, true])
+    func documentsMoveThroughAMultikeyIndex(behaviour: Int, reshards: Bool) {
+        var harness = AdminHarness()
+        harness.cluster.rules = ClusterRules(behaviour: behaviour)
+        harness.run(["balancerStop": 1])
+        harness.run(["createIndexes": "m", "indexes": [["key": ["a": 1, "b": 1], "name": "ab"]]], in: "test")
+        harness.run(["shardCollection": "test.m", "key": reshards ? ["_id": 1] : ["a": 1]])
+        let documents: [BSONValue] = (0..<40).map { ["a": .int32($0), "b": [1, 2]] }
+        harness.run(["insert": "m", "documents": .array(documents)], in: "test")
+        let reshard: BSONDocument = ["reshardCollection": "test.m", "key": ["a": 1], "numInitialChunks": 2]
+        let move: BSONDocument = ["moveChunk": "test.m", "find": ["a": 5], "to": "shard-02", "_waitForDelete": true]
+        #expect(harness.run(reshards ? reshard : move)["ok"]?.double == (behaviour == 14 ? 0 : 1))
+        #expect(harness.run(["count": "m"], in: "test")["n"]?.int64 == 40)
+    }
+
     /// A resharding counts the orphans in the shard key's index, and subtracts them.
-    @Test func reshardingCountsNoOrphans() throws {
+    @Test(arguments: [false, true])
+    func reshardingCountsNoOrphans(isMultikey: Bool) throws {
         var harness = AdminHarness()
         let name = Namespace("test", "m")
         harness.run(["balancerStop": 1])
+        if isMultikey {
+            harness.run(["createIndexes": "m", "indexes": [["key": ["a": 1, "b": 1], "name": "ab"]]], in: "test")
+        }
         harness.run(["shardCollection": "test.m", "key": ["a": 1]])
-        harness.run(["insert": "m", "documents": [["a": 0], ["a": 4], ["a": 5], ["a": 6]]], in: "test")
+        harness.run(["insert": "m", "documents": [["a": 0], ["a": 4], ["a": 5, "b": [1, 2]], ["a": 6]]], in: "test")
         harness.run(["split": "test.m", "middle": ["a": 5]])
-        harness.run(["moveChunk": "test.m", "find": ["a": 5], "to": "shard-02"])
+        #expect(harness.run(["moveChunk": "test.m", "find": ["a": 5], "to": "shard-02"])["errmsg"] == nil)
         let reshard: BSONDocument = ["reshardCollection": "test.m", "key": ["_id": "hashed"], "numInitialChunks": 2]
         _ = harness.cluster.begin(reshard, database: "admin", on: nil)
         var counted: Int?

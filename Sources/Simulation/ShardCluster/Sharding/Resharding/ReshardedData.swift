@@ -63,7 +63,7 @@ struct ReshardedData {
     ///
     /// - Throws: DuplicateKey (11000) if documents with the same `_id` or unique key meet on one shard.
     func shares(
-        of chunks: ChunkMap, uuid: BSONBinary
+        of chunks: ChunkMap, uuid: BSONBinary, rules: ClusterRules
     ) throws(CommandError) -> [(shard: ShardID, stored: StoredCollection)] {
         guard let model = donors.first?.stored else { return [] }
         var shares: [(shard: ShardID, stored: StoredCollection)] = []
@@ -81,7 +81,8 @@ struct ReshardedData {
                 let payload =
                     chunks.chunks.count == 1
                     ? try donor.stored.everything
-                    : try donor.stored.payload(of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex)
+                    : try donor.stored.payload(
+                        of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex, rules: rules)
                 guard payload.totals.count > 0, let place = shares.firstIndex(where: { $0.shard == chunk.shard }) else {
                     continue
                 }

@@ -39,6 +39,12 @@ extension Cluster {
             return stored.count
         }
         let ranges = self[shard].orphans.filter { $0.namespace == name }.map { pattern.keyRange($0.range) }
+        if stored.storedIndexes.contains(where: { $0.spec.isNamed(index) && $0.isMultikey }) {
+            // Such an index has several entries for a document.
+            var owned: StoredCollection = stored
+            for orphan in self[shard].orphans where orphan.namespace == name { owned.remove(orphan.range, of: pattern) }
+            return owned.count
+        }
         return KeyRange.merged(ranges).reduce(stored.count) { $0 - stored.count(inShardKeyRange: $1, keyIndex: index) }
     }
 
@@ -114,7 +120,7 @@ extension Cluster {
         do throws(CommandError) {
             let data = try ReshardedData(donors, keyedBy: resharding.pattern)
             try requireNoArrays(in: data, for: resharding.chunks)
-            shares = try data.shares(of: resharding.chunks, uuid: resharding.uuid)
+            shares = try data.shares(of: resharding.chunks, uuid: resharding.uuid, rules: rules)
         } catch {
             return abort(resharding, error)
         }
