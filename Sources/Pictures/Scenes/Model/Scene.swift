@@ -43,7 +43,11 @@ package protocol Scene: Sendable, Equatable {
 extension Scene {
     /// The scene of what the focus may show of a sandbox.
     package init(showing sandbox: Sandbox, focus: Focus) {
-        self.init(focus.showsOnlySymptoms ? sandbox.symptoms : sandbox, focus: focus)
+        if focus.showsOnlySymptoms {
+            self.init(sandbox.symptoms, focus: focus)
+        } else {
+            self.init(sandbox, focus: focus)
+        }
     }
 
     package static func isAvailable(in sandbox: Sandbox) -> Bool { !subjects(in: sandbox).isEmpty }

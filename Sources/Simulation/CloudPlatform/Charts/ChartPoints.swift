@@ -24,11 +24,12 @@ extension Chart {
             }
         }
         var points: [(x: BSONValue, series: BSONValue?, document: BSONDocument)] = []
+        let (xPath, yPath, seriesPath) = (Self.steps(source.x), Self.steps(source.y), source.series.map(Self.steps))
         for row in rows {
-            guard let x = try axis(source.x, "x", in: row), let y = try axis(source.y, "y", in: row) else { continue }
+            guard let x = try axis(xPath, "x", in: row), let y = try axis(yPath, "y", in: row) else { continue }
             guard y.isNumber else { throw problem("y must be a number, but \(source.y) is \(y.typeName).") }
             var point: BSONDocument = ["x": x, "y": y]
-            let name = try source.series.flatMap { path throws(CommandError) in try axis(path, "series", in: row) }
+            let name = try seriesPath.flatMap { path throws(CommandError) in try axis(path, "series", in: row) }
             if let name { point.append("series", name) }
             points.append((x, name, point))
         }
@@ -43,15 +44,16 @@ extension Chart {
     }
 
     /// The row's value for an axis; nil if it has none.
-    private func axis(_ path: String, _ name: String, in row: ChartRow) throws(CommandError) -> BSONValue? {
-        let steps = Self.steps(path)
-        for length in 1...steps.count {
-            if case .array? = row.value(at: Array(steps.prefix(length))) {
-                let array = steps.prefix(length).joined(separator: ".")
+    private func axis(_ path: [String], _ name: String, in row: ChartRow) throws(CommandError) -> BSONValue? {
+        var value: BSONValue?
+        for length in 1...path.count where length == path.count || !row.hasUnwoundArray(below: path.prefix(length)) {
+            value = row.value(at: Array(path.prefix(length)))
+            if case .array? = value {
+                let array = path.prefix(length).joined(separator: ".")
                 throw problem("\(name) goes through the array \(array). Add it to unwind.")
             }
         }
-        return row.value(at: steps)
+        return value
     }
 
     static func steps(_ path: String) -> [String] {
@@ -76,6 +78,11 @@ struct ChartRow {
             return rest.isEmpty ? element.value : element.value.document?.value(at: rest)
         }
         return document.value(at: path)
+    }
+
+    /// Whether an unwound array lies below the path. The value there is then a document, which is expensive to copy.
+    func hasUnwoundArray(below path: ArraySlice<String>) -> Bool {
+        elements.contains { $0.path.count > path.count && $0.path.starts(with: path) }
     }
 
     /// One row per element of the array at `path`. A missing value gives no rows, and a non-array gives this row.

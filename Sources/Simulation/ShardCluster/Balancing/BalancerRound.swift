@@ -43,8 +43,8 @@ extension Cluster {
     /// Starts the migrations that the policy selects, collection by collection, and returns their number.
     private mutating func startChosenMigrations() -> Int {
         var available: [ShardID] = []
-        for shard in activeShards where migrations.involving(shard) == nil && shardCanCommit(shard) {
-            available.append(shard)
+        for shard in activeShards where migrations.involving(shard) == nil {
+            if shardCanCommit(shard) { available.append(shard) }
         }
         var names = catalog.collections.names
         generator.shuffle(&names)

@@ -3,8 +3,11 @@ import SimKernel
 
 extension Cluster {
     /// Whether a shard has a writable primary with a majority.
+    @inline(never)
     func shardCanCommit(_ shard: ShardID) -> Bool {
-        canCommit(.shard(shard)) && !isLocked(shard) && (!self[shard].replicaSet.isDisturbed || hasActingPrimary(shard))
+        // Inlining this, or using && and ||, makes the compiler copy the cluster.
+        guard canCommit(.shard(shard)), !isLocked(shard) else { return false }
+        return self[shard].replicaSet.isDisturbed ? hasActingPrimary(shard) : true
     }
 
     /// Whether the acting member is the current primary.

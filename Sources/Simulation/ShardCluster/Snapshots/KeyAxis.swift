@@ -67,9 +67,13 @@ extension Cluster {
         let chunks = entry.chunks.chunks
         axis.isSample = chunks.count > KeyAxis.maxSegments
         let count = min(chunks.count, KeyAxis.maxSegments)
-        for index in 0..<count { axis.segments += segments(of: chunks[index * chunks.count / count], entry, ids) }
+        var counters: [RangeCounter?] = []
+        for id in ids { counters.append(rangeCounter(of: entry, on: id)) }
+        for index in 0..<count {
+            axis.segments += segments(of: chunks[index * chunks.count / count], entry, ids, counters)
+        }
         guard !axis.segments.isEmpty else { return axis }
-        let ruler = KeyRuler(entry: entry, shards: ids, segments: axis.segments)
+        let ruler = KeyRuler(entry: entry, shards: ids, segments: axis.segments, counters: counters)
         axis.zones = catalog.zones(of: entry.namespace).prefix(KeyAxis.maxZones).map {
             KeyAxis.Zone(name: $0.zone, span: span(from: $0.range.min.key, to: $0.range.max.key, on: ruler))
         }
@@ -102,7 +106,9 @@ extension Cluster {
 
     /// Divides a chunk around its migrating range. The catalog splits the chunk only at the commit, but the range is
     /// known from the start.
-    private func segments(of chunk: Chunk, _ entry: CollectionEntry, _ ids: [ShardID]) -> [KeyAxis.Segment] {
+    private func segments(of chunk: Chunk, _ entry: CollectionEntry, _ ids: [ShardID], _ counters: [RangeCounter?])
+        -> [KeyAxis.Segment]
+    {
         guard let shard = ids.firstIndex(of: chunk.shard) else { return [] }
         let moving = migrations.active.first {
             $0.namespace == entry.namespace && !$0.isCommitted && chunk.range.contains($0.range)
@@ -110,7 +116,7 @@ extension Cluster {
         let bounds = [chunk.min] + (moving.map { [$0.range.min, $0.range.max] } ?? []) + [chunk.max]
         return zip(bounds, bounds.dropFirst()).filter { $0 < $1 }.map { low, high in
             let range = ShardKeyRange(min: low, max: high)
-            let totals = share(of: range, in: entry, on: chunk.shard)
+            let totals = counters[shard]?.totals(in: entry.pattern.keyRange(range)) ?? DocumentTotals()
             return KeyAxis.Segment(
                 range: range, shard: shard, documents: totals.count,
                 fitsOneMove: totals.bytes <= catalog.rangeSizeBytes(entry),

@@ -1,13 +1,18 @@
 import BSON
 import QueryLanguage
+import SimKernel
 
 /// What is needed to find the position of a key on a `KeyAxis`.
 struct KeyRuler {
     let entry: CollectionEntry
     let shards: [ShardID]
     let segments: [KeyAxis.Segment]
+    /// One for each of `shards`.
+    let counters: [RangeCounter?]
 
-    func segment(of key: KeyString) -> Int { segments.lastIndex { $0.range.min.key <= key } ?? 0 }
+    func segment(of key: KeyString) -> Int {
+        max(segments.indices.partitioningIndex { segments[$0].range.min.key > key } - 1, 0)
+    }
 }
 
 extension Cluster {
@@ -65,9 +70,6 @@ extension Cluster {
         if key >= segment.range.max.key { return 1 }
         guard segment.documents > 0 else { return 0.5 }
         let below = KeyRange(low: segment.range.min.key, high: key)
-        let before: Int?? = self[ruler.shards[segment.shard]].collections.read(ruler.entry.namespace) { stored in
-            stored.keyIndex(for: ruler.entry.pattern).map { stored.totals(in: below, keyIndex: $0).count }
-        }
-        return Double(before.flatMap { $0 } ?? 0) / Double(segment.documents)
+        return Double(ruler.counters[segment.shard]?.totals(in: below).count ?? 0) / Double(segment.documents)
     }
 }

@@ -57,14 +57,17 @@ struct BulkIndexing: Sendable {
     func first(atLeast bound: IndexKey) -> Int64 {
         var low: Int64 = order == .key ? .min : 0
         var high = Int64.max
-        // Keys of numbers beyond 2^53 are slow to build, so these probes rule them out first.
-        for probe in [-(1 << 53), 1 << 53, low, high - 1] where low <= probe && probe < high {
+        func narrow(at probe: Int64) {
+            guard low <= probe, probe < high else { return }
             if indexKey(key: probe, number: probe) < bound { low = probe + 1 } else { high = probe }
         }
-        while low < high {
-            let middle = low &+ Int64(bitPattern: UInt64(bitPattern: high &- low) >> 1)
-            if indexKey(key: middle, number: middle) < bound { low = middle &+ 1 } else { high = middle }
+        // The result is usually next to the bound's own number.
+        if let number = bound.leadingNumber, abs(number) < 0x1p53 {
+            for offset: Int64 in -1...1 { narrow(at: Int64(number) + offset) }
         }
+        // Keys of numbers beyond 2^53 are slow to build, so these probes rule them out first.
+        for probe in [-(1 << 53), 1 << 53, low, high &- 1] { narrow(at: probe) }
+        while low < high { narrow(at: low &+ Int64(bitPattern: UInt64(bitPattern: high &- low) >> 1)) }
         return low
     }
 

@@ -49,6 +49,13 @@ struct IndexKey: Sendable, Hashable {
         tail = nil
     }
 
+    /// The number that an ascending key starts with, to a double's precision; nil if it starts with another type.
+    var leadingNumber: Double? {
+        guard high >> 56 == UInt64(BSONType.double.canonicalOrder) else { return nil }
+        let sortable: UInt64 = high << 8 | low >> 56
+        return Double(bitPattern: sortable >> 63 == 1 ? sortable ^ 1 << 63 : ~sortable)
+    }
+
     /// The ascending key of an integer.
     @inline(__always)
     init(_ number: Int64) {
