@@ -16,6 +16,15 @@ import Testing
         "no // comment"
         """
 
+    @Test(
+        arguments: [
+            ("50", 2), ("a", 2), ("b > 0 ? -(a + 1) : null", 4), ("c", 5), ("a.length", 6), ("f(a)", 6), ("other", 6),
+        ])
+    func keepsTheLinesThatAnExpressionNeeds(source: String, count: Int) throws {
+        let script = try CheckScript.parse("const a = f()\nvoid g()\na > 0\nconst { b } = f()\nconst c = f()\nc").get()
+        #expect(script.prefix(neededBy: [try Parser.expression(source).get()]).lines.count == count)
+    }
+
     @Test func splitsIntoConstantsAndAssertions() throws {
         let script = try CheckScript.parse(Self.block).get()
         #expect(

@@ -58,7 +58,11 @@ struct CheckEvaluator {
 
     func quantity(of check: CheckPlan) -> Quantity? {
         guard let plan = check.quantity else { return nil }
-        return plan.quantity(from: run(check.script, measuring: plan.expressions).numbers)
+        return plan.quantity(from: numbers(plan.expressions, after: check.script))
+    }
+
+    private func numbers(_ expressions: [Expression], after script: CheckScript) -> [Double?] {
+        run(script.prefix(neededBy: expressions), measuring: expressions).numbers
     }
 
     func run(_ script: CheckScript, measuring expressions: [Expression]) -> (
@@ -101,7 +105,7 @@ struct CheckEvaluator {
             }
         }
         guard script.lines.count < check.script.lines.count else { return nil }
-        let numbers = run(script, measuring: plan.expressions).numbers
+        let numbers: [Double?] = numbers(plan.expressions, after: script)
         return plan.quantity(from: numbers).flatMap { $0.value == nil ? nil : $0 }
     }
 

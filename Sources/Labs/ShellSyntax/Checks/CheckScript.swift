@@ -37,6 +37,34 @@ package struct CheckScript: Sendable {
         return Program(statements: statements, comments: notes)
     }
 
+    /// The script without the final assertions and constants that these numeric expressions do not use.
+    package func prefix(neededBy expressions: [Expression]) -> CheckScript {
+        var names: Set<String> = []
+        var pending: [Expression] = expressions
+        while let expression = pending.popLast() {
+            switch expression.kind {
+            case .identifier(let name): names.insert(name)
+            case .number, .null, .unary, .binary, .logical, .conditional, .parenthesised: pending += expression.parts
+            // It may read the sandbox or an object, which any line can change.
+            default: return self
+            }
+        }
+        var count = 0
+        for (index, line) in lines.enumerated() {
+            switch line {
+            case .assertion: break
+            case .action: count = index + 1
+            case .constant(let statement):
+                guard case .declaration(_, let declarators) = statement.kind else { break }
+                for declared in declarators.flatMap(\.pattern.names) where names.remove(declared.name) != nil {
+                    count = index + 1
+                }
+            }
+        }
+        // A name that the script does not declare may be a setup's variable, which any line can change.
+        return names.isEmpty ? CheckScript(lines: Array(lines.prefix(count)), notes: notes) : self
+    }
+
     /// An assertion ends with its line, unless a bracket or an operator is still open there.
     package static func parse(_ text: String) -> Result<CheckScript, SyntaxDiagnostic> {
         Result { () throws(SyntaxDiagnostic) in
