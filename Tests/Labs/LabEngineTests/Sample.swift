@@ -40,7 +40,7 @@ enum Sample {
 
     /// The result of `verify` for a submission's text, with only this lab available, or none.
     static func verification(of text: String, by lab: Lab?) -> Verification {
-        Grading(Array(text.utf8)) { header in
+        Grading(Array(text.utf8)) { header -> [GradingEdition] in
             guard let lab, lab.id == header.lab else { return [] }
             return [GradingEdition(LabEdition(lab: lab, enhancements: []), source: "labs")]
         }.verification

@@ -31,7 +31,7 @@ struct SubmittedWork {
             throw PlainError("\(file): \(graded?.verification.reason ?? "The replay failed.")")
         }
         self.verified = verified
-        let known = editions.editions(submission.header)
+        let known = Array(editions.editions(submission.header))
         let accepted = known.first { verified.verification.accepted && $0.source == verified.gradedBy }
         // A refused submission is shown with the edition that it was played in.
         let played: LabEdition? = submission.edition?.edition(withFilesOf: known.map(\.edition))

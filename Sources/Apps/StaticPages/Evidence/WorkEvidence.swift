@@ -38,7 +38,7 @@ package struct WorkEvidence {
         let digest = work.learner == SessionIdentity.unnamed ? nil : try? Submission(text: prepared.text).seal.digest
         self.init(
             prepared.session, evidence, learner: work.learner,
-            edition: played.label(among: editions.editions(attempts.best.header)), digest: digest,
+            edition: played.label(among: Array(editions.editions(attempts.best.header))), digest: digest,
             otherHelp: attempts.otherHelp)
         if session.isFinished, try work.offersSolutions(of: lab) { addCase() }
         if prepared.isOtherEdition, report.caveat == nil {

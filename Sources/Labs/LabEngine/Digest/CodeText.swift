@@ -5,8 +5,7 @@ import ShellSyntax
 enum CodeText {
     static func significant(_ code: String) -> String {
         var bytes = Array(code.utf8)
-        let parsed = Parser.parse(readable(code))
-        if case .success(let program) = parsed {
+        if bytes.contains(UInt8(ascii: "/")), case .success(let program) = Parser.parse(readable(code)) {
             for comment in program.comments.reversed() {
                 bytes.replaceSubrange(comment.span.start..<comment.span.end, with: [])
             }
@@ -17,6 +16,7 @@ enum CodeText {
 
     /// The code with names of the same length in place of variables such as `${home}`, which the parser does not know.
     private static func readable(_ code: String) -> String {
+        guard code.utf8.contains(UInt8(ascii: "$")) else { return code }
         var text = ""
         var rest = code[...]
         while let start = rest.firstRange(of: "${"), let end = rest[start.upperBound...].firstIndex(of: "}") {

@@ -66,7 +66,7 @@ extension Grading {
     ///
     /// The first edition in which it earns the claimed points is used. If there is none, the reason is that of the
     /// first edition.
-    package init(_ bytes: [UInt8], find: (JournalHeader) -> [GradingEdition]) {
+    package init<Editions: Sequence<GradingEdition>>(_ bytes: [UInt8], find: (JournalHeader) -> Editions) {
         let submission: Submission
         do {
             submission = try Submission(bytes: bytes)
@@ -78,8 +78,8 @@ extension Grading {
     }
 
     /// `watch` sees each replay, the accepted one last.
-    package init(
-        _ submission: Submission, find: (JournalHeader) -> [GradingEdition],
+    package init<Editions: Sequence<GradingEdition>>(
+        _ submission: Submission, find: (JournalHeader) -> Editions,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) {
         if let reason = submission.reasonNotToCount {
@@ -87,7 +87,7 @@ extension Grading {
             return
         }
         let editions = find(submission.header)
-        if let reason = submission.reasonToDoubtCase(in: editions.map(\.edition.lab)) {
+        if let reason = submission.reasonToDoubtCase(in: editions.lazy.map(\.edition.lab)) {
             self.init(verification: .refused(reason, submission))
             return
         }
@@ -125,7 +125,7 @@ extension Submission {
 
     /// An attempt keeps its case in later editions, so its seed may have drawn it in any of the instructor's. The lab
     /// that the file carries proves nothing.
-    fileprivate func reasonToDoubtCase(in labs: [Lab]) -> String? {
+    fileprivate func reasonToDoubtCase(in labs: some Sequence<Lab>) -> String? {
         guard !isStored, let id = header.labCase, labs.contains(where: { $0.labCase(id) != nil }),
             !labs.contains(where: { $0.drawnCase(seed: header.seed.value)?.id == id })
         else { return nil }

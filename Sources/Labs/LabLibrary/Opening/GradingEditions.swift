@@ -18,6 +18,7 @@ package final class GradingEditions: Sendable {
     /// The search path in which enhancements are looked up.
     private let library: LabSearchPath
     private let found = Mutex<[String: [GradingEdition]]>([:])
+    private let partlyRead = Mutex<[String: [GradingEdition]]>([:])
 
     /// The library's labs, and those of earlier releases and of replaced packs.
     package init(library: LabSearchPath) {
@@ -53,11 +54,22 @@ package final class GradingEditions: Sendable {
     }
 
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
-    /// matters.
-    package func editions(_ header: JournalHeader) -> [GradingEdition] {
-        let editions: [GradingEdition] = editions(of: header.lab)
-        let isSame = { (edition: GradingEdition) in edition.logic == header.logic }
-        return editions.filter(isSame) + editions.filter { !isSame($0) }
+    /// matters. The others are parsed only if the caller iterates that far.
+    package func editions(_ header: JournalHeader) -> some Sequence<GradingEdition> {
+        let own: () -> [GradingEdition] = { self.editions(upTo: header).filter { $0.logic == header.logic } }
+        let others: () -> [GradingEdition] = { self.editions(of: header.lab).filter { $0.logic != header.logic } }
+        return [own, others].lazy.flatMap { $0() }
+    }
+
+    /// The first editions of a journal's lab, including its own if that is here.
+    private func editions(upTo header: JournalHeader) -> [GradingEdition] {
+        if let all = found.withLock({ $0[header.lab] }) { return all }
+        if let first = partlyRead.withLock({ $0[header.lab] }) {
+            return first.contains { $0.logic == header.logic } ? first : editions(of: header.lab)
+        }
+        let first: [GradingEdition] = read(header.lab, upTo: header.logic)
+        partlyRead.withLock { $0[header.lab] = first }
+        return first
     }
 
     /// The known editions of a lab, the current one first.
@@ -70,7 +82,7 @@ package final class GradingEditions: Sendable {
     }
 
     /// Each edition once, even if several folders have it.
-    private func read(_ lab: String) -> [GradingEdition] {
+    private func read(_ lab: String, upTo logic: String? = nil) -> [GradingEdition] {
         var editions: [GradingEdition] = []
         let uploaded: [Source] = library.earlierVersions(lab).map(Self.replaced)
         for source in sources + uploaded where source.ids?.contains(lab) != false && source.labs.hasLab(lab) {
@@ -85,6 +97,7 @@ package final class GradingEditions: Sendable {
                 }
             let found = GradingEdition(edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current)
             if !editions.contains(where: { $0.logic == found.logic }) { editions.append(found) }
+            if found.logic == logic { break }
         }
         return editions
     }
