@@ -44,6 +44,8 @@ struct ServicesSceneTests {
         let changing = "traffic.cache('shop/prices', { changeEvery: '2s' })"
         let stale = try events(after: changing, seconds: 15, in: &playground)
         #expect(stale.contains { $0.hasSuffix("of the calls to prices get a stale answer from the cache.") })
+        let narrow = texts(playground.scene(ServicesScene.self), .narrow)
+        #expect(narrow.contains { $0.contains("stale") } && narrow.contains("last 5 s"))
         let fresh = try events(after: "traffic.cache('shop/prices', { ttl: '100ms' })", seconds: 15, in: &playground)
         #expect(fresh.contains("Fewer calls to prices get a stale answer."))
     }
@@ -57,6 +59,17 @@ struct ServicesSceneTests {
         #expect(scene.level?.isFailing == true)
         try expectGolden(scene, "services-storm")
         playground.expectUsable(scene)
+    }
+
+    @Test(arguments: [0, 2])
+    func aServiceIsRedOnlyIfRetriesDoNotCoverItsErrors(retries: Int) throws {
+        var playground = try shop()
+        try playground.run("traffic.configure('shop/orders', { retries: \(retries) })")
+        try playground.run("traffic.fail('orders-1', 0.1); wait('10s')")
+        let scene = playground.scene(ServicesScene.self)
+        let orders = try #require(scene.map.services.first { $0.name == "orders" })
+        #expect(scene.isAtFault(orders))
+        #expect(MapBox(.service(orders), in: scene).health == (retries == 0 ? .failing : .strained))
     }
 
     @Test func anOpenBreakerAndABacklog() throws {

@@ -72,6 +72,8 @@ struct MapBox {
         state = cache.hitRate.map { "\(Figure.percent($0)) hits" } ?? "no lookups"
         let stale = cache.staleRate ?? 0
         detail = stale >= 0.005 ? "\(TrafficWords.smallShare(stale)) stale" : "\(Figure.percent(cache.fill)) full"
+        // A small box shows only its state, which must explain its colour.
+        if cache.isOftenStale, !cache.missesMost { (state, detail) = (detail, state) }
         gauge = .entries(fill: cache.fill)
         commands = TrafficMenus.cache(cache, of: call.name)
     }
@@ -83,7 +85,8 @@ struct MapBox {
         names += scene.map.balancers.filter { $0.settings.serviceNames.contains(service.name) }.map(\.name)
         isDown = service.up == 0 && service.down > 0
         let isStrained = service.trouble != nil || service.hasBacklog || service.busy >= 0.9
-        health = scene.isAtFault(service) ? .failing : isStrained ? .strained : .fine
+        health = isStrained ? .strained : .fine
+        if scene.isAtFault(service) { health = scene.isCoveredByRetries(service) ? .strained : .failing }
         let lines = [
             service.trouble, service.hasBacklog ? "\(Figure.whole(service.queued)) queued" : nil,
             service.hasBacklog && !service.waitsForCalls

@@ -35,6 +35,15 @@ struct MapDrawing {
         }
         for (content, box) in boxes { content.draw(in: box, on: canvas) }
         for (link, route) in links.reversed() { canvas.named(link.names) { drawLabel(of: link, along: route) } }
+        drawTimeSpan()
+    }
+
+    /// A task usually measures a longer time, so its figure can differ from the map's.
+    private func drawTimeSpan() {
+        let text = "last \(ServiceMapSnapshot.seconds) s"
+        let point = Point(canvas.bounds.x + 2, canvas.bounds.maxY - 8)
+        guard isFree(Canvas.box(of: text, at: point, .small, anchor: .start)) else { return }
+        canvas.text(text, at: point, .small, .dim, maxWidth: .infinity, key: "span")
     }
 
     private func draw(_ link: MapGraph.Link, along route: [Point]) {

@@ -42,11 +42,16 @@ package struct ServicesScene: Scene {
     var clients: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service == nil } }
     var calls: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service != nil } }
 
-    /// Whether requests fail because of this service, and not because of one that it calls.
+    /// Whether attempts fail because of this service, and not because of one that it calls.
     func isAtFault(_ service: ServiceMapSnapshot.Service) -> Bool {
         guard service.up > 0 else { return service.down > 0 }
         return map.callers.contains { $0.services.contains(service.name) && $0.hasFailingAttempts }
             && !calls.contains { $0.service == service.name && !$0.isAsync && ($0.isFailing || $0.isRetrying) }
+    }
+
+    /// Whether its callers' requests succeed in the end, with or without retries.
+    func isCoveredByRetries(_ service: ServiceMapSnapshot.Service) -> Bool {
+        service.up > 0 && !map.callers.contains { $0.services.contains(service.name) && $0.isFailing }
     }
 
     private func level(of measure: MapMeasure) -> Level? {
