@@ -14,11 +14,16 @@ package final class GradingEditions: Sendable {
         var ids: Set<String>?
     }
 
+    /// The editions of a lab that have been read, and the sources that remain.
+    private struct Search {
+        var editions: [GradingEdition] = []
+        var unread: ArraySlice<Source>
+    }
+
     private let sources: [Source]
     /// The search path in which enhancements are looked up.
     private let library: LabSearchPath
-    private let found = Mutex<[String: [GradingEdition]]>([:])
-    private let partlyRead = Mutex<[String: [GradingEdition]]>([:])
+    private let searches = Mutex<[String: Search]>([:])
 
     /// The library's labs, and those of earlier releases and of replaced packs.
     package init(library: LabSearchPath) {
@@ -54,51 +59,42 @@ package final class GradingEditions: Sendable {
     }
 
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
-    /// matters. The others are parsed only if the caller iterates that far.
+    /// matters. Older editions than its own are parsed only if the caller iterates that far.
     package func editions(_ header: JournalHeader) -> some Sequence<GradingEdition> {
-        let own: () -> [GradingEdition] = { self.editions(upTo: header).filter { $0.logic == header.logic } }
+        let own: () -> [GradingEdition] = {
+            self.editions(of: header.lab, upTo: header.logic).filter { $0.logic == header.logic }
+        }
         let others: () -> [GradingEdition] = { self.editions(of: header.lab).filter { $0.logic != header.logic } }
         return [own, others].lazy.flatMap { $0() }
     }
 
-    /// The first editions of a journal's lab, including its own if that is here.
-    private func editions(upTo header: JournalHeader) -> [GradingEdition] {
-        if let all = found.withLock({ $0[header.lab] }) { return all }
-        if let first = partlyRead.withLock({ $0[header.lab] }) {
-            return first.contains { $0.logic == header.logic } ? first : editions(of: header.lab)
-        }
-        let first: [GradingEdition] = read(header.lab, upTo: header.logic)
-        partlyRead.withLock { $0[header.lab] = first }
-        return first
-    }
+    /// The known editions of a lab, the current one first. Each is listed once, even if several folders have it.
+    package func editions(of lab: String) -> [GradingEdition] { editions(of: lab, upTo: nil) }
 
-    /// The known editions of a lab, the current one first.
-    package func editions(of lab: String) -> [GradingEdition] {
-        if let known = found.withLock({ $0[lab] }) { return known }
+    /// Reads further sources until one has the edition with this hash.
+    private func editions(of lab: String, upTo logic: String?) -> [GradingEdition] {
         // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.
-        let editions = read(lab)
-        found.withLock { $0[lab] = editions }
-        return editions
+        var search: Search =
+            searches.withLock { $0[lab] }
+            ?? Search(unread: (sources + library.earlierVersions(lab).map(Self.replaced))[...])
+        while !search.editions.contains(where: { $0.logic == logic }), let source = search.unread.popFirst() {
+            guard let found = read(lab, from: source) else { continue }
+            if !search.editions.contains(where: { $0.logic == found.logic }) { search.editions.append(found) }
+        }
+        searches.withLock { [search] in if search.unread.count < $0[lab]?.unread.count ?? .max { $0[lab] = search } }
+        return search.editions
     }
 
-    /// Each edition once, even if several folders have it.
-    private func read(_ lab: String, upTo logic: String? = nil) -> [GradingEdition] {
-        var editions: [GradingEdition] = []
-        let uploaded: [Source] = library.earlierVersions(lab).map(Self.replaced)
-        for source in sources + uploaded where source.ids?.contains(lab) != false && source.labs.hasLab(lab) {
-            guard let texts = try? library.texts(ofLab: lab, in: source.labs),
-                let edition = try? PlayableLab.edition(texts)
-            else { continue }
-            let current: String =
-                switch source.labs.origin {
-                case .own: DisplayPath.relative(texts.path)
-                case .pack(let name): "\(lab) of the pack \(name)"
-                case .bundled: lab
-                }
-            let found = GradingEdition(edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current)
-            if !editions.contains(where: { $0.logic == found.logic }) { editions.append(found) }
-            if found.logic == logic { break }
-        }
-        return editions
+    private func read(_ lab: String, from source: Source) -> GradingEdition? {
+        guard source.ids?.contains(lab) != false, source.labs.hasLab(lab),
+            let texts = try? library.texts(ofLab: lab, in: source.labs), let edition = try? PlayableLab.edition(texts)
+        else { return nil }
+        let current: String =
+            switch source.labs.origin {
+            case .own: DisplayPath.relative(texts.path)
+            case .pack(let name): "\(lab) of the pack \(name)"
+            case .bundled: lab
+            }
+        return GradingEdition(edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current)
     }
 }
