@@ -25,7 +25,7 @@ package struct EventQueue<Event: Sendable>: Sendable {
         func precedes(_ other: Entry) -> Bool { order < other.order }
     }
 
-    /// An event that was the earliest when it was scheduled. It is usually popped next, and never enters the heap.
+    /// An event that was the earliest when it was scheduled. It is usually popped next, without entering the heap.
     @usableFromInline var front: Entry?
     @usableFromInline var heap: [Entry] = []
     @usableFromInline var scheduled: UInt64 = 0
