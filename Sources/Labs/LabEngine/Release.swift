@@ -4,7 +4,7 @@ package struct Release: Sendable, Hashable {
     package let behaviour: Int
 
     /// The version of this program.
-    package static let version = "0.6.0"
+    package static let version = "0.7.0"
     package static let current = Release(version: version, behaviour: Behaviour.current)
 
     /// Oldest first. Each has a folder of its name in `Tests/Support/Released`.
@@ -16,6 +16,7 @@ package struct Release: Sendable, Hashable {
         Release(version: "0.3.0", behaviour: 12),
         Release(version: "0.4.0", behaviour: 13),
         Release(version: "0.5.0", behaviour: 14),
+        Release(version: "0.6.0", behaviour: 15),
     ]
 
     /// Oldest first.

@@ -139,4 +139,6 @@ package struct ClusterRules: Sendable, Hashable {
     var queuesReadsBehindChanges: Bool { behaviour >= 15 }
     /// Whether migrations and resharding work if the key's only index is multikey. Otherwise they fail with DuplicateKey.
     var copiesMultikeyDocumentsOnce: Bool { behaviour >= 15 }
+
+    // MARK: Behaviour 16
 }
