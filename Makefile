@@ -2,7 +2,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 SETUP := setup-package setup-test setup-integration setup-all
 .PHONY: run serve demo build dev package wheel release install uninstall setup setup-install $(SETUP) build-tests \
-	lint test test-integration test-all record record-release screenshots format clean
+	lint test test-integration test-all bundle record record-release screenshots format clean
 
 PROGRAM := .build/release/shardlab
 FIRST_BUILD_TIME := 10 to 25 minutes on two cores
@@ -96,6 +96,10 @@ test-integration: setup-integration build-tests
 
 test-all: setup-all build-tests
 	@.ci/test all $(SELECTION)
+
+# Update the list of embedded files, after adding or removing a lab, an image or a released edition.
+bundle:
+	@.ci/bundle
 
 record: build-tests
 	@.ci/record .build/release

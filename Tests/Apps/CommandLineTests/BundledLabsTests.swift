@@ -6,51 +6,6 @@ import Testing
 extension CommandLineTests {
     @Suite("The bundled labs")
     struct BundledLabsTests {
-        private static let list = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/bundled_files.c")
-
-        /// The files in a folder of the project, with their topics, sorted.
-        private func files(in folder: String) throws -> [String] {
-            let found = FileManager.default.enumerator(atPath: Checkout.root.appending(path: folder).path)
-            return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.contains(/\w\.[a-z]+$/) }.sorted()
-        }
-
-        private func source() throws -> String {
-            let files =
-                try files(in: "labs").map { (name: "labs/\($0)", place: "../../../labs/\($0)") }
-                + files(in: "Sources/System/CEmbeddedLabs/released").map {
-                    (name: "released/\($0)", place: "released/\($0)")
-                }
-            let texts = files.enumerated().map { index, file in
-                "static const unsigned char file_\(index)[] = {\n#embed \"\(file.place)\"\n};\n"
-            }
-            let rows = files.enumerated().map { index, file in
-                "    {\"\(file.name)\", file_\(index), sizeof file_\(index)},\n"
-            }
-            return """
-                // Written by `make record`: the files of the folder labs, and the editions of earlier releases in this folder.
-                #include "bundled_files.h"
-
-                #pragma clang diagnostic ignored "-Wc23-extensions"
-
-                \(texts.joined(separator: "\n"))
-                static const struct bundled_file files[] = {
-                \(rows.joined())};
-
-                size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
-
-                const struct bundled_file *bundled_file(size_t index) { return &files[index]; }
-
-                """
-        }
-
-        @Test("Their list names all files of the folder labs and of earlier releases")
-        func list() throws {
-            let expected = try source()
-            if Golden.isRecording { try Data(expected.utf8).write(to: Self.list) }
-            #expect(
-                try String(contentsOf: Self.list, encoding: .utf8) == expected, "Write it again with make record.")
-        }
-
         @Test("Without a labs folder, they can be listed, shown, played, linted, tested and verified")
         func alone() throws {
             let shardlab = try Shardlab()
