@@ -747,6 +747,162 @@ static const unsigned char file_185[] = {
 #embed "released/0.5.0/scale-up/setup.md"
 };
 
+static const unsigned char file_186[] = {
+#embed "released/0.6.0/elastic/consensus.md"
+};
+
+static const unsigned char file_187[] = {
+#embed "released/0.6.0/elastic/images/version-vectors.svg"
+};
+
+static const unsigned char file_188[] = {
+#embed "released/0.6.0/elastic/manager.md"
+};
+
+static const unsigned char file_189[] = {
+#embed "released/0.6.0/elastic/multi-region.md"
+};
+
+static const unsigned char file_190[] = {
+#embed "released/0.6.0/elastic/nodes.md"
+};
+
+static const unsigned char file_191[] = {
+#embed "released/0.6.0/elastic/rebalancing.md"
+};
+
+static const unsigned char file_192[] = {
+#embed "released/0.6.0/elastic/resource-scaling.md"
+};
+
+static const unsigned char file_193[] = {
+#embed "released/0.6.0/elastic/transactions.md"
+};
+
+static const unsigned char file_194[] = {
+#embed "released/0.6.0/mongodb/auto-scaling.md"
+};
+
+static const unsigned char file_195[] = {
+#embed "released/0.6.0/mongodb/connection-pools.md"
+};
+
+static const unsigned char file_196[] = {
+#embed "released/0.6.0/mongodb/data/parcels.csv"
+};
+
+static const unsigned char file_197[] = {
+#embed "released/0.6.0/mongodb/images/chunk-boundaries.svg"
+};
+
+static const unsigned char file_198[] = {
+#embed "released/0.6.0/mongodb/regional-reads.md"
+};
+
+static const unsigned char file_199[] = {
+#embed "released/0.6.0/mongodb/removing-a-shard.md"
+};
+
+static const unsigned char file_200[] = {
+#embed "released/0.6.0/mongodb/safe-writes.md"
+};
+
+static const unsigned char file_201[] = {
+#embed "released/0.6.0/mongodb/shard-keys.md"
+};
+
+static const unsigned char file_202[] = {
+#embed "released/0.6.0/mongodb/sharded-cluster.md"
+};
+
+static const unsigned char file_203[] = {
+#embed "released/0.6.0/on-call/checkout.md"
+};
+
+static const unsigned char file_204[] = {
+#embed "released/0.6.0/on-call/full-disk.md"
+};
+
+static const unsigned char file_205[] = {
+#embed "released/0.6.0/on-call/slow-writes.md"
+};
+
+static const unsigned char file_206[] = {
+#embed "released/0.6.0/patterns/architecture.md"
+};
+
+static const unsigned char file_207[] = {
+#embed "released/0.6.0/patterns/caching.md"
+};
+
+static const unsigned char file_208[] = {
+#embed "released/0.6.0/patterns/cap.md"
+};
+
+static const unsigned char file_209[] = {
+#embed "released/0.6.0/patterns/images/sale-load.svg"
+};
+
+static const unsigned char file_210[] = {
+#embed "released/0.6.0/patterns/load-balancing.md"
+};
+
+static const unsigned char file_211[] = {
+#embed "released/0.6.0/patterns/partitioning.md"
+};
+
+static const unsigned char file_212[] = {
+#embed "released/0.6.0/patterns/resilience.md"
+};
+
+static const unsigned char file_213[] = {
+#embed "released/0.6.0/patterns/scaling.md"
+};
+
+static const unsigned char file_214[] = {
+#embed "released/0.6.0/patterns/statelessness.md"
+};
+
+static const unsigned char file_215[] = {
+#embed "released/0.6.0/platform/database-scaling.md"
+};
+
+static const unsigned char file_216[] = {
+#embed "released/0.6.0/platform/stress-test.md"
+};
+
+static const unsigned char file_217[] = {
+#embed "released/0.6.0/scale-out/execute.md"
+};
+
+static const unsigned char file_218[] = {
+#embed "released/0.6.0/scale-out/images/migration.svg"
+};
+
+static const unsigned char file_219[] = {
+#embed "released/0.6.0/scale-out/overview.md"
+};
+
+static const unsigned char file_220[] = {
+#embed "released/0.6.0/scale-out/setup.md"
+};
+
+static const unsigned char file_221[] = {
+#embed "released/0.6.0/scale-up/execute.md"
+};
+
+static const unsigned char file_222[] = {
+#embed "released/0.6.0/scale-up/images/duplicate-write.svg"
+};
+
+static const unsigned char file_223[] = {
+#embed "released/0.6.0/scale-up/overview.md"
+};
+
+static const unsigned char file_224[] = {
+#embed "released/0.6.0/scale-up/setup.md"
+};
+
 static const struct bundled_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
@@ -934,6 +1090,45 @@ static const struct bundled_file files[] = {
     {"released/0.5.0/scale-up/images/duplicate-write.svg", file_183, sizeof file_183},
     {"released/0.5.0/scale-up/overview.md", file_184, sizeof file_184},
     {"released/0.5.0/scale-up/setup.md", file_185, sizeof file_185},
+    {"released/0.6.0/elastic/consensus.md", file_186, sizeof file_186},
+    {"released/0.6.0/elastic/images/version-vectors.svg", file_187, sizeof file_187},
+    {"released/0.6.0/elastic/manager.md", file_188, sizeof file_188},
+    {"released/0.6.0/elastic/multi-region.md", file_189, sizeof file_189},
+    {"released/0.6.0/elastic/nodes.md", file_190, sizeof file_190},
+    {"released/0.6.0/elastic/rebalancing.md", file_191, sizeof file_191},
+    {"released/0.6.0/elastic/resource-scaling.md", file_192, sizeof file_192},
+    {"released/0.6.0/elastic/transactions.md", file_193, sizeof file_193},
+    {"released/0.6.0/mongodb/auto-scaling.md", file_194, sizeof file_194},
+    {"released/0.6.0/mongodb/connection-pools.md", file_195, sizeof file_195},
+    {"released/0.6.0/mongodb/data/parcels.csv", file_196, sizeof file_196},
+    {"released/0.6.0/mongodb/images/chunk-boundaries.svg", file_197, sizeof file_197},
+    {"released/0.6.0/mongodb/regional-reads.md", file_198, sizeof file_198},
+    {"released/0.6.0/mongodb/removing-a-shard.md", file_199, sizeof file_199},
+    {"released/0.6.0/mongodb/safe-writes.md", file_200, sizeof file_200},
+    {"released/0.6.0/mongodb/shard-keys.md", file_201, sizeof file_201},
+    {"released/0.6.0/mongodb/sharded-cluster.md", file_202, sizeof file_202},
+    {"released/0.6.0/on-call/checkout.md", file_203, sizeof file_203},
+    {"released/0.6.0/on-call/full-disk.md", file_204, sizeof file_204},
+    {"released/0.6.0/on-call/slow-writes.md", file_205, sizeof file_205},
+    {"released/0.6.0/patterns/architecture.md", file_206, sizeof file_206},
+    {"released/0.6.0/patterns/caching.md", file_207, sizeof file_207},
+    {"released/0.6.0/patterns/cap.md", file_208, sizeof file_208},
+    {"released/0.6.0/patterns/images/sale-load.svg", file_209, sizeof file_209},
+    {"released/0.6.0/patterns/load-balancing.md", file_210, sizeof file_210},
+    {"released/0.6.0/patterns/partitioning.md", file_211, sizeof file_211},
+    {"released/0.6.0/patterns/resilience.md", file_212, sizeof file_212},
+    {"released/0.6.0/patterns/scaling.md", file_213, sizeof file_213},
+    {"released/0.6.0/patterns/statelessness.md", file_214, sizeof file_214},
+    {"released/0.6.0/platform/database-scaling.md", file_215, sizeof file_215},
+    {"released/0.6.0/platform/stress-test.md", file_216, sizeof file_216},
+    {"released/0.6.0/scale-out/execute.md", file_217, sizeof file_217},
+    {"released/0.6.0/scale-out/images/migration.svg", file_218, sizeof file_218},
+    {"released/0.6.0/scale-out/overview.md", file_219, sizeof file_219},
+    {"released/0.6.0/scale-out/setup.md", file_220, sizeof file_220},
+    {"released/0.6.0/scale-up/execute.md", file_221, sizeof file_221},
+    {"released/0.6.0/scale-up/images/duplicate-write.svg", file_222, sizeof file_222},
+    {"released/0.6.0/scale-up/overview.md", file_223, sizeof file_223},
+    {"released/0.6.0/scale-up/setup.md", file_224, sizeof file_224},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
