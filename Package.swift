@@ -250,6 +250,25 @@ let package = Package(
     ]
 )
 
+// SwiftPM recompiles a module only when a direct dependency changes, although its code also depends on the layout of
+// types from indirect ones. So each target gets those as direct dependencies.
+let targetsByName = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
+for target in package.targets {
+    var pending = target.localDependencies
+    while let name = pending.popLast() {
+        let listed = target.localDependencies
+        let missing = targetsByName[name]?.localDependencies.filter { !listed.contains($0) } ?? []
+        target.dependencies += missing.map { .byName(name: $0) }
+        pending += missing
+    }
+}
+
+extension Target {
+    var localDependencies: [String] {
+        dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+    }
+}
+
 // `swift test` builds all test targets, whatever the filter. SHARDLAB_TESTS=BSONTests,HashingTests builds only these.
 if let chosen = Context.environment["SHARDLAB_TESTS"]?.split(separator: ",").map(String.init), !chosen.isEmpty {
     package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
