@@ -137,11 +137,13 @@ let package = Package(
     ],
     targets: [
         simulation.module("SimKernel", optimisation: .speed),
+        simulation.module("Assertions"),
         simulation.module("Wording"),
         simulation.module("Signatures"),
         simulation.module("Hashing", optimisation: .speed),
         simulation.module("BSON", optimisation: .speed),
-        simulation.module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"], optimisation: .speed),
+        simulation.module(
+            "QueryLanguage", ["SimKernel", "Assertions", "BSON", "Hashing", "Wording"], optimisation: .speed),
         simulation.module("ShardCluster", ["QueryLanguage"], optimisation: .speed),
         simulation.module("PlatformCore", ["QueryLanguage", "Signatures"], optimisation: .speed),
         simulation.module("TrafficModel", ["PlatformCore"], optimisation: .speed),
@@ -161,7 +163,7 @@ let package = Package(
         labs.module("ShellSyntax", ["Signatures", "Wording"]),
         labs.module("LabShell", ["LabSandbox", "ShellSyntax"]),
         labs.module("DataFiles", ["BSON", "Hashing", "Wording"], optimisation: .speed),
-        labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
+        labs.module("LabFormat", ["Assertions", "ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
         labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
@@ -252,12 +254,14 @@ let package = Package(
 
 // SwiftPM recompiles a module only when a direct dependency changes, although its code also depends on the layout of
 // types from indirect ones. So each target gets those as direct dependencies.
-let targetsByName = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
-for target in package.targets {
+let swiftTargets = package.targets.filter { $0.swiftSettings != nil }
+let targetsByName = Dictionary(uniqueKeysWithValues: swiftTargets.map { ($0.name, $0) })
+for target in swiftTargets {
     var pending = target.localDependencies
     while let name = pending.popLast() {
         let listed = target.localDependencies
-        let missing = targetsByName[name]?.localDependencies.filter { !listed.contains($0) } ?? []
+        let missing =
+            targetsByName[name]?.localDependencies.filter { targetsByName[$0] != nil && !listed.contains($0) } ?? []
         target.dependencies += missing.map { .byName(name: $0) }
         pending += missing
     }

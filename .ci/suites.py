@@ -43,6 +43,7 @@ def lint() -> list[Suite]:
         Suite("swift-format", "swift format lint --strict --recursive --parallel Package.swift Sources Tests".split()),
         Suite("ruff", ["ruff", "check", "--no-cache", ".ci", "Sources/Python", "Tests", *scripts("python3")]),
         Suite("mypy", "mypy --strict --python-version 3.10 --cache-dir .build/mypy Sources/Python/shardlab".split()),
+        Suite("bundle", [".ci/bundle", "--check"]),
         Suite("shellcheck", ["shellcheck", *scripts("sh")]),
         Suite("oxlint", ["oxlint", "--deny-warnings", "Sources", "Tests"]),
     ]

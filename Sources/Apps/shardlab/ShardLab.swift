@@ -1,4 +1,5 @@
 import ArgumentParser
+import Assertions
 import Foundation
 import LTI
 import LabEngine
@@ -39,6 +40,9 @@ struct ShardLab: ParsableCommand {
 
     /// Parses the arguments, runs the command and ends the process with its exit code.
     static func main() {
+        #if !DEBUG
+        Assertions.areEnabled = EnvironmentVariable.assertions.value != nil
+        #endif
         Console.reserveClosedDescriptors()
         Console.ignoreClosedPipes()
         let status = status(of: Passwords.removeFromArguments())

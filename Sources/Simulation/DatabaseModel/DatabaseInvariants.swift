@@ -1,7 +1,7 @@
 /// Invariants that hold after every tick, under any failure.
 extension ReplicatedDatabase {
     /// The violated invariants; empty if all hold.
-    func violations() -> [String] {
+    var violations: [String] {
         var found: [String] = []
         func must(_ holds: Bool, _ what: String) { if !holds { found.append(what) } }
         let size = settings.writeBytes

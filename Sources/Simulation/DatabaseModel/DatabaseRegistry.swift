@@ -48,7 +48,7 @@ package struct DatabaseRegistry: Sendable, Subsystem {
 
     /// The violated invariants of all databases; empty if all hold.
     package var violations: [String] {
-        all.flatMap { database in database.violations().map { "\(database.name): \($0)" } }
+        all.flatMap { database in database.violations.map { "\(database.name): \($0)" } }
     }
 
     /// - Throws: BadValue (2), listing the existing databases.

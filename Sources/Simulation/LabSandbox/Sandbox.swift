@@ -77,10 +77,10 @@ package struct Sandbox: Sendable {
         return copy
     }
 
-    /// The violated invariants of the cluster and the traffic. No document is read.
+    /// The violated invariants of the cluster and the platform. No document is read.
     package var violations: [String] {
         guard cluster.injectedBugs.isEmpty else { return [] }
-        return cluster.violations + cluster.chunkViolations + [platform.traffic.brokenInvariant()].compactMap(\.self)
+        return cluster.violations + cluster.chunkViolations + platform.violations
     }
 
     /// Milliseconds since 1970.

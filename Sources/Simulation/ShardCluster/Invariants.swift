@@ -20,7 +20,7 @@ extension Cluster {
     package var chunkViolations: [String] { catalog.collections.flatMap { $1.violations } }
 
     /// All invariants, including those that count documents or compare whole oplogs.
-    package func checkInvariants() -> [String] {
+    package var allViolations: [String] {
         violations + checkChunks(of: catalog.collections.map { $0.0 }) + shards.flatMap { $0.logMatchingViolations() }
     }
 

@@ -1,8 +1,8 @@
 /// Invariants that hold between any two events.
 extension TrafficWorld {
-    /// The first violated invariant; nil if all hold. It scans the whole state.
-    package func brokenInvariant() -> String? {
-        clientViolation() ?? serverViolation() ?? balancerViolation() ?? callViolation()
+    /// The first violated invariant of each kind; empty if all hold. It scans the whole state.
+    package var violations: [String] {
+        [clientViolation(), serverViolation(), balancerViolation(), callViolation()].compactMap(\.self)
     }
 
     /// The requests in the whole world, including those that nobody waits for, but not health checks.

@@ -9,7 +9,7 @@ package import SimKernel
 /// - clients: `start` with `isRecorded`, then `takeRecords(of:)` after each advance, which gives each request's
 ///   scheduled, actual and end times, its outcome and its endpoint;
 /// - figures: `figures(of:from:to:)` over any window;
-/// - `brokenInvariant()`: no request is lost, counted twice, or sent to a closed server.
+/// - `violations`: no request is lost, counted twice, or sent to a closed server.
 package struct TrafficWorld: Sendable, Subsystem {
     private let indirectPassing = IndirectPassing()
     package var rules = TrafficRules()

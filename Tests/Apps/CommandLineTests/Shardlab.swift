@@ -41,7 +41,10 @@ struct Shardlab {
 
     var environment: [String: String] {
         let path = ProcessInfo.processInfo.environment["PATH", default: "/usr/bin:/bin"]
-        return ["XDG_DATA_HOME": folder.appending(path: "data").path, "PATH": path, "HOME": folder.path]
+        return [
+            "XDG_DATA_HOME": folder.appending(path: "data").path, "PATH": path, "HOME": folder.path,
+            "SHARDLAB_ASSERTIONS": "1",
+        ]
     }
 
     /// Starts a call without waiting for its end.

@@ -22,7 +22,7 @@ class Program:
     def environment(self, extra: Mapping[str, str] | None = None) -> dict[str, str]:
         settings = ("SHARDLAB_", "XDG_", "PG", "NOTIFY_SOCKET")
         inherited = {name: value for name, value in os.environ.items() if not name.startswith(settings)}
-        return {**inherited, "HOME": str(self.folder), **(extra or {})}
+        return {**inherited, "HOME": str(self.folder), "SHARDLAB_ASSERTIONS": "1", **(extra or {})}
 
     def start(self, *arguments: object, env: Mapping[str, str] | None = None, **options: Any) -> subprocess.Popen:
         """The caller ends the process. Options are those of Popen."""

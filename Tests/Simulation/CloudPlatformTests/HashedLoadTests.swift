@@ -28,7 +28,7 @@ import Testing
         // Five standard deviations of a fair coin: 354.
         #expect(shares.count == 2 && shares.allSatisfy { abs($0 - 10_000) < 354 }, "\(shares)")
         #expect(world.run(["count": "b"], "a")["n"]?.int64 == 20_000)
-        #expect(world.cluster.checkInvariants().isEmpty)
+        #expect(world.cluster.allViolations.isEmpty)
     }
 
     /// 300 MB fit, 600 MB do not.

@@ -77,7 +77,7 @@ import Testing
         world.wait(.minutes(2))
         try world.call("load.stop")
         world.wait(.minutes(1))
-        #expect(world.cluster.checkInvariants() == [])
+        #expect(world.cluster.allViolations == [])
         return (
             try #require(try world.call("load.documents").int64),
             try #require(world.run(["count": "events"], "shop")["n"]?.int64),

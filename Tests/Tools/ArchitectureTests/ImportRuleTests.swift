@@ -79,6 +79,22 @@ import Testing
         }
     }
 
+    /// Otherwise an incremental build leaves a target with the old layout of a type.
+    @Test func indirectDependenciesAreAlsoDirect() throws {
+        let manifest = try Manifest.loaded.get()
+        let ours = Set(manifest.modules.map(\.name).filter { !Manifest.isC($0) })
+        for target in manifest.targets {
+            let indirect = ours.intersection(target.dependencyNames.flatMap(manifest.importable))
+            #expect(indirect.subtracting(target.dependencyNames) == [], "\(target.name)")
+        }
+    }
+
+    /// The release build omits Swift's assertions, so no test would run them.
+    @Test func sourcesUseOurOwnAssertions() throws {
+        let search = #"grep -rnE --include='*.swift' '^[^"/]*\b(assert|assertionFailure)\(' "$0"; [ $? -le 1 ]"#
+        #expect(try TestProcess.output(of: ["sh", "-c", search, Checkout.root.appending(path: "Sources").path]) == "")
+    }
+
     @Test(arguments: subsystems)
     func subsystemsDependNeitherOnTheClusterNorOnEachOther(module: String) throws {
         let others = Set(Self.subsystems + ["ShardCluster"]).subtracting([module])

@@ -29,12 +29,8 @@ struct Manifest: Decodable {
 
     var modules: [Target] { targets.filter { $0.path.hasPrefix("Sources/") } }
 
-    /// A module's dependencies, and the Swift modules of ours that they depend on in turn.
-    func importable(by name: String) -> Set<String> {
-        let direct = modules.first { $0.name == name }?.dependencyNames ?? []
-        let ours = Set(modules.map(\.name).filter { !Self.isC($0) })
-        return direct.reduce(into: Set(direct)) { $0.formUnion(importable(by: $1).intersection(ours)) }
-    }
+    /// A module's dependencies, to which the manifest has added the indirect ones.
+    func importable(by name: String) -> Set<String> { Set(modules.first { $0.name == name }?.dependencyNames ?? []) }
 
     /// C targets are named like `CArchive`.
     static func isC(_ name: String) -> Bool { name.prefixMatch(of: /C[A-Z]/) != nil }

@@ -1,3 +1,4 @@
+import Assertions
 package import LabEngine
 import Storage
 import Synchronization
@@ -75,7 +76,7 @@ extension HostedAttempt {
         switch failure {
         case nil:
             slot.set(next)
-            assert(slot.violations(for: key).isEmpty, "\(slot.violations(for: key))")
+            Assertions.check(slot.violations(for: key))
             host.inputCount.add(1, ordering: .relaxed)
             return next
         case .changedElsewhere: return nil

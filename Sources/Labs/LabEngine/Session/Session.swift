@@ -1,3 +1,4 @@
+import Assertions
 package import LabFormat
 import LabSandbox
 package import LabShell
@@ -115,7 +116,7 @@ package struct Session: Sendable {
 
     /// Performs an input without recording it in the journal.
     mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
-        defer { assert(state.sandbox.violations.isEmpty, "\(state.sandbox.violations) after \(input)") }
+        defer { Assertions.check(state.sandbox.violations.map { "\($0) after \(input)" }) }
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
         return switch input {

@@ -1,3 +1,4 @@
+import Assertions
 import Wording
 
 extension Fields {
@@ -151,7 +152,7 @@ extension Fields {
     }
 
     private func misdeclared<Value>(_ key: String) -> Value? {
-        assertionFailure("`\(key)` of \(declared.what) is not read as its declared kind")
+        Assertions.fail("`\(key)` of \(declared.what) is not read as its declared kind")
         return nil
     }
 }

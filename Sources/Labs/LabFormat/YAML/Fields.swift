@@ -1,3 +1,4 @@
+import Assertions
 import Wording
 
 /// Reads the values of a YAML mapping as its keys are declared, and reports what does not fit.
@@ -29,7 +30,7 @@ struct Fields {
     }
 
     func entry(_ key: String) -> YAMLEntry? {
-        assert(declared[key] != nil, "`\(key)` is not declared for \(declared.what)")
+        Assertions.check(declared[key] == nil ? ["`\(key)` is not declared for \(declared.what)"] : [])
         return entries.first { $0.key == key }
     }
 

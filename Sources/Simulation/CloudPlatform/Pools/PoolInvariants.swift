@@ -3,7 +3,7 @@ import SimKernel
 /// Invariants of pools and requests.
 extension Platform {
     /// The inconsistencies between pools and requests; empty if there are none.
-    package func poolViolations() -> [String] {
+    package var poolViolations: [String] {
         var faults: [String] = []
         for (index, client) in pools.clients.enumerated() {
             for (place, pool) in client.pools.enumerated() {

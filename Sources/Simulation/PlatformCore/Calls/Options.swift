@@ -1,3 +1,4 @@
+import Assertions
 package import BSON
 package import QueryLanguage
 package import Signatures
@@ -30,7 +31,7 @@ package struct Options {
     private func kind(_ key: String) -> MethodOption.Kind? {
         guard let declared else { return nil }
         guard let option = declared.first(where: { $0.name == key }) else {
-            assertionFailure("\(owner) reads \(key), which is not declared.")
+            Assertions.fail("\(owner) reads \(key), which is not declared.")
             return nil
         }
         return option.kind
@@ -132,7 +133,7 @@ package struct Options {
     }
 
     private func undeclared<Value>(_ key: String, _ kind: String) -> Value? {
-        assertionFailure("\(owner) reads \(key) as \(kind), which is not how it is declared.")
+        Assertions.fail("\(owner) reads \(key) as \(kind), which is not how it is declared.")
         return nil
     }
 

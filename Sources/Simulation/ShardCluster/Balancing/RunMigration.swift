@@ -1,3 +1,4 @@
+import Assertions
 import BSON
 import QueryLanguage
 import SimKernel
@@ -58,7 +59,7 @@ extension Cluster {
     /// event is never scheduled would keep both of its shards busy forever.
     func activeIndex(of migration: Migration) -> Int? {
         let index = migrations.index(of: migration.id)
-        if index == nil { assertionFailure("migration \(migration.id.number) has ended") }
+        if index == nil { Assertions.fail("migration \(migration.id.number) has ended") }
         return index
     }
 

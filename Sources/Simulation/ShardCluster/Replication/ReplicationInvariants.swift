@@ -38,6 +38,8 @@ extension Shard {
     private func violation(of member: Int) -> String? {
         let applied = replicaSet.members[member].applied
         guard replicaSet.isDisturbed else { return applied < history.tip ? "behind in a calm set" : nil }
+        // A new member has no entries, and follows no history until its initial sync ends.
+        guard applied != .none else { return nil }
         let id = replicaSet.members[member].history
         guard id == history.id || branches.contains(where: { $0.id == id }) else {
             return "follows a history that is gone"

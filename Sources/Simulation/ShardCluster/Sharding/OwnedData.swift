@@ -1,3 +1,4 @@
+import Assertions
 import BSON
 package import QueryLanguage
 
@@ -145,7 +146,7 @@ extension StoredCollection {
         do throws(CommandError) {
             try remove(range: pattern.keyRange(range), keyIndex: index)
         } catch {
-            assertionFailure("\(namespace): orphans cannot be deleted: \(error.message)")
+            Assertions.fail("\(namespace): orphans cannot be deleted: \(error.message)")
         }
     }
 

@@ -1,3 +1,4 @@
+import Assertions
 import BSON
 import QueryLanguage
 package import SimKernel
@@ -52,7 +53,7 @@ extension Cluster {
     /// Begins a step, whose end is an event.
     private mutating func enter(_ step: Coordinator.Step, _ serial: UInt32) {
         guard let home = transactions[serial]?.participants.first?.shard else {
-            return assertionFailure("a two-phase commit without participants would never end")
+            return Assertions.fail("a two-phase commit without participants would never end")
         }
         let moment = now
         transactions.update(serial) {

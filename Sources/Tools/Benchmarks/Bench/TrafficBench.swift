@@ -61,7 +61,7 @@ private struct TrafficRun {
             best = min(best, Stopwatch.seconds { copy.advance(to: end) })
             let after = try copy.figures(of: "users")
             requests = after.answered + after.failed - before.answered - before.failed
-            if let wrong = copy.brokenInvariant() {
+            if let wrong = copy.violations.first {
                 throw PlainError("The benchmark's request counts do not add up: \(wrong).", kind: .bug)
             }
         }

@@ -7,7 +7,7 @@ import SimKernel
 extension Swarm {
     /// Checks the cluster's invariants, and the writes acknowledged since the last call.
     mutating func checkAll() {
-        note(cluster.checkInvariants())
+        note(cluster.allViolations)
         let (tokens, items) = (model.freshTokens, model.freshItems)
         model.freshTokens = []
         model.freshItems = []

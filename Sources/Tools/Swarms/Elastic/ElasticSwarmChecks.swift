@@ -9,12 +9,10 @@ extension ElasticSwarm {
     /// Invariants that must hold at any time.
     mutating func check() {
         guard report.violations.isEmpty else { return }
-        if let broken = platform.traffic.brokenInvariant() { violate(broken) }
-        for broken in platform.elastic.scalingViolations { violate(broken) }
+        for broken in platform.violations { violate(broken) }
         checkData()
         checkPools()
         checkDatabase()
-        for broken in platform.elastic.discoveryViolations { violate(broken) }
         for broken in owners.violations(platform) { violate(broken) }
     }
 

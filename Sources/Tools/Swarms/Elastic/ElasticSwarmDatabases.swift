@@ -76,7 +76,6 @@ extension ElasticSwarm {
 
     /// Acknowledged writes are kept, and no replica is ahead of the primary.
     mutating func checkDatabase() {
-        if let first = platform.databases.violations.first { return violate(first) }
         guard hasDatabase, let database = platform.databases.all.first else { return }
         for (index, member) in database.members.enumerated() where member.id != database.primary {
             guard member.isUp, member.timeline == database.timeline else { continue }

@@ -63,7 +63,7 @@ import Testing
         for (cause, count) in errors {
             #expect(world.platform.traffic.outcomes[Int(try outcome(cause).rawValue)] == count.int64, "\(cause)")
         }
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
     }
 
     private func outcome(_ name: String) throws -> Outcome {

@@ -60,7 +60,7 @@ import Testing
             ])
         for _ in 0..<120 {
             world.wait(.milliseconds(100))
-            #expect(world.platform.poolViolations() == [])
+            #expect(world.platform.poolViolations == [])
         }
         let figures = try figures(&world, "r")
         #expect(figures["errors"] == [])
@@ -119,7 +119,7 @@ import Testing
                 "slow": ["share": 1.0, "takes": "2s"],
             ])
         world.wait(.seconds(30))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         let pool = try #require(
             world.platform.pools.clients[2].pools.first { $0.counts.checkedOut > 0 })
         #expect(pool.inUse == 15 && pool.connections.count == 15 && pool.counts.peakInUse == 15)
@@ -142,7 +142,7 @@ import Testing
         world.wait(.seconds(1))
         for member in 0..<2 { world.cluster.inject(.killed([.member(.shard(ShardID(0)), member)]), named: "kill") }
         world.wait(.seconds(30))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         let figures = try figures(&world, "r")
         #expect(figures["waiting"] == 0)
         let errors = figures["errors"]?.array?.compactMap(\.document) ?? []
@@ -167,7 +167,7 @@ import Testing
             .killed([.member(.shard(ShardID(0)), primary)]), named: "kill", for: .seconds(20))
         for _ in 0..<700 {
             world.wait(.milliseconds(100))
-            #expect(world.platform.poolViolations() == [])
+            #expect(world.platform.poolViolations == [])
         }
         let figures = try figures(&world, "r")
         #expect(figures["waiting"] == 0)
@@ -197,7 +197,7 @@ import Testing
                 ])
         }
         world.wait(.seconds(30))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         #expect(try number(try figures(&world, "read"), "lostReads") > 20)
         for name in ["primary", "causal"] {
             let figures = try figures(&world, name)
@@ -251,7 +251,7 @@ import Testing
         #expect(world.platform.pools.clients[0].pools.contains { $0.connections.count > 10 })
         world.wait(.seconds(90))
         #expect(world.platform.pools.clients[0].pools.allSatisfy { $0.connections.count == 3 })
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
     }
 
     @Test func routersChooseTheMember() throws {
@@ -287,7 +287,7 @@ import Testing
         try world.call(
             "pools.run", ["name": "r", "pool": "hasty", "clients": 20, "readWork": "150ms", "duration": "5s"])
         world.wait(.seconds(4))
-        #expect(!world.platform.poolViolations().isEmpty)
+        #expect(!world.platform.violations.isEmpty)
     }
 
     @Test func timeoutMSLimitsTheWholeRequest() throws {
@@ -299,7 +299,7 @@ import Testing
         try world.call("pools.run", ["name": "r", "pool": "hasty", "rate": 20, "readWork": "150ms", "duration": "5s"])
         world.wait(.seconds(6))
         let run: PoolRun = try #require(world.platform.pools.runs.last)
-        #expect(run.ended.contains { $0.problem == nil } && world.platform.poolViolations().isEmpty)
+        #expect(run.ended.contains { $0.problem == nil } && world.platform.poolViolations.isEmpty)
         #expect(run.ended.allSatisfy { $0.ended - $0.started <= Micros.milliseconds(300) })
         #expect(Set(run.problems.map(\.name)) == ["MongoOperationTimeoutError"])
         #expect(try DriverURI("mongodb://host/?timeoutms=300").options["timeoutMS"]?.int64 == 300)

@@ -49,7 +49,7 @@ import Testing
         world.wait(.seconds(60))
         try start(&world, "u", "readPreference=nearest")
         world.wait(.seconds(60))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         let near = try rows(report(&world, "u"))
         #expect(near.map { p95($0) < 20 } == [true, true, true], "\(near.map(p95))")
     }
@@ -60,7 +60,7 @@ import Testing
         try start(&world, "near", "readPreference=nearest")
         try start(&world, "far", "readPreference=primary")
         world.wait(.seconds(60))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         let near = try rows(report(&world, "near"))
         let far = try rows(report(&world, "far"))
         #expect(near.map { p95($0) < 20 } == [true, true, true], "\(near.map(p95))")
@@ -122,7 +122,7 @@ import Testing
         #expect(world.cluster[set].primary == 0)
         world.cluster.inject(.killed([.member(set, 0)]), named: "loseRegion", for: .seconds(30))
         world.wait(.seconds(80))
-        #expect(world.platform.poolViolations() == [])
+        #expect(world.platform.poolViolations == [])
         let report = try report(&world, "day")
         let gap = try #require(report["writes"]?.document?["longestGapMs"]?.double)
         // Two members are left to vote; their first election may be split.

@@ -69,7 +69,7 @@ import Testing
         try world.call("scaler.capacity", ["startTime": "5s"])
         world.platform.elastic.scaling.scalers[0].ignoresCooldown = true
         world.wait(.minutes(10))
-        #expect(world.platform.elastic.scalingViolations.contains { $0.hasSuffix("within its cooldown") })
+        #expect(world.platform.violations.contains { $0.hasSuffix("within its cooldown") })
     }
 
     /// Without capacity an action fails, is reported, and is retried until capacity is available.

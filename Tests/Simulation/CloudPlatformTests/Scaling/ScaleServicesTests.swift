@@ -37,7 +37,7 @@ import Testing
         let size = try #require(try status(&world)["size"]?.int64)
         #expect((4...5).contains(size))
         #expect(try status(&world)["violations"] == [])
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
         world.wait(.minutes(40))
         #expect(try status(&world)["size"]?.int64 == size)
     }
@@ -57,7 +57,7 @@ import Testing
         }
         #expect(abs(mean(.cpu) - (hasLimit ? 6.25 : 3.1)) < 1)
         #expect(abs(mean(.busyWorkers) - 81) < 8)
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
         world.platform.rules.excludesWaitingFromCPU = false
         #expect((mean(.cpu) == mean(.busyWorkers)) == !hasLimit)
     }

@@ -25,7 +25,7 @@ import Testing
         world.advance(to: .seconds(100 as Int64))
         let warm = world.now
         world.advance(to: warm + .seconds(seconds))
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
         let sum = try world.figures(of: "users", from: warm)
         let (mean, p99) = (try #require(sum.latencies.mean), try #require(sum.latencies.percentile(99)))
         return (mean / Double(Self.mean), Double(p99) / Double(Self.mean))

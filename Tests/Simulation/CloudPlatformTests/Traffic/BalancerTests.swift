@@ -45,7 +45,7 @@ import Testing
         } else {
             #expect(parts.allSatisfy { abs($0 - 1.0 / 3) < 0.002 })
         }
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     @Test func aCookiePinsAUserToAServer() throws {
@@ -91,7 +91,7 @@ import Testing
         world.advance(to: 100 * Self.second)
         let lost = try world.figures(of: "users")[.sessionLost]
         #expect(isDurable ? lost == 0 : lost == 60)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// HAProxy's defaults: a check every 2 s, down after 3 failures, up after 2 successes.
@@ -112,7 +112,7 @@ import Testing
         let dark = try world.figures(of: "users", from: 27 * Self.second, to: 50 * Self.second)
         #expect(dark.failed == 0)
         #expect(try world.figures(of: "users")[.refused] > 5)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// A server accepts connections but never responds: a request check detects this, a connection check does not.
@@ -226,7 +226,7 @@ import Testing
         #expect(far.failed == 0)
         #expect(try #require(far.latencies.percentile(50)) > near + 50_000)
         #expect(try world.figures(of: "users")[.refused] < 50 * 22)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 }
 

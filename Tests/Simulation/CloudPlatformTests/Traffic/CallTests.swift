@@ -225,7 +225,7 @@ extension World {
 
     mutating func waitAndCheck(seconds: Int64) {
         wait(.seconds(seconds))
-        #expect(platform.traffic.brokenInvariant() == nil)
+        #expect(platform.traffic.violations == [])
     }
 
     mutating func figure(_ field: String, of name: BSONValue, _ window: BSONValue = .undefined) throws -> Double {

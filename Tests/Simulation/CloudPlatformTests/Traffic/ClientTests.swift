@@ -18,7 +18,7 @@ import Testing
         let rate = Double(sum.answered) / 2_000
         let response = try #require(sum.latencies.mean) / 1e6
         #expect(abs(rate * (response + 2) - 50) < 1)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// The number of requests is the integral of the rate: 100 s from 0 to 100/s, then 100 s at 20/s.
@@ -85,7 +85,7 @@ import Testing
         #expect(sum.answered == 0)
         #expect(sum[.timeout] == sum.issued)
         #expect(try world.readings(of: "web").first?.done == sum.issued)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// All requests fail. Without a retry budget each is sent three times; with one, retries add 10 %.
@@ -128,7 +128,7 @@ import Testing
         world.advance(to: 150 * Self.second)
         let changes = world.notices.filter { $0.kind == .breaker }.map(\.to)
         #expect(changes == ["OPEN", "HALF_OPEN", "OPEN", "HALF_OPEN", "CLOSED"])
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// A delayed request keeps its intended start time, which is needed to correct for coordinated omission.

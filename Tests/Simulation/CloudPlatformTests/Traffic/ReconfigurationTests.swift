@@ -24,7 +24,7 @@ import Testing
     private mutating func configure(_ name: BSONValue, _ options: BSONValue, waitMs: Int64 = 0) throws {
         try world.call("traffic.configure", name, options)
         world.wait(waitMs * 1_000)
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
     }
 
     @Test mutating func newWorkersStartAtOnceAndSurplusOnesFinish() throws {
@@ -160,9 +160,9 @@ import Testing
                 try world.call("traffic.start", "app", ["to": "lb", "users": 8, "thinkTime": "30ms", "retries": 2])
             default: break
             }
-            try #require(world.platform.traffic.brokenInvariant() == nil, "\(name) \(options)")
+            try #require(world.platform.traffic.violations == [], "\(name) \(options)")
             world.wait(Micros(generator.below(200_000)))
-            try #require(world.platform.traffic.brokenInvariant() == nil, "\(name) \(options)")
+            try #require(world.platform.traffic.violations == [], "\(name) \(options)")
         }
         #expect(accepted > 250)
         try configure("lb", ["check": .null])

@@ -25,7 +25,7 @@ import Testing
         #expect(try world.readings(of: "web").map(\.name) == ["web-1", "web-3", "web-4"])
         let figures = try world.figures(of: "users")
         #expect(figures.failed == 0)
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     /// The injected bug makes balancers keep choosing a draining server.
@@ -34,14 +34,14 @@ import Testing
         for p in world.balancers[0].pools.indices { world.balancers[0].pools[p].isFaulty = true }
         try world.drain("web-2", grace: .seconds(1 as Int64))
         world.advance(to: .seconds(60 as Int64))
-        #expect(world.brokenInvariant()?.hasPrefix("web-2 was drained and got") == true)
+        #expect(world.violations.first?.hasPrefix("web-2 was drained and got") == true)
     }
 
     @Test func aKilledServerLosesItsRequests() throws {
         var world = try busy()
         let server = try #require(world.servers.firstIndex { $0.name == "web-1" })
         world.kill(server: server, for: .seconds(10 as Int64))
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
         world.advance(to: .seconds(30 as Int64))
         let sum = try world.figures(of: "users")
         #expect(sum[.refused] > 50)
@@ -52,7 +52,7 @@ import Testing
         world.advance(to: .seconds(80 as Int64))
         #expect(later.failed == 0)
         #expect(world.notices.map(\.kind) == [.serverDown, .serverUp])
-        #expect(world.brokenInvariant() == nil)
+        #expect(world.violations == [])
     }
 
     @Test func aNewServerTakesItsTimeToStart() throws {
@@ -130,7 +130,7 @@ import Testing
                 try world.configure(balancer: 0, settings)
             default: break
             }
-            #expect(world.brokenInvariant() == nil)
+            #expect(world.violations == [])
         }
         var copy = world
         world.advance(to: world.now + 5_000_000)

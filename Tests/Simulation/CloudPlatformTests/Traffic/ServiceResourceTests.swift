@@ -54,7 +54,7 @@ import Testing
             world.advance(to: .seconds(1_500 as Int64))
             let times = try world.figures(of: "users", from: .seconds(50 as Int64)).latencies
             means.add(try #require(times.mean) / 1e6)
-            #expect(world.brokenInvariant() == nil)
+            #expect(world.violations == [])
         }
         return means
     }
@@ -162,7 +162,7 @@ import Testing
         let gaps = zip(times.dropFirst(), times).map { Double($0 - $1) / 1_000 }
         let expected = [1.0, 11, 21, 41, 81, 161, 301, 301]
         #expect(gaps.count == 8 && zip(gaps, expected).allSatisfy { $0 - $1 >= 0 && $0 - $1 < 0.4 }, "\(gaps)")
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
     }
 
     /// "Once a container has executed for 10 minutes without any problems, the kubelet resets the restart backoff timer."
@@ -213,7 +213,7 @@ import Testing
         try world.call("traffic.start", "users", ["to": "web", "rate": 50, "population": .int32(users)])
         world.wait(.minutes(1))
         #expect(try world.call("events.list", "SERVER_OUT_OF_MEMORY").array?.count == kills)
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
     }
 
     /// A server that drains keeps its users' sessions until it leaves.

@@ -25,7 +25,7 @@ import Testing
         #expect(figures["success"] == 1.0)
         #expect((15...30).contains(figures["meanMs"]?.double ?? 0))
         #expect(try world.call("traffic.percentile", "shop", 50, ["last": "1s"]) == .null)
-        #expect(world.platform.traffic.brokenInvariant() == nil)
+        #expect(world.platform.traffic.violations == [])
     }
 
     /// Health checks load the servers, but are not counted in `arrivals`, `done` or `failed`.

@@ -76,7 +76,7 @@ import Testing
         #expect(inserted["n"]?.int64 == 20)
         let counts = hosts.sandbox.cluster.shardFacts.map(\.documents)
         #expect(counts.reduce(0, +) == 21 && counts.allSatisfy { $0 >= 4 })
-        #expect(hosts.sandbox.cluster.checkInvariants() == [])
+        #expect(hosts.sandbox.cluster.allViolations == [])
     }
 
     @Test mutating func addShardRequiresAReplicaSet() throws {

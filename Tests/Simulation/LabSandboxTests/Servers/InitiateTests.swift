@@ -33,7 +33,7 @@ import Testing
         #expect(status["term"]?.int64 == 1)
         #expect(status["set"]?.string == "rs-a")
         #expect(hosts.admin(["replSetInitiate": [:]], on: three[0]).failure == "23 already initialized")
-        #expect(hosts.sandbox.cluster.checkInvariants() == [])
+        #expect(hosts.sandbox.cluster.allViolations == [])
     }
 
     @Test mutating func aSetWithoutAGivenConfigurationHasOneMember() throws {
@@ -104,7 +104,7 @@ import Testing
         #expect(run(["dropDatabase": 1], on: "b-1:27018")["ok"] == 1.0)
         #expect(run(["count": "t"], on: "router-1")["n"] == 1)
         #expect(hosts.admin(["addShard": "rs-b/b-1:27018"], on: "router-1")["shardAdded"] == "rs-b")
-        #expect(hosts.sandbox.cluster.checkInvariants() == [])
+        #expect(hosts.sandbox.cluster.allViolations == [])
     }
 
     @Test mutating func addShardWaitsForThePrimary() throws {

@@ -45,7 +45,7 @@ struct AdminArgumentsTests {
                     #expect(copy.stateHash() == before, "\(ExtendedJSON.relaxed(.document(command)))")
                     #expect(reply["errmsg"] != nil)
                 }
-                #expect(copy.checkInvariants() == [], "\(ExtendedJSON.relaxed(.document(command)))")
+                #expect(copy.allViolations == [], "\(ExtendedJSON.relaxed(.document(command)))")
             }
         }
     }

@@ -52,7 +52,7 @@ struct AdminHarness {
         let mark = Mark(cluster)
         guard faults.isEmpty, mark != checked else { return }
         checked = mark
-        faults = cluster.checkInvariants().map { "\($0) at \(cluster.now)" }
+        faults = cluster.allViolations.map { "\($0) at \(cluster.now)" }
     }
 
     /// Shards `test.items` by `{key: 1}` and loads `count` documents of about `bytes` bytes with keys 0..<100.

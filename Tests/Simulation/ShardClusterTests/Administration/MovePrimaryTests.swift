@@ -49,7 +49,7 @@ struct MovePrimaryTests {
         #expect(harness.run(harness.insertion(2))["n"]?.int64 == 1)
         #expect(harness.cluster.catalog.database("test")?.primary == ShardID(1))
         #expect(harness.ids() == [1, 2])
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     /// In the critical section reads and writes wait, and are then routed to the new primary.

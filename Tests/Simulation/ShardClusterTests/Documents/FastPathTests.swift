@@ -96,7 +96,7 @@ struct FastPathTests {
         ] {
             harness.run(
                 ["update": "c", "updates": [["q": ["_id": 1, "key": 1], "u": .document(change)]]], in: "test")
-            #expect(harness.cluster.checkInvariants() == [], "\(change)")
+            #expect(harness.cluster.allViolations == [], "\(change)")
             for value: BSONValue in [1, 2, 3.5, .null] {
                 func count(_ hint: BSONDocument) -> Int64? {
                     harness.run(

@@ -21,7 +21,7 @@ struct ElectionTests {
         while cluster.now < death + .seconds(60) {
             guard let next = cluster.nextEventTime else { break }
             cluster.advance(to: next)
-            #expect(cluster.checkInvariants() == [], "seed \(seed) at \(cluster.now)")
+            #expect(cluster.allViolations == [], "seed \(seed) at \(cluster.now)")
             if let primary = cluster[set].primary {
                 #expect(primary != 0)
                 return cluster.now - death
@@ -69,7 +69,7 @@ struct ElectionTests {
         cluster.advance(to: .seconds(120))
         #expect(!cluster[set].isDisturbed)
         #expect(cluster[set].members.filter(\.isPrimary).count == 1)
-        #expect(cluster.checkInvariants() == [])
+        #expect(cluster.allViolations == [])
     }
 
     /// There is no primary until a majority is available again.
@@ -125,7 +125,7 @@ struct ElectionTests {
         harness.wait(.seconds(16))
         #expect(harness.set.primary == 4)
         #expect(harness.set.members[4].election.candidate?.reason == .catchupTakeover)
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     @Test func noCatchUpTakeoverIfItIsSwitchedOff() throws {

@@ -112,7 +112,7 @@ import Testing
                 promised.append(Int64(id))
             }
             harness.wait(Micros(generator.below(3_000_000)))
-            let faults = harness.cluster.checkInvariants()
+            let faults = harness.cluster.allViolations
             #expect(faults == [], "after \(id)")
         }
         harness.heal()
@@ -120,7 +120,7 @@ import Testing
         let ids = harness.ids()
         #expect(promised.allSatisfy(ids.contains), "\(promised) are not all in \(ids)")
         for member in 1..<5 { #expect(harness.stored(member) == harness.stored(0)) }
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
         #expect(!promised.isEmpty)
     }
 }

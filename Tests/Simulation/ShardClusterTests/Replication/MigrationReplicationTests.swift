@@ -20,6 +20,6 @@ import Testing
         harness.wait(.seconds(30))
         #expect(harness.cluster[recipient].replicaSet.primary == 1)
         #expect(harness.ids() == (0..<50).map(Int64.init))
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 }

@@ -25,11 +25,21 @@ struct RaftSafetyTests {
     func holdThroughAFailover(seed: UInt64) {
         var harness = divided(seed: seed)
         #expect(!harness.cluster[harness.shard].branches.isEmpty)
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
         harness.heal()
         harness.wait(.seconds(60))
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
         #expect(!harness.set.isDisturbed)
+    }
+
+    @Test func onlyAMemberWithEntriesNeedsAHistory() {
+        let harness = divided()
+        var shard = harness.cluster[harness.shard]
+        let gone = HistoryID(number: 99)
+        shard.replicaSet.follow(gone, 0)
+        #expect(shard.replicationViolations.contains { $0.hasSuffix("follows a history that is gone") })
+        shard.replicaSet.restore(0, to: .none, of: gone)
+        #expect(shard.replicationViolations == [])
     }
 
     /// An entry before the common point of two histories differs.
@@ -55,7 +65,7 @@ struct RaftSafetyTests {
         }
         harness.cluster.shards[slot].branches[0].oplog = other
         #expect(
-            harness.cluster.checkInvariants().contains { $0.hasSuffix("not the same at \(entries[5].optime)") })
+            harness.cluster.allViolations.contains { $0.hasSuffix("not the same at \(entries[5].optime)") })
     }
 
     /// The comparison skips shared blocks, and finds a difference in others.

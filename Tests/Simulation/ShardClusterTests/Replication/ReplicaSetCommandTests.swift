@@ -276,7 +276,7 @@ struct ReplicaSetCommandTests {
         #expect(harness.run(["replSetReconfig": .document(fewer)], on: .primary(shard))["ok"]?.double == 1)
         harness.wait(seconds: 60)
         #expect(!harness.cluster[set].isDisturbed)
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     /// A member that was killed before it learned the commit point learns it after its restart.

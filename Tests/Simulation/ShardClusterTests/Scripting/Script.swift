@@ -74,7 +74,7 @@ struct ScriptTests {
             let output = try world.run(block.input)
             outputs.append(output)
             if !records { #expect(output == block.output, "\(name).txt:\(block.line) \(block.input[0])") }
-            let faults = world.harness.faults + world.cluster.checkInvariants()
+            let faults = world.harness.faults + world.cluster.allViolations
             #expect(faults == [], "\(name).txt:\(block.line) \(block.input[0])")
         }
         if records { try script.record(outputs) }

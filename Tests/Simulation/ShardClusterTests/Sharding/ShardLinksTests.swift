@@ -35,7 +35,7 @@ import Testing
         Self.heal(&harness)
         #expect(harness.run(Self.move, in: "admin")["ok"]?.double == 1)
         #expect(harness.cluster.shardFacts.map(\.documents) == [0, 10])
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     @Test func aMigrationSurvivesAShortPartition() {

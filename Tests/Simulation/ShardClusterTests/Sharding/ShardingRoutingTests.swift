@@ -70,12 +70,12 @@ struct ShardingRoutingTests {
         #expect(result.perShard.map(\.count) == [1000, 1000])
         #expect(result.refreshes == 1)
         #expect(harness.documents() == [700 + 1000, 300 + 1000])
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
         #expect(throws: CommandError.self) {
             try harness.cluster.insertBulk(
                 name, BulkBatch(field: "other", low: 0, width: 20, count: 10, firstNumber: 5000))
         }
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     /// The fast path for repeated batches stores the same documents as separate inserts.
@@ -97,7 +97,7 @@ struct ShardingRoutingTests {
             #expect(stored.bulk.totals == collection.bulk.totals)
             #expect(Set(stored.bulk.runs) == Set(collection.bulk.runs))
         }
-        #expect(harness.cluster.checkInvariants() == [])
+        #expect(harness.cluster.allViolations == [])
     }
 
     @Test func aCopyOfTheClusterIsIndependentOfTheOriginal() throws {

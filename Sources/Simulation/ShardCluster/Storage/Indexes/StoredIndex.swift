@@ -1,3 +1,4 @@
+import Assertions
 import BSON
 import QueryLanguage
 
@@ -94,7 +95,7 @@ struct StoredIndex: Sendable {
         do throws(CommandError) {
             return try definition.keys(of: document)
         } catch {
-            assertionFailure("index \(spec.name) refuses a document that it contained: \(error.message)")
+            Assertions.fail("index \(spec.name) refuses a document that it contained: \(error.message)")
             return nil
         }
     }
