@@ -79,8 +79,18 @@ def test_options_of_swift_build(machine):
         "swift build --build-system native -c release -debug-info-format none --jobs N -Xswiftc "
         f"-driver-use-frontend-path -Xswiftc {machine.checkout}/.build/toolchain/bin/swift-frontend --product shardlab"]
     machine.make("dev")
-    assert machine.calls("swift") == [
-        "swift build --build-system native -c debug -debug-info-format none --product shardlab"]
+    assert machine.calls("swift") == ["swift build --build-system native -c debug --product shardlab"]
+
+
+def test_the_manual_lists_the_packages_of_a_plain_build():
+    manual = (ROOT / "Docs/internals/Contributing.md").read_text()
+    command = re.search(r"^sudo apt-get install ([^`]+?)\nswift", manual, re.M)
+    assert set(command[1].split()) - {"\\"} == set(PACKAGES) - {"libjemalloc2"}
+
+
+def test_packaging_installs_the_library_that_the_build_does_not_need(machine):
+    machine.make("setup-package")
+    assert any("libmongoc-dev" in call for call in machine.calls("apt-get"))
 
 
 def test_missing_packages_are_installed_quietly_and_none_is_removed(machine):
