@@ -79,7 +79,7 @@ def integration() -> list[Suite]:
 
 
 def everything() -> list[Suite]:
-    folders = "stores lti wire servers package wheel durability editors release manual tooling".split()
+    folders = "stores lti wire servers package wheel durability editors release manual lessons tooling".split()
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),

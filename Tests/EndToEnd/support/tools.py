@@ -20,7 +20,7 @@ def missing(what: str, level: str = "integration") -> NoReturn:
 
 def require(name: str, level: str = "integration") -> Path:
     """The path of a program in .build/tools or on PATH."""
-    folders = [*sorted(TOOLS.glob("*/bin")), *sorted(TOOLS.glob("*/usr/sbin"))]
+    folders = [*sorted(TOOLS.glob("*/bin")), *sorted(TOOLS.glob("*/usr/sbin")), *sorted(TOOLS.glob("*/usr/bin"))]
     for search in (os.pathsep.join(map(str, folders)), os.environ.get("PATH", ""), "/usr/sbin:/sbin"):
         if found := shutil.which(name, path=search):
             return Path(found)

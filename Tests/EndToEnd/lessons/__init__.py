@@ -1,0 +1,1 @@
+"""Runs what the bundled labs say about real software on that software, with shortened times."""
