@@ -41,7 +41,7 @@ struct ShardLab: ParsableCommand {
     /// Parses the arguments, runs the command and ends the process with its exit code.
     static func main() {
         #if !DEBUG
-        Assertions.areEnabled = EnvironmentVariable.assertions.value != nil
+        Assert.isEnabled = EnvironmentVariable.assertions.value != nil
         #endif
         Console.reserveClosedDescriptors()
         Console.ignoreClosedPipes()

@@ -76,7 +76,7 @@ extension HostedAttempt {
         switch failure {
         case nil:
             slot.set(next)
-            Assertions.check(slot.violations(for: key))
+            Assert.noViolations(slot.violations(for: key))
             host.inputCount.add(1, ordering: .relaxed)
             return next
         case .changedElsewhere: return nil

@@ -116,7 +116,7 @@ package struct Session: Sendable {
 
     /// Performs an input without recording it in the journal.
     mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
-        defer { Assertions.check(state.sandbox.violations.map { "\($0) after \(input)" }) }
+        defer { Assert.noViolations(state.sandbox.violations.map { "\($0) after \(input)" }) }
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
         return switch input {

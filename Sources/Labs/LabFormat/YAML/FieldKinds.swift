@@ -152,7 +152,7 @@ extension Fields {
     }
 
     private func misdeclared<Value>(_ key: String) -> Value? {
-        Assertions.fail("`\(key)` of \(declared.what) is not read as its declared kind")
+        Assert.fail("`\(key)` of \(declared.what) is not read as its declared kind")
         return nil
     }
 }

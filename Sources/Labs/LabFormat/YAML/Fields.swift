@@ -30,7 +30,7 @@ struct Fields {
     }
 
     func entry(_ key: String) -> YAMLEntry? {
-        Assertions.check(declared[key] == nil ? ["`\(key)` is not declared for \(declared.what)"] : [])
+        Assert.noViolations(declared[key] == nil ? ["`\(key)` is not declared for \(declared.what)"] : [])
         return entries.first { $0.key == key }
     }
 

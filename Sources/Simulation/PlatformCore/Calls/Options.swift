@@ -31,7 +31,7 @@ package struct Options {
     private func kind(_ key: String) -> MethodOption.Kind? {
         guard let declared else { return nil }
         guard let option = declared.first(where: { $0.name == key }) else {
-            Assertions.fail("\(owner) reads \(key), which is not declared.")
+            Assert.fail("\(owner) reads \(key), which is not declared.")
             return nil
         }
         return option.kind
@@ -133,7 +133,7 @@ package struct Options {
     }
 
     private func undeclared<Value>(_ key: String, _ kind: String) -> Value? {
-        Assertions.fail("\(owner) reads \(key) as \(kind), which is not how it is declared.")
+        Assert.fail("\(owner) reads \(key) as \(kind), which is not how it is declared.")
         return nil
     }
 

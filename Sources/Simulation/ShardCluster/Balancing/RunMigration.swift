@@ -59,7 +59,7 @@ extension Cluster {
     /// event is never scheduled would keep both of its shards busy forever.
     func activeIndex(of migration: Migration) -> Int? {
         let index = migrations.index(of: migration.id)
-        if index == nil { Assertions.fail("migration \(migration.id.number) has ended") }
+        if index == nil { Assert.fail("migration \(migration.id.number) has ended") }
         return index
     }
 

@@ -77,7 +77,7 @@ extension Shard {
     mutating func exchange(with id: HistoryID) {
         guard id != history.id else { return }
         guard let place = branches.firstIndex(where: { $0.id == id }) else {
-            return Assertions.fail("\(name): history \(id.number) does not exist")
+            return Assert.fail("\(name): history \(id.number) does not exist")
         }
         swap(&history, &branches[place])
     }

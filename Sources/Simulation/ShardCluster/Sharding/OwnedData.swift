@@ -146,7 +146,7 @@ extension StoredCollection {
         do throws(CommandError) {
             try remove(range: pattern.keyRange(range), keyIndex: index)
         } catch {
-            Assertions.fail("\(namespace): orphans cannot be deleted: \(error.message)")
+            Assert.fail("\(namespace): orphans cannot be deleted: \(error.message)")
         }
     }
 

@@ -53,7 +53,7 @@ extension Cluster {
     /// Begins a step, whose end is an event.
     private mutating func enter(_ step: Coordinator.Step, _ serial: UInt32) {
         guard let home = transactions[serial]?.participants.first?.shard else {
-            return Assertions.fail("a two-phase commit without participants would never end")
+            return Assert.fail("a two-phase commit without participants would never end")
         }
         let moment = now
         transactions.update(serial) {

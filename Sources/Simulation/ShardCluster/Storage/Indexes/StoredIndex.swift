@@ -95,7 +95,7 @@ struct StoredIndex: Sendable {
         do throws(CommandError) {
             return try definition.keys(of: document)
         } catch {
-            Assertions.fail("index \(spec.name) refuses a document that it contained: \(error.message)")
+            Assert.fail("index \(spec.name) refuses a document that it contained: \(error.message)")
             return nil
         }
     }
