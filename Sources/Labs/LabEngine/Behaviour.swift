@@ -71,6 +71,9 @@ struct InputRules: Sendable {
         rules.hasDashboardMetrics = behaviour >= 15
         rules.limitsDefaultScaleUp = behaviour >= 15
         rules.faultsReachServers = behaviour >= 15
+        rules.traffic.detachesMessages = behaviour >= 16
+        rules.traffic.hashesCalls = behaviour >= 16
+        rules.hasEnableShardingRole = behaviour >= 16
         rules.cluster = ClusterRules(behaviour: behaviour)
         return rules
     }

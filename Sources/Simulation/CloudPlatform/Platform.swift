@@ -58,7 +58,8 @@ package struct Platform: Sendable {
         atlas = Atlas(generator: self.generator.split())
         hardware = Hardware(standard: Volume(tier: configuration.tier, model: rules.tierModel))
         databases.now = start
-        files.provide(ProofSource.fileName, ProofSource.text)
+        files.provide(
+            ProofSource.fileName, configuration.models.loadTestVersion == 1 ? ProofSource.text : ProofSource.secondText)
         files.provide(InserterSource.fileName, InserterSource.text)
         queue.schedule(.sample, at: start + MetricStore.interval)
     }

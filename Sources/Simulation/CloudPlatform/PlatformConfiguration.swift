@@ -7,12 +7,28 @@ package struct PlatformConfiguration: Sendable, Hashable {
     package let routers: Int
     /// False if the cluster has yet to be created through Atlas.
     package let hasCluster: Bool
+    let models: ModelOptions
 
-    package init(tier: Tier, region: Region, replicas: Int, routers: Int, hasCluster: Bool) {
+    package init(
+        tier: Tier, region: Region, replicas: Int, routers: Int, hasCluster: Bool, models: ModelOptions = ModelOptions()
+    ) {
         self.tier = tier
         self.region = region
         self.replicas = replicas
         self.routers = routers
         self.hasCluster = hasCluster
+        self.models = models
     }
+}
+
+/// Refinements of the models that a lab has to turn on, because released labs depend on the defaults.
+package struct ModelOptions: Sendable, Hashable {
+    /// Whether the operating system caches data that does not fit in the storage engine's cache.
+    package var hasFilesystemCache = false
+    /// The version of shard_test.py.
+    package var loadTestVersion = 1
+
+    package static let loadTestVersions = 1...2
+
+    package init() {}
 }

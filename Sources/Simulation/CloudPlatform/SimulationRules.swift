@@ -28,6 +28,8 @@ package struct SimulationRules: Sendable, Hashable {
     package var limitsDefaultScaleUp = true
     /// Whether `faults` also applies to the servers of `traffic`.
     package var faultsReachServers = true
+    /// Whether Atlas accepts the role `enableSharding`.
+    package var hasEnableShardingRole = true
 
     package init() {}
 }

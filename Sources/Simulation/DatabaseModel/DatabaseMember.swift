@@ -37,6 +37,10 @@ package struct DatabaseMember: Sendable {
     var cutOffAt: Micros = 0
     /// The fraction of clients that are cut off with it and do not learn of a new primary.
     var strandedClients = 0.0
+    /// Whether only the `strandedClients` can write to it.
+    var isIsolated = false
+    /// The fraction of one of their writes that carries over to the next tick.
+    var strandedRemainder = 0.0
     /// Whether the balancer has stopped sending it new reads.
     package internal(set) var isDraining = false
 

@@ -35,7 +35,8 @@ extension DatabaseMember {
         MethodOption(
             "clients", .number(0...1),
             "The share of the clients that stay with a primary that is cut off, and don't learn of a new one.",
-            default: "0")
+            default: "0"),
+        MethodOption("isolate", .flag, "Whether the other clients can no longer write to it.", default: "false"),
     ]
     static let promoteOptions = [
         MethodOption("fence", .flag, "Switches the old primary off first (STONITH).", default: "false")
@@ -116,7 +117,9 @@ extension DatabaseRegistry {
         guard options.value("clients") == nil || member.id == all[place.database].primary else {
             throw .badValue("databases.cutOff: clients only applies to a primary; \(member.name) is a replica.")
         }
+        let isIsolated = try options.bool("isolate") ?? false
         self[place].strandedClients = try options.number("clients") ?? 0
+        self[place].isIsolated = isIsolated
         self[place].cutOffAt = now
         self[place].isCutOff = true
     }
@@ -124,6 +127,7 @@ extension DatabaseRegistry {
     mutating func healMember(_ place: MemberIndices) throws(CommandError) {
         guard self[place].isCutOff else { throw refusal(place, "is not cut off") }
         self[place].isCutOff = false
+        self[place].isIsolated = false
         all[place.database].rejoin(place.member, now)
     }
 

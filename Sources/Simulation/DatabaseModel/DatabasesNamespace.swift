@@ -99,7 +99,8 @@ extension DatabaseRegistry {
         },
         onMember(
             "cutOff", .starts(.fault, "a fault"), [.options(DatabaseMember.cutOffOptions).optional],
-            "Cuts a member off from the others; clients still reach it.", #""orders", "orders-1", { clients: 0.5 }"#
+            "Cuts a member off from the others; by default, clients still reach it.",
+            #""orders", "orders-1", { clients: 0.5 }"#
         ) { databases, place, call in try databases.cutOffMember(place, call) },
         onMember(
             "heal", .changes(.fault, "a fault"), [], "Reconnects a member that was cut off.", #""orders", "orders-1""#

@@ -70,7 +70,7 @@ extension ReplicatedDatabase {
             throw .illegalOperation(
                 "\(members[chosen].name) cannot accept writes: it is not the primary, or it is fenced.")
         }
-        guard let index = chosen ?? members.firstIndex(where: { $0.leads.isUp }),
+        guard let index = chosen ?? members.firstIndex(where: { $0.leads.isUp && !$0.isIsolated }),
             let room = writeCapacity(forWrites: index, now), room > 0
         else {
             throw .illegalOperation("\(self.name) has no primary that can accept writes.")

@@ -18,7 +18,14 @@ extension ReplicatedDatabase {
             counts.failedWrites += count
             return
         }
-        admitWrites(count, among: reads, to: index, room: room)
+        var arriving = count
+        if members[index].isIsolated {
+            let due = Double(count) * members[index].strandedClients + members[index].strandedRemainder
+            arriving = min(count, Int64(due))
+            members[index].strandedRemainder = due - Double(arriving)
+            counts.failedWrites += count - arriving
+        }
+        admitWrites(arriving, among: reads, to: index, room: room)
     }
 
     /// If a member has too few free connections, writes get a part in proportion to their share of its requests.

@@ -65,7 +65,7 @@ package struct Sandbox: Sendable {
         platform = Platform(
             PlatformConfiguration(
                 tier: tier, region: region, replicas: configuration.replicas, routers: configuration.routers,
-                hasCluster: configuration.shards > 0 || !configuration.hosts.isEmpty),
+                hasCluster: configuration.shards > 0 || !configuration.hosts.isEmpty, models: configuration.models),
             generator: generator.split(), at: start)
     }
 

@@ -30,6 +30,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     package var memoryLimitBytes: Int64
     /// The sandbox's maximum age in virtual time.
     package var maxLifetime: Micros
+    var models = ModelOptions()
 
     package init(
         shards: Int = 2, replicas: Int = 3, tier: String = "M40", region: String = "EU_WEST_2", names: [String]? = nil,
@@ -50,7 +51,8 @@ package struct SandboxConfiguration: Sendable, Hashable {
 
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
-        "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts",
+        "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
+        "loadTest",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -72,6 +74,8 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "regions": regions = try Self.regions(value)
             case "names": names = try Self.names(value)
             case "hosts": hosts = try Self.hosts(value)
+            case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
+            case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)
             default:
                 throw .badValue("sandbox has no \"\(key)\". Valid keys: \(Self.keys.joined(separator: ", ")).")
             }

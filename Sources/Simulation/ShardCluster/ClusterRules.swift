@@ -141,4 +141,7 @@ package struct ClusterRules: Sendable, Hashable {
     var copiesMultikeyDocumentsOnce: Bool { behaviour >= 15 }
 
     // MARK: Behaviour 16
+
+    /// Whether `--setParameter enableLocalhostAuthBypass=0` turns the localhost exception off.
+    var readsLocalhostAuthBypass: Bool { behaviour >= 16 }
 }

@@ -158,6 +158,10 @@ package struct TrafficRules: Sendable, Hashable {
     /// Whether `traffic.configure` also changes services and clients, and stopped clients can start again before all
     /// their requests have ended.
     package var reconfigures = true
+    /// Whether the timeout and the breaker of an async call stop applying once its message is in the queue.
+    package var detachesMessages = true
+    /// Whether hashing balancers route a call by its caller or user. Otherwise it gets a random server.
+    package var hashesCalls = true
 
     package init() {}
 }

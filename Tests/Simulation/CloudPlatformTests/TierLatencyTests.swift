@@ -6,8 +6,8 @@ import Testing
 /// How a tier's memory and a disk's IOPS affect latency as the data grows.
 @Suite struct TierLatencyTests {
     /// The median batch latency in seconds, at nine reads per insert, on `thousands` thousand documents of 1 KB.
-    private func median(_ tier: String, thousands: Int32) throws -> Double {
-        var world = World(shards: 1, tier: tier)
+    private func median(_ tier: String, thousands: Int32, models: ModelOptions = ModelOptions()) throws -> Double {
+        var world = World(shards: 1, tier: tier, models: models)
         try world.call(
             "load.start",
             [
@@ -32,6 +32,16 @@ import Testing
         let large = (try median("M20", thousands: 1_500), try median("M30", thousands: 1_500))
         #expect(large.0 > 1.5 * large.1, "1.5 GB fit into 2 GB of cache and not into 1 GB")
         #expect(large.1 < 1.3 * small.1)
+    }
+
+    @Test func theFilesystemCacheServesWhatFitsInMemory() throws {
+        var models = ModelOptions()
+        models.hasFilesystemCache = true
+        let seconds = try ["M10", "M20", "M30"].map { try median($0, thousands: 2_400, models: models) }
+        #expect(seconds[0] > 1.5 * seconds[1])
+        #expect(seconds[1] == seconds[2])
+        var world = World(models: models)
+        #expect(try world.call("cluster.tiers").array?[1].document?["totalCacheGB"] == 3.2)
     }
 
     /// The further the data exceeds the cache, the higher the latency.

@@ -10,14 +10,15 @@ struct World {
     var cluster: Cluster
     var platform: Platform
 
-    init(shards: Int = 2, tier: String = "M40", seed: UInt64 = 1) {
+    init(shards: Int = 2, tier: String = "M40", seed: UInt64 = 1, models: ModelOptions = ModelOptions()) {
         var generator = Generator(seed: seed)
         let tier = Tier.named(tier) ?? .standard
         cluster = Cluster(
             Topology(shards: (0..<shards).map { ShardNames.name($0 + 1) }, tier: tier.name),
             generator: generator.split())
         platform = Platform(
-            PlatformConfiguration(tier: tier, region: .standard, replicas: 3, routers: 1, hasCluster: shards > 0),
+            PlatformConfiguration(
+                tier: tier, region: .standard, replicas: 3, routers: 1, hasCluster: shards > 0, models: models),
             generator: generator.split())
     }
 

@@ -103,4 +103,21 @@ import Testing
         }
         #expect(try median("us-east-1") > (try median("eu-west-2")) + 0.5)
     }
+
+    @Test(arguments: [("readWriteAnyDatabase", "admin"), ("enableSharding", "shard_test")])
+    func version2NeedsRolesToShardAndToWrite(role: String, database: String) throws {
+        var run = try ProofRun(version: 2, userRole: role)
+        #expect(try run.start("--clients 17").contains("from 1 to 16"))
+        try run.start()
+        try run.sandbox.wait(.minutes(11))
+        #expect(try run.log().contains("not authorized on \(database)"))
+    }
+
+    @Test func version2DoesNotKnowWhyItCannotConnect() throws {
+        var run = try ProofRun(version: 2, listed: false)
+        try run.start()
+        try run.sandbox.wait(.minutes(12))
+        #expect(try run.log().contains("ServerSelectionTimeoutError"))
+        #expect(try !run.log().contains("access list"))
+    }
 }

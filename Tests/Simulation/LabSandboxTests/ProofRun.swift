@@ -9,10 +9,11 @@ struct ProofRun {
     var sandbox: Sandbox
 
     init(
-        seed: UInt64 = 1, region: String = "eu-west-2", keyRole: String = "GROUP_OWNER",
+        seed: UInt64 = 1, version: Int32 = 1, extraRoles: [String] = [], region: String = "eu-west-2",
+        keyRole: String = "GROUP_OWNER",
         userRole: String = "readWriteAnyDatabase", listed: Bool = true, change: (String) -> String = { $0 }
     ) throws {
-        sandbox = Sandbox(SandboxConfiguration(shards: 0), seed: seed)
+        sandbox = Sandbox(try SandboxConfiguration(parameters: ["shards": 0, "loadTest": .int32(version)]), seed: seed)
         try call(
             "ec2.createSecurityGroup",
             [
@@ -29,7 +30,7 @@ struct ProofRun {
             "atlas.createDatabaseUser",
             [
                 "project": "proof", "username": "main_user", "password": "correct-horse",
-                "roles": [["role": .string(userRole), "db": "admin"]],
+                "roles": .array(([userRole] + extraRoles).map { ["role": .string($0), "db": "admin"] }),
             ])
         if listed {
             let address = try call("ec2.instance", "load-host").document?["publicIpAddress"] ?? .null

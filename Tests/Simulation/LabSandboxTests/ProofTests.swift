@@ -109,4 +109,18 @@ import Testing
         #expect(try hashes(1) == hashes(1))
         #expect(try hashes(1) != hashes(2))
     }
+
+    @Test func version2AddsClientsAndCanKeepItsCollection() throws {
+        var run = try ProofRun(version: 2, extraRoles: ["enableSharding"])
+        try run.start("--manual --clients 5 --batches 3")
+        try run.finish()
+        let batches = try #require(run.results([:]).first?.value(at: ["test_data", "batch_execution_times"])?.array)
+        let clients = batches.compactMap { $0.document?["clients"]?.int64 }
+        #expect(clients == (0..<30).map { (batch: Int64) in 1 + batch / 6 })
+        let seconds = batches.compactMap { $0.document?["duration"]?.double }
+        #expect(seconds[29] > 2 * seconds[5])
+        try run.start("--keep --rounds 1 --batches 1")
+        try run.finish()
+        #expect(run.count() == 3_100_000)
+    }
 }

@@ -43,6 +43,10 @@ extension Session {
         // A shown command may be meant to fail. If it has blanks, the learner's text is the likely cause, so it does
         // not count as run.
         if let shown, !hasFailed || shown.blanks.isEmpty { state.ranLines.insert(shown.number) }
+        let (calls, earlier) = (state.shell.calls, before.shell.calls)
+        if shown == nil, calls.writes != earlier.writes || calls.possibleWrites != earlier.possibleWrites {
+            state.hasOwnWrites = true
+        }
         keepReply(effects, to: shown, spelledAs: spelling)
         return effects + broken(since: before)
             + settlePredictions(after: spelling, isShown: shown != nil, hasChanged: isUndoable)

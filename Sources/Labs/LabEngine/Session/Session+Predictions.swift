@@ -98,13 +98,11 @@ extension Session {
     private mutating func settle(_ quiz: QuizPlan) -> [Effect] {
         let text: String? = prediction(of: quiz)
         guard let (actual, isRight, reasons) = comparison(of: text, in: quiz) else { return [] }
-        let explanation: String? =
-            fillsExplanations ? quiz.experiment.explanation.map { evaluator.filled($0).markdown } : nil
-        let outcome: String? = fillsExplanations ? quiz.experiment.result.map { evaluator.filled($0).markdown } : nil
+        let (outcome, explanations) = resultTexts(of: quiz)
         let result = PredictionResult(
             quiz: quiz.number, predicted: text.map(quiz.markdown),
             actual: outcome ?? actual, isRight: isRight,
-            explanations: (reasons + [explanation ?? ""]).filter { !$0.isEmpty })
+            explanations: (reasons + explanations).filter { !$0.isEmpty })
         records[current].quizzes[quiz.number - 1].state = .settled(result)
         if !isRight { records[current].quizzes[quiz.number - 1].wrongTries += 1 }
         return [.settled(result)]

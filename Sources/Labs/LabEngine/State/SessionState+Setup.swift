@@ -43,6 +43,7 @@ extension SessionState {
         entered = [:]
         written = []
         ranLines = []
+        hasOwnWrites = false
         tries = TryHistory()
         invariants = InvariantMonitor([])
         shell.scenario?.changes = []

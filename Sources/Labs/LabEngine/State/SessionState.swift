@@ -27,6 +27,10 @@ package struct SessionState: Sendable {
         get { historyBox.value.tries }
         set { historyBox.value.tries = newValue }
     }
+    var hasOwnWrites: Bool {
+        get { historyBox.value.hasOwnWrites }
+        set { historyBox.value.hasOwnWrites = newValue }
+    }
     var historyBox = CopyOnWrite(History())
     var invariants = InvariantMonitor([])
     /// The driver port's connections, oldest first.
@@ -41,6 +45,8 @@ package struct SessionState: Sendable {
 
     struct History: Sendable {
         var ranLines: Set<Int> = []
+        /// Whether a command that the step does not show may have changed the sandbox.
+        var hasOwnWrites = false
         var tries = TryHistory()
         /// From the first setup of the case to the end of the lab's setups.
         var incident: ClosedRange<Micros> = 0...0

@@ -38,6 +38,7 @@ extension Machine {
         let name: String? = command.firstKey
         if name == "insert" { insertCount += 1 }
         let isWrite: Bool = CommandTable.definition(of: command)?.traits.contains(.changesDocuments) ?? false
+        if isWrite { try countWriteForCrash() }
         // The server builds the collections of its own databases for each query, and does not meter that.
         let isMetered: Bool = (isWrite || name == "find") && !Self.serverDatabases.contains(database)
         guard isMetered, rules.discountsDocumentCommands else { return try step(ShellLimits.commandSteps, at: span) }

@@ -61,6 +61,8 @@ struct Machine {
     var isOnCopy = false
     /// The monitor of the running `meanwhile` call.
     var monitor: Monitor?
+    /// The writes that the running `crashAfter` call still allows; negative once it has killed its function.
+    var writesUntilCrash: Int?
     /// A listener is being called.
     var isNotifying = false
     /// Session and node of the method that is running.

@@ -129,7 +129,7 @@ extension Machine {
                 }
             }
         }
-        if case .failure(.error(let exit)) = outcome, exit.exitCode != nil { throw .error(exit) }
+        if case .failure(.error(let exit)) = outcome, exit.exitCode != nil || hasCrashed { throw .error(exit) }
         if let finally {
             let completion = try runBlock(finally)
             if case .normal = completion {} else { return completion }

@@ -15,6 +15,8 @@ struct AlertRule: Sendable, Hashable {
         case value
         /// A gauge's mean over a window.
         case mean(Micros)
+        /// A gauge's largest sample in a window.
+        case max(Micros)
         /// A counter's increase per second over a window.
         case rate(Micros)
         /// A summary's percentile over a window.
@@ -41,6 +43,7 @@ struct AlertRule: Sendable, Hashable {
         switch reading {
         case .value: return entry.value(at: now)
         case .mean(let window): return entry.series.mean(from: now - window)
+        case .max(let window): return entry.series.max(from: now - window + 1)
         case .rate(let window): return entry.series.rate(from: now - window, to: .max)
         case .percentile(let percent, let window): return entry.series.percentile(percent, from: now - window)
         }
@@ -52,6 +55,9 @@ struct AlertRule: Sendable, Hashable {
         document.append(isOver ? "over" : "under", .double(bound))
         switch reading {
         case .value: break
+        case .max(let window):
+            document.append("window", .double(window.inSeconds))
+            document.append("aggregate", "max")
         case .mean(let window), .rate(let window): document.append("window", .double(window.inSeconds))
         case .percentile(let percent, let window):
             document.append("percentile", .double(percent))

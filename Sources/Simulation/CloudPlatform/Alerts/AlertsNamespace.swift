@@ -47,6 +47,9 @@ extension AlertRule {
         MethodOption(
             "window", .span(MetricStore.interval...holdLimit),
             "Takes the mean of a gauge, the rate of a counter or the percentile of a summary over this time."),
+        MethodOption(
+            "aggregate", .choice(["mean", "max"]), "How a gauge's samples in the window are combined.",
+            default: "\"mean\""),
         MethodOption("percentile", .number(0...100), "The percentile of a summary.", default: "95"),
         MethodOption("for", .span(0...holdLimit), "How long the value must stay beyond the bound.", default: "0"),
         MethodOption(

@@ -64,8 +64,12 @@ extension AlertRule {
             throw .badValue(
                 "\(options.owner): only a summary has percentiles; \(metric.name) is a \(metric.kind.rawValue).")
         }
+        let aggregate = try options.choice("aggregate")
+        guard aggregate == nil || metric.kind == .gauge && window != nil else {
+            throw .badValue("\(options.owner): aggregate only applies to a gauge with a window.")
+        }
         switch metric.kind {
-        case .gauge: return window.map { .mean($0) } ?? .value
+        case .gauge: return window.map { aggregate == "max" ? .max($0) : .mean($0) } ?? .value
         case .counter:
             guard window ?? .minutes(1) >= 2 * MetricStore.interval else {
                 throw .badValue("\(options.owner): a counter's rate needs two samples. Make the window 20 s or longer.")

@@ -46,7 +46,7 @@ extension Platform {
         let rate = ServiceModel.insertRate(shard.tier, documents: shard.documents)
         let processing = (inserts + reads * ServiceModel.readCost) * length / rate
         let set = WorkingSet(documents: shard.documents, dataBytes: shard.bytes, reads: reads > 0)
-        let cacheBytes = rules.tierModel.cacheBytes(of: shard.tier)
+        let cacheBytes = totalCacheBytes(of: shard.tier)
         let reading = set.pageReads(operations: inserts + reads, cacheBytes: cacheBytes) / Double(volume.iops)
         return (processing + reading) * (shard.migrating ? ServiceModel.migrationSlowdown : 1)
     }

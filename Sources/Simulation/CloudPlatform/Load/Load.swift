@@ -20,7 +20,7 @@ struct Load: Sendable {
     }
 
     let id: Int
-    let specification: LoadSpecification
+    var specification: LoadSpecification
     let owner: Owner
     let host: LoadHost
     let began: Micros

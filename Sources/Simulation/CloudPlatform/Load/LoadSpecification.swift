@@ -12,7 +12,7 @@ package struct LoadSpecification: Sendable, Hashable {
     package let batch: Int64
     /// A client's pause between an answer and its next batch.
     package let thinkTime: Micros
-    package let clients: Int
+    package internal(set) var clients: Int
     package let keys: KeyDistribution
     /// The share of a batch's operations that read by shard key.
     package let reads: Double

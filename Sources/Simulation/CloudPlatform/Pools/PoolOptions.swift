@@ -80,6 +80,9 @@ extension RunSpecification {
         work("readWork", "Processor time of a read; calculated from the tier by default."),
         work("writeWork", "Processor time of a write; calculated from the tier by default."),
         work("readDisk", "Disk time of a read."), work("writeDisk", "Disk time of a write."),
+        MethodOption(
+            "contention", .number(0...1), "The slowdown for each operation beyond a member's cores.",
+            default: String(RunSpecification.defaultContention)),
         MethodOption("slow", .document(slow), "Some reads that take longer on the disk."),
         MethodOption("duration", .span(1 ... .max), "How long it runs.", default: "\"30s\""),
     ]

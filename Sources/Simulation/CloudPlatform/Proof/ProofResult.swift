@@ -19,13 +19,14 @@ struct ProofResult: Sendable {
         self.began = began
     }
 
-    mutating func add(batchOf count: Int64, duration: Micros, at time: Micros) {
+    mutating func add(batchOf count: Int64, duration: Micros, clients: Int?, at time: Micros) {
         batches += 1
         documents += count
-        times.append(
-            .document([
-                "ts": Self.date(time), "duration": .double(duration.inSeconds), "total_docs": .number(documents),
-            ]))
+        var entry: BSONDocument = [
+            "ts": Self.date(time), "duration": .double(duration.inSeconds), "total_docs": .number(documents),
+        ]
+        if let clients { entry.append("clients", .number(Int64(clients))) }
+        times.append(.document(entry))
     }
 
     /// `counts` comes from the catalog and omits shards without chunks.

@@ -28,7 +28,7 @@ extension Platform {
         }
     }
 
-    /// Logs shards that have joined. In a manual run, prompts the learner when the next one is due.
+    /// Logs shards that have joined. In a manual run of version 1, prompts the learner when the next one is due.
     mutating func watchShards(_ index: Int, _ cluster: Cluster) {
         let present = cluster.presentShards
         if present.count != scripts[index].shards {
@@ -38,7 +38,7 @@ extension Platform {
             log(index, "The cluster has \(present.count) shards: \(present.map(\.name).joined(separator: ", "))")
         }
         let script = scripts[index]
-        guard script.plan.manual, !script.prompted else { return }
+        guard script.plan.manual, configuration.models.loadTestVersion == 1, !script.prompted else { return }
         let first = script.shardsChangedAt == script.insertingSince
         guard now - script.shardsChangedAt >= (first ? ProofScript.loadBeforeShard : ProofScript.settleAfterShard)
         else {
@@ -55,7 +55,6 @@ extension Platform {
     /// Ends the scripts on a host and stops their load, when they are killed or the host is terminated.
     mutating func stopScripts(onInstance id: String, reason: String) {
         for index in scripts.indices where scripts[index].instance.id == id && scripts[index].isRunning {
-            if case .inserting(let load) = scripts[index].phase { loads.loads[load].running = false }
             end(index, reason)
         }
     }

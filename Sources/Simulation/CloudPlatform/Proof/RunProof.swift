@@ -9,11 +9,13 @@ extension Platform {
         switch scripts[index].phase {
         case .waitingForCluster: awaitCluster(index, cluster: &cluster)
         case .selectingServer:
+            let cause =
+                " The address \(scripts[index].instance.address.addressText) is not on the project's access list."
             end(
                 index,
                 "pymongo.errors.ServerSelectionTimeoutError: server selection timed out after 30s: "
-                    + "\(atlas.cluster?.uri ?? "no server"). The address \(scripts[index].instance.address.addressText) "
-                    + "is not on the project's access list.")
+                    + "\(atlas.cluster?.uri ?? "no server")." + (configuration.models.loadTestVersion == 1 ? cause : "")
+            )
         case .inserting, .ended: break
         }
     }
@@ -48,9 +50,10 @@ extension Platform {
             return "pymongo.errors.OperationFailure: bad auth : authentication failed, "
                 + "code 18, codeName AuthenticationFailed (user \(properties.username))"
         }
-        guard user.mayShard("shard_test") else {
+        guard user.mayShard(loadTestVersion: configuration.models.loadTestVersion) else {
             return Self.notAuthorized("admin", "{ enableSharding: \"shard_test\" }")
         }
+        guard user.mayWrite("shard_test") else { return Self.notAuthorized("shard_test", "{ insert: \"test_coll\" }") }
         guard user.mayWrite("test_results") else {
             return Self.notAuthorized("test_results", "{ update: \"test_results\" }")
         }
@@ -62,7 +65,7 @@ extension Platform {
             + "code 13, codeName Unauthorized"
     }
 
-    /// Recreates the sharded collection, and clears the `latest` flag of earlier results.
+    /// Prepares the sharded collection, and clears the `latest` flag of earlier results.
     private mutating func prepareCollection(_ index: Int, cluster: inout Cluster) -> Bool {
         let commands: [(BSONDocument, String)] = [
             (["enableSharding": "shard_test"], "admin"),
@@ -74,7 +77,9 @@ extension Platform {
                 ], "test_results"
             ),
         ]
-        _ = execute(["drop": .string(ProofScript.namespace.collection)], database: "shard_test", cluster: &cluster)
+        if !scripts[index].plan.keepsCollection {
+            _ = execute(["drop": .string(ProofScript.namespace.collection)], database: "shard_test", cluster: &cluster)
+        }
         for (command, database) in commands {
             let reply = execute(command, database: database, cluster: &cluster)
             guard reply["ok"]?.double == 1 else {
@@ -88,7 +93,8 @@ extension Platform {
     private mutating func beginInserting(_ index: Int, region: Region, cluster: inout Cluster) {
         let script = scripts[index]
         let specification = LoadSpecification(
-            namespace: ProofScript.namespace, batch: ProofPlan.batch, thinkTime: .seconds(1), clients: 1,
+            namespace: ProofScript.namespace, batch: ProofPlan.batch, thinkTime: .seconds(1),
+            clients: script.plan.clients(inRound: 1),
             keys: .uniform(KeyInterval(field: "key", low: 0, high: 100_000)), reads: 0,
             documentBytes: LoadSpecification.smallestDocument, batches: Int64(script.plan.batches))
         let host = LoadHost(
@@ -133,7 +139,8 @@ extension Platform {
 
     mutating func batchEnded(script index: Int, duration: Micros, cluster: inout Cluster) {
         guard case .inserting(let load) = scripts[index].phase else { return }
-        scripts[index].result.add(batchOf: ProofPlan.batch, duration: duration, at: now)
+        let clients = configuration.models.loadTestVersion > 1 ? loads.loads[load].clients.count : nil
+        scripts[index].result.add(batchOf: ProofPlan.batch, duration: duration, clients: clients, at: now)
         let plan = scripts[index].plan
         let batches = scripts[index].result.batches
         if batches.isMultiple(of: plan.interval) || batches == plan.batches {
@@ -142,12 +149,25 @@ extension Platform {
         }
         watchShards(index, cluster)
         if batches.isMultiple(of: plan.batchesPerRound) {
-            endRound(index, batches / plan.batchesPerRound, cluster)
+            let round = batches / plan.batchesPerRound
+            endRound(index, round, cluster)
+            addClients(index, load: load, upTo: plan.clients(inRound: round + 1))
         }
         if batches == plan.batches {
             log(index, "Done: \(loads.loads[load].documents) documents, \(loads.failed) batches failed")
             scripts[index].phase = .ended(code: 0)
         }
+    }
+
+    private mutating func addClients(_ index: Int, load: Int, upTo count: Int) {
+        let present = loads.loads[load].clients.count
+        guard count > present else { return }
+        loads.loads[load].specification.clients = count
+        for client in present..<count {
+            loads.loads[load].clients.append(.thinking)
+            queue.schedule(.batchDue(load: load, client: client), at: now)
+        }
+        log(index, "\(count) clients are inserting")
     }
 
     private mutating func logProgress(_ index: Int, batches: Int, duration: Micros) {

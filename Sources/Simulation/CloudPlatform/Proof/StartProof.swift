@@ -14,9 +14,9 @@ extension Platform {
     ) throws(CommandError) -> String {
         let place = FileStore.Place.instance(instance.id)
         let invocation: ProofInvocation
-        switch ProofInvocation.parse(words) {
+        switch ProofInvocation.parse(words, version: configuration.models.loadTestVersion) {
         case .success(let parsed): invocation = parsed
-        case .failure(let usage): return usage.message
+        case .failure(let usage): return usage.message(version: configuration.models.loadTestVersion)
         }
         guard let text = files.text(invocation.config, at: place) else {
             return "FileNotFoundError: [Errno 2] No such file or directory: '\(invocation.config)'"
@@ -96,6 +96,7 @@ extension Platform {
     /// The script ends with an error.
     mutating func end(_ index: Int, _ error: String) {
         log(index, error)
+        if case .inserting(let load) = scripts[index].phase { loads.loads[load].running = false }
         scripts[index].phase = .ended(code: 1)
     }
 }

@@ -121,7 +121,7 @@ extension Platform {
         let machines = group.members.map { member in
             let tier = member.tier.flatMap(Tier.named) ?? .standard
             return ReplicationSnapshot.Hardware.Machine(
-                cpus: tier.vCPUs, cacheGB: rules.tierModel.cacheBytes(of: tier) / Volume.bytesPerGB)
+                cpus: tier.vCPUs, cacheGB: totalCacheBytes(of: tier) / Volume.bytesPerGB)
         }
         let workingSet = WorkingSet(documents: shard.documents, dataBytes: shard.bytes, reads: true)
         let busy = metrics.series(named: "utilisation").first { $0.label == shard.name }?.series.last?.value

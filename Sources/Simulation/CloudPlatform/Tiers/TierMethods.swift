@@ -25,6 +25,20 @@ extension Platform {
         return ["ok": 1, "instanceSize": .string(name), "stateName": "UPDATING"]
     }
 
+    /// How much data a member serves without reading from disk. Processes and connections need a fifth of the memory.
+    func totalCacheBytes(of tier: Tier) -> Double {
+        guard configuration.models.hasFilesystemCache else { return rules.tierModel.cacheBytes(of: tier) }
+        return 0.8 * Double(tier.memoryGB) * Volume.bytesPerGB
+    }
+
+    fileprivate func document(of tier: Tier) -> BSONDocument {
+        var document = TierDocuments.tier(tier, model: rules.tierModel)
+        if configuration.models.hasFilesystemCache {
+            document.append("totalCacheGB", .double(totalCacheBytes(of: tier) / Volume.bytesPerGB))
+        }
+        return document
+    }
+
     private func isWhole(_ set: ReplicaSet, _ tier: String) -> Bool {
         set.members.indices.allSatisfy { !set.members[$0].isConfigured || set.tier(of: $0) == tier }
     }
@@ -75,7 +89,7 @@ extension Platform {
         "cluster", "Facts about the cluster, and the tier of its machines",
         [
             .reads("tiers", [], "Lists the available tiers.") { platform, _, _ in
-                .array(Tier.all.map { .document(TierDocuments.tier($0, model: platform.rules.tierModel)) })
+                .array(Tier.all.map { .document(platform.document(of: $0)) })
             },
             .reads("members", [.string("shard")], "Lists a shard's members with state and tier.", #""shard-01""#) {
                 _, call, cluster in

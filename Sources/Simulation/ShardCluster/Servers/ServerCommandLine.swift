@@ -29,6 +29,8 @@ package struct ServerCommandLine: Sendable, Hashable {
     package let configHosts: [String]
     /// The server parameter `allowMultipleArbiters`, which can only be set at startup.
     let allowsMultipleArbiters: Bool
+    /// The server parameter `enableLocalhostAuthBypass`.
+    let hasLocalhostException: Bool
     private let oplogSize: String?
 
     /// - Parameter file: The text of a file on the host; nil if there is none.
@@ -51,6 +53,7 @@ package struct ServerCommandLine: Sendable, Hashable {
         binds = (options["bind_ip"] ?? "localhost").split(separator: ",").map(String.init)
         bindsAll = options.has("bind_ip_all")
         allowsMultipleArbiters = ["true", "1"].contains(options.parameter("allowMultipleArbiters"))
+        hasLocalhostException = !["false", "0"].contains(options.parameter("enableLocalhostAuthBypass"))
         oplogSize = options["oplogSize"]
         if options.has("bind_ip_all"), options.has("bind_ip") {
             throw .badOptions("BadValue: net.bindIp is not allowed when net.bindIpAll is specified", program)

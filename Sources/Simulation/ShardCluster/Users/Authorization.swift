@@ -21,7 +21,7 @@ extension Cluster {
         if privilege == .anybody { return }
         let names = clients.users(of: request.client).filter { users.user($0) != nil }
         guard !names.isEmpty else {
-            if users.users.isEmpty, Self.isLocalhostException(request) { return }
+            if users.users.isEmpty, isLocalhostException(request) { return }
             throw .unauthorized("Command \(request.calledAs) requires authentication")
         }
         let privileges = privileges(of: request.client)
@@ -58,8 +58,12 @@ extension Cluster {
     }
 
     /// The localhost exception: on admin, some commands need no login while no user exists.
-    private static func isLocalhostException(_ request: CommandRequest) -> Bool {
-        request.traits.contains(.allowedBeforeFirstUser) && request.database == "admin"
+    private func isLocalhostException(_ request: CommandRequest) -> Bool {
+        guard request.traits.contains(.allowedBeforeFirstUser), request.database == "admin" else { return false }
+        guard rules.readsLocalhostAuthBypass, servers.isInUse, let process = server(at: request.node) else {
+            return true
+        }
+        return servers.processes[process].line.hasLocalhostException
     }
 
     /// Whether the command is a usersInfo for the client's own user, which needs no privilege.

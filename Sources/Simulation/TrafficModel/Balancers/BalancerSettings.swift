@@ -46,6 +46,8 @@ package struct BalancerSettings: Sendable, Hashable {
         package var fall = 3
         /// Whether a check is a request that waits in the server's queue. Otherwise it only tests the connection.
         package var isRequest = true
+        /// Whether the interval counts from the end of a check instead of its start.
+        var isSequential = false
 
         package init() {}
     }

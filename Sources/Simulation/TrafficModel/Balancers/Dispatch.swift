@@ -13,7 +13,10 @@ extension TrafficWorld {
         guard route >= 0 else { return respond(request, .notFound) }
         let user = Int(requests[request].user)
         guard user >= 0 else {
-            guard let server = balancers[b].connectNewUser(pool: route) else { return respond(request, .noServer) }
+            let key = clients[c].isCall ? hashKey(ofCall: request, balancers[b].algorithm) : nil
+            guard let server = balancers[b].connectNewUser(pool: route, key: key) else {
+                return respond(request, .noServer)
+            }
             requests[request].pool = Int16(route)
             return admit(request, to: Int(server))
         }
@@ -32,6 +35,24 @@ extension TrafficWorld {
 
     /// The hash of a user's address.
     func address(client c: Int, user: Int) -> UInt64 { KeyHash.of(UInt64(c &+ 1), UInt64(user)) }
+
+    /// `ipHash` sees the calling server. `consistentHash` sees the user whose request caused the call, if there is one.
+    private func hashKey(ofCall call: Int32, _ algorithm: BalancingAlgorithm) -> UInt64? {
+        guard algorithm == .ipHash || algorithm == .consistentHash, rules.hashesCalls, let caller = parent(ofCall: call)
+        else { return nil }
+        var origin = caller
+        while let next = parent(ofCall: origin) { origin = next }
+        guard algorithm == .consistentHash, requests[origin].user >= 0 else {
+            return KeyHash.of(0, UInt64(truncatingIfNeeded: requests[caller].server))
+        }
+        return address(client: Int(requests[origin].client), user: Int(requests[origin].user))
+    }
+
+    private func parent(ofCall call: Int32) -> Int32? {
+        let request = requests[call]
+        guard clients[Int(request.client)].isCall, request.parent >= 0 else { return nil }
+        return requests.holds(request.parent, request.parentGeneration) ? request.parent : nil
+    }
 
     private mutating func dispatchRequest(_ request: Int32, client c: Int, user: Int, balancer b: Int, pool: Int) {
         var server = TrafficRequest.none

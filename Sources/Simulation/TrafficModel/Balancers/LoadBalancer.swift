@@ -43,10 +43,13 @@ package struct LoadBalancer: Sendable {
         pools.count == 1 && table.isEmpty ? 0 : table[Int(headers) &* pathCount &+ Int(path)]
     }
 
-    /// Chooses a server for a request from a random address, and counts it as open; nil if no server is eligible.
+    /// Chooses a server for a request without a user, and counts it as open; nil if no server is eligible.
+    ///
+    /// - Parameter key: What a hashing algorithm hashes; nil for a random address.
     @inline(__always)
-    mutating func connectNewUser(pool: Int) -> Int32? {
-        guard let server = pools[pool].choose(algorithm, slack: slack, key: generator.next()) else { return nil }
+    mutating func connectNewUser(pool: Int, key: UInt64?) -> Int32? {
+        let key = key ?? generator.next()
+        guard let server = pools[pool].choose(algorithm, slack: slack, key: key) else { return nil }
         pools[pool].connect(server)
         return server
     }

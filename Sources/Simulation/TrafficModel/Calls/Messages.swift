@@ -6,6 +6,10 @@ extension TrafficWorld {
         let service = Int(requests[message].consumer)
         guard services[service].messages.count < services[service].settings.queueLimit || idleServer(of: service) != nil
         else { return respond(message, .overloaded) }
+        if rules.detachesMessages {
+            endAttempt(message, .ok)
+            requests[message].isDetached = true
+        }
         requests[message].state = .published
         services[service].messages.append(message, in: &requests)
         deliverMessages(of: service)

@@ -18,6 +18,8 @@ package struct ClientSettings: Sendable, Hashable {
         package var pacing: Micros?
         /// Users start one by one over this time.
         package var ramp: Micros = 0
+        /// How long a user stays before a new one takes their place; nil for no limit.
+        var sessionLength: Micros?
 
         package init(count: Int, thinkTime: Micros) {
             self.count = count

@@ -29,7 +29,21 @@ extension TrafficWorld {
     mutating func ready(client c: Int, user: Int32, epoch: Int32) {
         guard clients[c].epoch == epoch else { return }
         guard case .closed(let users) = clients[c].settings.load else { return }
+        if let length = users.sessionLength { replaceUserIfDue(client: c, user: Int(user), every: length) }
         issue(client: c, user: user, intended: users.pacing == nil ? now : clients[c].users[Int(user)].due)
+    }
+
+    /// Replaces a user whose session is over with a new one. The users leave at evenly spaced times.
+    private mutating func replaceUserIfDue(client c: Int, user: Int, every length: Micros) {
+        let known = clients[c].users[user]
+        if let end = known.leavesAt {
+            guard now >= end else { return }
+            disconnect(client: c, user: user)
+            forgetSession(sessionHolder: known.session, incarnation: known.sessionIncarnation, isLost: false)
+            clients[c].users[user] = TrafficUser(due: known.due)
+        }
+        let phase = length * Micros(user) / Micros(clients[c].users.count)
+        clients[c].users[user].leavesAt = now + length - (now + phase) % length
     }
 
     /// Starts a request and sends its first attempt, unless the breaker is open or no slot is free.
@@ -66,7 +80,7 @@ extension TrafficWorld {
         sent &+= 1
         clients[c].log.countAttempt()
         requests[request].sentAt = now
-        clients[c].link(request, in: &requests)
+        if !requests[request].isDetached { clients[c].link(request, in: &requests) }
         if clients[c].timerAt == nil { scheduleDeadline(c) }
         let balancer = balancer(for: c)
         guard balancer >= 0 else {
@@ -90,7 +104,7 @@ extension TrafficWorld {
 
     mutating func sendAgain(_ request: Int32) {
         let c = Int(requests[request].client)
-        guard breakerAllows(c) else {
+        guard requests[request].isDetached || breakerAllows(c) else {
             requests[request].outcome = .breakerOpen
             return finish(request, .breakerOpen)
         }

@@ -9,10 +9,8 @@ extension TrafficWorld {
         case .storeRead: return answerStoreRead(request)
         case .orphan, .check: return requests.give(back: request)
         }
-        let c = Int(requests[request].client)
-        clients[c].unlink(request, in: &requests)
         let outcome = requests[request].outcome
-        noteAttempt(c, outcome)
+        endAttempt(request, outcome)
         if let pause = pauseBeforeRetry(request, outcome) {
             requests[request].state = .backingOff
             requests[request].server = TrafficRequest.none
@@ -25,7 +23,7 @@ extension TrafficWorld {
     /// Times out the requests whose deadline has passed. Their servers keep working on them.
     mutating func expire(client c: Int) {
         guard clients[c].timerAt == now else { return }
-        while let deadline = nextDeadline(c), deadline <= now { giveUp(clients[c].oldest, of: c) }
+        while let deadline = nextDeadline(c), deadline <= now { giveUp(clients[c].oldest) }
         scheduleDeadline(c)
     }
 
@@ -41,9 +39,8 @@ extension TrafficWorld {
         return max(now, requests[clients[c].oldest].sentAt &+ clients[c].timeout)
     }
 
-    private mutating func giveUp(_ request: Int32, of c: Int) {
-        clients[c].unlink(request, in: &requests)
-        noteAttempt(c, .timeout)
+    private mutating func giveUp(_ request: Int32) {
+        endAttempt(request, .timeout)
         let call = requests[request]
         requests[request].kind = .orphan
         if call.server >= 0 { servers[Int(call.server)].lastFailure = now }
@@ -59,8 +56,12 @@ extension TrafficWorld {
         }
     }
 
+    /// Cancels an attempt's deadline, and reports its outcome to the breaker.
     @inline(__always)
-    private mutating func noteAttempt(_ c: Int, _ outcome: Outcome) {
+    mutating func endAttempt(_ request: Int32, _ outcome: Outcome) {
+        guard !requests[request].isDetached else { return }
+        let c = Int(requests[request].client)
+        clients[c].unlink(request, in: &requests)
         guard clients[c].hasBreaker, let before = clients[c].breaker?.state else { return }
         clients[c].breaker?.note(isFailure: outcome.isRetried, at: now)
         noteBreaker(c, before: before)

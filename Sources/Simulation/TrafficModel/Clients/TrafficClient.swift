@@ -15,6 +15,8 @@ struct TrafficUser: Sendable {
     var sessionIncarnation: Int32 = 0
     /// When a paced user's request is meant to be sent.
     var due: Micros = 0
+    /// When the session ends, if the clients have a `sessionLength`.
+    var leavesAt: Micros?
 }
 
 /// A group of identical clients: their load and its results.

@@ -81,11 +81,13 @@ extension BalancerSettings {
         var check = Check()
         guard let given = try options.options("check") else { return check }
         check.interval = try given.span("interval") ?? check.interval
-        check.timeout = try given.span("timeout") ?? min(check.timeout, check.interval)
+        check.isSequential = try given.bool("sequential") ?? false
+        check.timeout =
+            try given.span("timeout") ?? (check.isSequential ? check.interval : min(check.timeout, check.interval))
         check.rise = Int(try given.integer("rise") ?? Int64(check.rise))
         check.fall = Int(try given.integer("fall") ?? Int64(check.fall))
         check.isRequest = !(try given.bool("connect") ?? false)
-        guard check.timeout <= check.interval else {
+        guard check.isSequential || check.timeout <= check.interval else {
             throw .badValue("\(given.owner): timeout must not be longer than interval.")
         }
         return check

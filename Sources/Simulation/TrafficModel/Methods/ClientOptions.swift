@@ -76,7 +76,7 @@ extension ClientSettings {
             )
         }
         if isOpen {
-            for key in ["thinkTime", "think", "pacing"] where options.value(key) != nil {
+            for key in ["thinkTime", "think", "pacing", "sessionLength"] where options.value(key) != nil {
                 throw .badValue("\(options.owner): \(key) only applies to users, not to a rate.")
             }
             if let rate = options.value("rate") { schedule.points = try RateSchedule.points(rate, options.owner) }
@@ -92,6 +92,7 @@ extension ClientSettings {
         }
         users.thinkTime = try options.span("thinkTime") ?? users.thinkTime
         if options.has("pacing") || options.value("thinkTime") != nil { users.pacing = try options.span("pacing") }
+        if options.has("sessionLength") { users.sessionLength = try options.span("sessionLength") }
         users.ramp = try options.span("ramp", in: 0...(.hours(24))) ?? users.ramp
         if let think = try options.string("think") {
             guard think == "fixed" || think == "exponential" else {

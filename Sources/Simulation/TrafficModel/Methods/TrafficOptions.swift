@@ -111,6 +111,10 @@ extension BalancerSettings {
         MethodOption("rise", .integer(1...100), "Passed checks until a server is up.", default: "2"),
         MethodOption("fall", .integer(1...100), "Failed checks until a server is down.", default: "3"),
         MethodOption("connect", .flag, "Checks only the connection, not a request.", default: "false"),
+        MethodOption(
+            "sequential", .flag,
+            "Starts the interval when a check has ended, as HAProxy does. The timeout then defaults to the interval.",
+            default: "false"),
     ]
 }
 
@@ -174,6 +178,10 @@ extension ClientSettings {
         MethodOption(
             "pacing", .span(.milliseconds(1) ... .hours(24)),
             "Time from one request of a user to the next, in place of thinkTime.", change: .changes(.load, "the load")),
+        MethodOption(
+            "sessionLength", .span(.seconds(1 as Int64) ... .hours(24)),
+            "Time after which a user logs out and a new one comes; never by default.",
+            change: .changes(.load, "the load")),
     ]
     static let requests = [
         MethodOption(

@@ -60,6 +60,8 @@ struct TrafficRequest: Sendable {
     var parentGeneration: UInt32 = 0
     /// The key that caches look up, which is passed down all calls.
     var key: Int32 = none
+    /// For a health check: its balancer's epoch when it was sent.
+    var checkEpoch: Int32 = 0
     /// For a message: the service whose queue it goes to; otherwise -1.
     var consumer: Int16 = -1
     /// While it is `awaitingCalls`: how many have not ended, and the position of the next among its service's calls.
@@ -67,6 +69,8 @@ struct TrafficRequest: Sendable {
     var nextCall: UInt8 = 0
     /// Whether other cache misses can wait for this call.
     var isFetch = false
+    /// Whether it is a message that a queue has accepted. It then has no deadline, and bypasses the breaker.
+    var isDetached = false
     /// The balancer that it was sent to.
     var balancer: Int16 = -1
     /// The server pool that counts it as open; -1 if none does.
@@ -125,6 +129,7 @@ struct RequestSlots: Sendable {
             $0.server = TrafficRequest.none
             $0.pool = -1
             $0.consumer = -1
+            $0.isDetached = false
         }
         firstFree = slot
         used &-= 1

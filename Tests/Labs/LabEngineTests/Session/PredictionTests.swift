@@ -85,6 +85,23 @@ struct PredictionTests {
         #expect(result.isRight && result.explanations == ["It is a."])
     }
 
+    @Test(
+        "The result is that of the shown experiment, whatever the learner did first",
+        arguments: [
+            ([Input.command("db.items.find()"), .runShown(1)], false),
+            ([.command("db.items.insertOne({})"), .runShown(1)], true),
+            ([.command("db.items.insertOne({})"), .undo(1), .runShown(1)], false),
+            ([.command("db.items.insertMany([{}, {}])"), .check], true),
+        ])
+    func changedFirst(inputs: [Input], hasNote: Bool) throws {
+        var session = try start(
+            "\(Self.choice)\nafter: db.items.insertOne({ _id: 'a' })\nresult: Only {{= db.items.countDocuments()}}")
+        let effects = inputs.flatMap { session.type($0) }
+        let result = try #require(results(effects).first)
+        #expect(result.actual == "Only 1")
+        #expect(result.explanations.joined().contains("without other changes") == hasNote)
+    }
+
     @Test func earlierBehavioursGradeAChoiceAtOnce() throws {
         var session = try start(Self.choice, points: 4)
         session.rules = InputRules(behaviour: 13)

@@ -151,4 +151,23 @@ import Testing
             "alerts.add", [["name": "lost", "metric": "node_cpu", "over": 1]], 20, "Alert lost already exists")
         world.refuses("alerts.remove", ["found"], 2, "There is no alert \"found\". Available: lost.")
     }
+
+    @Test(arguments: [("60s", true), ("100s", false)])
+    func aBlipStaysInTheMaximumForAWholeWindow(hold: String, fires: Bool) throws {
+        var world = World(shards: 0)
+        try world.addFixedService("web", time: "10ms")
+        try world.sendEvenly(rate: 2, for: "5m")
+        var rule: BSONDocument = [
+            "name": "slow", "metric": "traffic_p99", "over": 400, "aggregate": "max", "for": .string(hold),
+        ]
+        world.refuses("alerts.add", [.document(rule)], 2, "alerts.add: aggregate only applies")
+        rule.append("window", "1m")
+        try world.call("alerts.add", .document(rule))
+        try world.call("traffic.slow", "web-1", 50)
+        world.wait(.seconds(30 as Int64))
+        try world.call("traffic.slow", "web-1", 1)
+        world.wait(.minutes(3))
+        let states = try #require(try world.call("alerts.history").array).map { $0.document?["to"]?.string }
+        #expect(states.contains("firing") == fires)
+    }
 }

@@ -29,6 +29,17 @@ import Testing
         try #require(try DatabaseTests.status(&world)[key]?.int64)
     }
 
+    @Test func anIsolatedPrimaryGetsOnlyTheWritesOfItsSide() throws {
+        var world = try DatabaseTests.made(["failOver": "manual"])
+        try world.call("databases.load", "orders", ["writes": 100])
+        try world.call("databases.cutOff", "orders", "orders-1", ["clients": 0.25, "isolate": true])
+        world.wait(.seconds(10 as Int64))
+        try world.call("databases.heal", "orders", "orders-1")
+        world.wait(.seconds(10 as Int64))
+        #expect(try number(&world, "failedWrites") == 750)
+        #expect(world.platform.databases.violations.isEmpty)
+    }
+
     /// Both primaries accept writes from their own clients. The old one's are lost when it rejoins (pg_rewind).
     @Test func bothTakeWritesAndTheOldOnesAreLost() throws {
         var world = try split()

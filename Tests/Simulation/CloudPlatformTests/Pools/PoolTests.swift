@@ -363,4 +363,19 @@ import Testing
         #expect(abs(median - 2_000) < 100)
         #expect(!world.cluster.databaseNames.contains("app"))
     }
+
+    @Test(arguments: [(0.0, 100.0), (0.05, 52)])
+    func contentionSlowsDownACrowdedMember(contention: Double, expected: Double) throws {
+        var world = World(shards: 1, tier: "M10")
+        try world.call("pools.create", "app", ["replicaSet": "shard-01"])
+        try world.call(
+            "pools.run",
+            [
+                "name": "r", "pool": "app", "clients": 20, "readWork": "20ms", "duration": "10s",
+                "contention": .double(contention),
+            ])
+        world.wait(.seconds(11 as Int64))
+        let throughput = try #require(try world.call("pools.figures", "r").document?["throughput"]?.double)
+        #expect(abs(throughput / expected - 1) < 0.15)
+    }
 }

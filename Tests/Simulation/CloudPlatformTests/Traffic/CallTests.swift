@@ -142,6 +142,48 @@ import Testing
         #expect(try world.figure("success", of: "users") == 1)
     }
 
+    @Test(arguments: [true, false])
+    mutating func aQueuedMessageHasNoTimeout(isCurrent: Bool) throws {
+        world.platform.rules.traffic.detachesMessages = isCurrent
+        try world.call("traffic.configure", "b", ["workers": 1])
+        try world.call("traffic.call", "web/b", ["mode": "async", "timeout": "1s"])
+        try sendRequests()
+        let lost = try world.figure("issued", of: "users") - world.figure("answered", of: "web/b")
+        #expect(isCurrent ? lost == 0 : lost > 30)
+    }
+
+    @Test mutating func aFailingConsumerCausesRetriesButOpensNoBreaker() throws {
+        try world.call("traffic.call", "web/b", ["mode": "async", "breaker": true, "retries": 2])
+        try world.call("traffic.fail", "b-1", 1)
+        try sendRequests()
+        #expect(try world.call("traffic.errors", "web/b").document?.keys == ["serverError"])
+        #expect(try world.figure("attempts", of: "web/b") == 3 * world.figure("issued", of: "users"))
+    }
+
+    @Test mutating func aFullQueueOpensTheBreaker() throws {
+        try world.call("traffic.configure", "b", ["workers": 1, "queue": 1, "time": "2s"])
+        try world.call("traffic.call", "web/b", ["mode": "async", "breaker": true])
+        try sendRequests()
+        #expect(try world.call("traffic.errors", "web/b").document?["breakerOpen"] != nil)
+    }
+
+    // MARK: Hashing
+
+    @Test(arguments: [
+        ("ipHash", 40, true, 1), ("consistentHash", 1, true, 1), ("consistentHash", 40, true, 3),
+        ("ipHash", 1, false, 3),
+    ])
+    mutating func callsAreHashedByCallerOrUser(algorithm: String, users: Int, isCurrent: Bool, used: Int) throws {
+        world.platform.rules.traffic.hashesCalls = isCurrent
+        try world.call("traffic.service", "db", ["servers": 3, "time": "1ms"])
+        try world.call("traffic.balancer", "lb", ["to": "db", "algorithm": .string(algorithm)])
+        try world.call("traffic.call", "web/a")
+        try world.call("traffic.call", "a/lb")
+        try world.call("traffic.start", "users", ["to": "web", "rate": 20, "population": .int64(Int64(users))])
+        world.waitAndCheck(seconds: 5)
+        #expect(world.platform.traffic.servers.suffix(3).count { $0.arrivals > 0 } == used)
+    }
+
     // MARK: Bad input
 
     @Test(

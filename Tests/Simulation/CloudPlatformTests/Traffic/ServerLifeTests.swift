@@ -1,3 +1,5 @@
+import BSON
+import QueryLanguage
 import SimKernel
 import Testing
 
@@ -137,5 +139,30 @@ import Testing
         copy.advance(to: copy.now + 2_500_000)
         copy.advance(to: copy.now + 2_500_000)
         #expect(world.trace == copy.trace)
+    }
+
+    @Test(arguments: [("60s", 0...0), ("30s", 5...15), ("0s", 17...20)])
+    func drainingForAWholeSessionLogsNobodyOut(grace: String, loggedOut: ClosedRange<Int>) throws {
+        var world = World(shards: 0)
+        try world.call("traffic.service", "app", ["servers": 2, "time": "1ms", "sessions": "memory"])
+        try world.call("traffic.balancer", "lb", ["to": "app", "affinity": true])
+        try world.call("traffic.start", "users", ["to": "lb", "users": 40, "sessionLength": "1m"])
+        world.waitAndCheck(seconds: 90)
+        try world.call("traffic.drain", "app-1", ["grace": .string(grace)])
+        world.waitAndCheck(seconds: 70)
+        #expect(loggedOut.contains(Int(try world.figure("failed", of: "users"))))
+        #expect(try world.call("traffic.servers", "app").array?.count == 1)
+    }
+
+    @Test func sequentialChecksAddTheirTimeoutToTheInterval() throws {
+        var world = World(shards: 0)
+        try world.call("traffic.service", "app", ["time": "400s", "distribution": "fixed"])
+        try world.call(
+            "traffic.balancer", "lb", ["to": "app", "check": ["interval": "30s", "fall": 5, "sequential": true]])
+        try world.call("traffic.start", "users", ["to": "lb", "users": 1, "thinkTime": "0s", "duration": "1s"])
+        for (seconds, isUp) in [(269, true), (32, false), (200, true)] {
+            world.wait(.seconds(Int64(seconds)))
+            #expect(world.platform.traffic.balancers[0].pools[0].members[0].isUp == isUp)
+        }
     }
 }

@@ -147,6 +147,14 @@ import Testing
         #expect(hosts.logIn(on: "a-1:27018")["ok"]?.truthy == true)
     }
 
+    @Test mutating func aParameterTurnsTheLocalhostExceptionOff() throws {
+        try hosts.write(BareHosts.names)
+        let key = "--keyFile /etc/mongo.key"
+        try hosts.makeConfigServers(options: key)
+        try hosts.makeRouters(options: key + " --setParameter enableLocalhostAuthBypass=0")
+        #expect(hosts.admin(["createUser": "a", "pwd": "x", "roles": ["root"]], on: "router-1")["code"]?.int64 == 13)
+    }
+
     @Test mutating func beforeThereIsAUserAShardMayBeAdded() throws {
         try hosts.write(BareHosts.names)
         let key = "--keyFile /etc/mongo.key"

@@ -105,6 +105,7 @@ extension Machine {
                         "Cannot request unacknowledged write concern and "
                             + (isVerbose ? "verbose results" : "ordered writes"), at: call.span))
             }
+            try countWriteForCrash()
             _ = send(command, on: "admin")
             return value(of: ["acknowledged": false])
         }

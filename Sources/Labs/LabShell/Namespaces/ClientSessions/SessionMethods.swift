@@ -78,7 +78,7 @@ extension Machine {
         case .starting, .committed(isEmpty: true):
             state.client.sessions[place].transaction = .committed(isEmpty: true)
             return
-        case .inProgress, .committed(isEmpty: false): break
+        case .inProgress, .committed(isEmpty: false): try countWriteForCrash()
         }
         let isRetry = state.client.sessions[place].transaction != .inProgress
         state.client.sessions[place].transaction = .committed(isEmpty: false)

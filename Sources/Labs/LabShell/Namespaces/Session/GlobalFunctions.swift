@@ -90,7 +90,8 @@ private let conversion: [Method] = [
 ]
 
 let globalFunctions = MemberTable(
-    "global", "Functions without a namespace", timeFunctions + printing + conversion + connecting + shellFunctions,
+    "global", "Functions without a namespace",
+    timeFunctions + [crashAfterMethod] + printing + conversion + connecting + shellFunctions,
     additions: scriptFunctions)
 
 let consoleTable = MemberTable(

@@ -38,7 +38,7 @@ extension Platform {
     mutating func createDatabaseUser(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         let index = try atlas.project(try options.required("project"))
-        let user = try DatabaseUser(options)
+        let user = try DatabaseUser(options, rules: rules)
         try atlas.change(index) { project throws(CommandError) in
             guard !project.users.contains(where: { $0.username == user.username }) else {
                 throw .atlas(
@@ -95,13 +95,12 @@ extension Platform {
 }
 
 extension DatabaseUser {
-    init(_ options: Options) throws(CommandError) {
+    init(_ options: Options, rules: SimulationRules) throws(CommandError) {
+        let adminRoles = Self.anyDatabaseRoles + (rules.hasEnableShardingRole ? ["enableSharding"] : [])
         var roles: [Role] = []
         for entry in try options.documents("roles") {
             let role = Role(role: try entry.required("role"), database: try entry.required("db"))
-            let known =
-                role.database == "admin"
-                ? Self.anyDatabaseRoles + Self.databaseRoles : Self.databaseRoles
+            let known = role.database == "admin" ? adminRoles + Self.databaseRoles : Self.databaseRoles
             guard known.contains(role.role) else {
                 throw .atlas(
                     400, "ATLAS_INVALID_ROLE",

@@ -26,11 +26,10 @@ package struct DatabaseUser: Sendable, Hashable {
         }
     }
 
-    /// Whether the user may shard a collection of this database.
-    func mayShard(_ database: String) -> Bool {
-        roles.contains { role in
-            role.database == "admin" && (role.role == "atlasAdmin" || role.role == "readWriteAnyDatabase")
-        }
+    /// Whether the user may shard collections. Unlike Atlas, version 1 of the load test accepts `readWriteAnyDatabase`.
+    func mayShard(loadTestVersion: Int) -> Bool {
+        let sufficient = ["atlasAdmin", "enableSharding"] + (loadTestVersion == 1 ? ["readWriteAnyDatabase"] : [])
+        return roles.contains { $0.database == "admin" && sufficient.contains($0.role) }
     }
 
     var document: BSONDocument {

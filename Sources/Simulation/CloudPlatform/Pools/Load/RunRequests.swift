@@ -146,7 +146,8 @@ extension Platform {
             ?? ServiceModel.operationSeconds(isWrite: pools.requests[request].isWrite)
         schedule(
             stepOf: request,
-            at: pools.stations[station].compute(generator.exponential(mean: mean), at: now))
+            at: pools.stations[station].compute(
+                generator.exponential(mean: mean), contention: specification.contention, at: now))
     }
 
     private static func member(_ node: NodeID) -> NodeID? {

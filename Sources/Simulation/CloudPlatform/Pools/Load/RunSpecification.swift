@@ -38,6 +38,8 @@ package struct RunSpecification: Sendable, Hashable {
     let slowShare: Double
     let slowWorkSeconds: Double
     let duration: Micros
+    /// The slowdown for each active operation beyond a member's cores: context switches, cold caches and locks.
+    let contention: Double
     /// Whether each write also appends its number to its document, so that lost writes can be detected.
     var tracksWrites = false
 
@@ -51,6 +53,7 @@ package struct RunSpecification: Sendable, Hashable {
     /// A run stops after this many requests.
     static let requestLimit = 200_000
     static let userLimit: Int64 = 5_000
+    static let defaultContention = 0.005
 }
 
 extension Platform {
@@ -96,7 +99,8 @@ extension Platform {
             causal: causal, namespace: try Namespace(parsing: try options.string("collection") ?? "app.items"),
             keys: Int(try options.integer("keys") ?? 100),
             readWork: try work("read", options), writeWork: try work("write", options),
-            slowShare: try slow?.number("share") ?? 0, slowWorkSeconds: takes?.inSeconds ?? 0, duration: duration)
+            slowShare: try slow?.number("share") ?? 0, slowWorkSeconds: takes?.inSeconds ?? 0, duration: duration,
+            contention: try options.number("contention") ?? RunSpecification.defaultContention)
     }
 
     /// `pool` for both, or `reads` and `writes`.

@@ -13,9 +13,6 @@ struct MemberStation: Sendable, Hashable {
     private(set) var active = 0
     private(set) var peakActive = 0
 
-    /// The slowdown for each active operation beyond the core count: context switches, cold caches and locks.
-    static let contention = 0.005
-
     init(node: NodeID, cores: Int) {
         self.node = node
         self.cores = max(1, cores)
@@ -23,10 +20,10 @@ struct MemberStation: Sendable, Hashable {
     }
 
     /// Queues an operation for a core, and returns when it will finish there.
-    mutating func compute(_ work: Double, at now: Micros) -> Micros {
+    mutating func compute(_ work: Double, contention: Double, at now: Micros) -> Micros {
         active += 1
         peakActive = max(peakActive, active)
-        let crowd = 1 + Self.contention * Double(max(0, active - cores))
+        let crowd = 1 + contention * Double(max(0, active - cores))
         return processor.accept(at: now, service: .seconds(work * crowd))
     }
 

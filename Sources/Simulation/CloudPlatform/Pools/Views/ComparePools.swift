@@ -90,6 +90,6 @@ extension RunSpecification {
             name: name, reads: reads == old ? client : reads, writes: writes == old ? client : writes, pace: pace,
             writeShare: writeShare, readsOwnWrites: readsOwnWrites, causal: causal, namespace: namespace, keys: keys,
             readWork: readWork, writeWork: writeWork, slowShare: slowShare, slowWorkSeconds: slowWorkSeconds,
-            duration: duration)
+            duration: duration, contention: contention)
     }
 }
