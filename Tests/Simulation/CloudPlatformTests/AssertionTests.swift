@@ -7,6 +7,7 @@ struct AssertionTests {
         let result = await #expect(processExitsWith: .failure, observing: [\.standardErrorContent]) {
             _ = try Options(["rate": 1], of: "load.start", []).number("rate")
         }
-        #expect(String(decoding: result?.standardErrorContent ?? [], as: UTF8.self).contains("load.start reads rate"))
+        let message = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self)
+        #expect(message.contains("load.start reads rate"))
     }
 }
