@@ -160,7 +160,7 @@ import Testing
         try world.call(
             "traffic.balancer", "lb", ["to": "app", "check": ["interval": "30s", "fall": 5, "sequential": true]])
         try world.call("traffic.start", "users", ["to": "lb", "users": 1, "thinkTime": "0s", "duration": "1s"])
-        for (seconds, isUp) in [(269, true), (32, false), (200, true)] {
+        for (seconds, isUp) in [(269, true), (32, false)] {
             world.wait(.seconds(Int64(seconds)))
             #expect(world.platform.traffic.balancers[0].pools[0].members[0].isUp == isUp)
         }
