@@ -1,6 +1,7 @@
 """The classes that releases stored open unchanged, in SQLite and in PostgreSQL."""
 
 import csv
+import html
 import io
 import json
 import lzma
@@ -17,12 +18,14 @@ VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/classes.json"))
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
 # The classes that had ended when a release stored them.
-ENDED_CLASSES = {"0.5.0": {"Evening course"}}
+ENDED_CLASSES = {"0.5.0": {"Evening course"}, "0.6.0": {"Evening course"}}
 # Unfinished attempts that cannot continue, because their exam or their class had ended.
 ENDED_ATTEMPTS = {"0.5.0": {
     ("Hana Sato", "yard/final"), ("Jörg Weiß", "yard/final"), ("Uma Patel", "yard/final"),
     ("Jörg Weiß", "scale-up/overview"), ("Noor Aziz", "mongodb/removing-a-shard"), ("Noor Aziz", "scale-out/overview"),
 }}
+ENDED_ATTEMPTS["0.6.0"] = ENDED_ATTEMPTS["0.5.0"] | {
+    (name, "dock/incident") for name in ("Hana Sato", "Jörg Weiß", "Uma Patel")}
 
 
 @pytest.fixture(params=VERSIONS)
@@ -73,6 +76,11 @@ def server(program, store):
 
 def signed_in(server, folder, name):
     return Visitor(server.port).sign_in(recorded(folder, "links.json")[name])
+
+
+def type_line(learner, path, line):
+    version = re.search(r'data-version="(\d+)"', learner.get(path))[1]
+    learner.post(path, {"do": "line", "line": line, "n": version})
 
 
 def install_packs(program, folder):
@@ -145,11 +153,25 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     for row in unfinished:
         learner = signed_in(server, folder, row["learner"])
         path = f"/labs/{row['lab']}?" + urlencode({key: row[key] for key in ("mode", "course") if row[key]})
-        version = re.search(r'data-version="(\d+)"', learner.get(path))[1]
-        learner.post(path, {"do": "line", "line": "6 * 7", "n": version})
+        type_line(learner, path, "6 * 7")
     after = program.json("progress", *store)
     expected = [(row["points"], row["passed"], row["inputs"] + (row in unfinished)) for row in before]
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
+
+
+@pytest.mark.parametrize("folder", sorted(file.parent for file in RELEASED.glob("*/unfinished.json")))
+def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder):
+    expected = {}
+    for entry in recorded(folder, "unfinished.json"):
+        learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"
+        if "draft" in entry:
+            assert entry["draft"] in html.unescape(learner.get(path))
+            continue
+        for line in entry["inputs"]:
+            type_line(learner, path, line)
+        expected[entry["learner"], entry["lab"]] = entry["points"]
+    points = {(row["learner"], row["lab"]): row["points"] for row in program.json("progress", *store)}
+    assert {key: points[key] for key in expected} == expected
 
 
 def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store, folder):
