@@ -90,6 +90,10 @@ struct PageSecretsTests {
         ```check points=2 "An item"
         db.items.countDocuments() == 1   // There is no item.
         ```
+
+        ```claim "secret-claim"
+        db.items.findOne({ _id: "secret-experiment" }) == null
+        ```
         """
 
     @Test("The answers to blanks and questions stay off the page until they are revealed")

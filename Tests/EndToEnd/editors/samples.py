@@ -87,6 +87,7 @@ SAMPLES = [
     ("goal", "{ value: cluster.shards().length, better: lower, unit: shards }"),
     ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
     ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),
+    ("quantity", "{ value: cluster.shards().length, label: serve }"),
     ("chart", "{ title: Chunks, series: chunk_counts, x: ts, y: value, type: bar, last: 1h, place: scene }"),
     ("chart", "{ title: Queue, series: queue, tab: Shards, max: 2 }"),
     ("chart", "{ title: Inserts, series: documents_inserted, rate: true }"),
@@ -117,7 +118,7 @@ def save(project: Project, number: int, kind: str, value) -> str:
         path = f"labs/topic-{number}/enhancements.md"
         content = f"---\ntitle: A topic\n---\n\n## topic-{number}.text\n\n```{kind}\n{text}```\n"
     else:
-        before = {"step": "## Look\n\n", "quantity": '```check "Served"\nload.running\n```\n\n'}.get(kind, "")
+        before = {"step": "## Look\n\n", "quantity": '```check "Served"\ncluster.shards().length >= 2\n```\n\n'}.get(kind, "")
         title = {"goal": ' "Few shards"', "quiz": " points=0"}.get(kind, "")
         cases = CASES if "rightIn" in text else ""
         setup = '```shell setup\nwait("1m")\n```\n\n' if "playback" in text else ""

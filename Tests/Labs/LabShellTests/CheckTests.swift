@@ -18,7 +18,6 @@ import Testing
     @Test func trueAssertionsHold() throws {
         let result = try outcomes("cluster.shards().length == 2 // two\nconst n = 1\nn < 2 && !load.running")
         #expect(result.map(\.holds) == [true, true])
-        #expect(result[0].authorMessage == "two")
     }
 
     @Test(arguments: [

@@ -28,7 +28,9 @@ import Testing
     @Test func splitsIntoConstantsAndAssertions() throws {
         let script = try CheckScript.parse(Self.block).get()
         #expect(
-            script.assertions.map(\.message) == ["Some failed: \"see http://x\".", "Batches take longer.", "", ""])
+            script.assertions.map { $0.advice.first?.text(in: script.source) ?? "" } == [
+                "Some failed: \"see http://x\".", "Batches take longer.", "", "",
+            ])
         #expect(script.assertions[0].source == "load.failed == 0")
         #expect(script.assertions[3].source == "\"no // comment\"")
         #expect(script.notes.map(\.text) == ["An author's note.", "a note too"])

@@ -9,6 +9,8 @@ package struct Reason: Sendable, Hashable {
     /// Advice for the learner, usually the author's.
     package var message: String?
     package var remedy: Remedy?
+    /// The conditions of the advice that failed, which only the lab's tests report.
+    var skippedConditions: [ChosenAdvice.SkippedCondition] = []
 
     /// The findings as plain text.
     package var details: [String] { findings.map(\.text) }

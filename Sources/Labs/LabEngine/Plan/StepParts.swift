@@ -25,8 +25,6 @@ package struct CheckPlan: Sendable {
     package let script: CheckScript
     package let line: Int
     var quantity: QuantityPlan?
-    /// Its `const` lines and actions, if its advice contains values that may use them.
-    var constants = ""
     /// Whether it uses a secret variable, which its assertions and their values would show.
     var isSecret = false
 
@@ -142,14 +140,18 @@ package struct FillPlan: Sendable, Hashable {
 struct QuantityPlan: Sendable {
     /// The value and the limit.
     let expressions: [Expression]
+    private let isMinimum: Bool
     private let label: String
     private let block: QuantityBlock
 
-    init(_ block: QuantityBlock, words: Substitution) throws(SyntaxDiagnostic) {
-        expressions = [
-            try Parser.expression(words.shell(block.value.text)).get(),
-            try Parser.expression(words.shell(block.limit.text)).get(),
-        ]
+    /// Nil if neither the block nor its check has a limit.
+    init?(_ block: QuantityBlock, of script: CheckScript, words: Substitution) throws(SyntaxDiagnostic) {
+        let value = words.shell(block.value.text)
+        let written = block.limit.map { (words.shell($0.expression.text), $0.isMinimum) }
+        guard let (limit, isMinimum) = written ?? script.impliedLimit(of: value).map({ ($0.source, $0.isMinimum) })
+        else { return nil }
+        expressions = [try Parser.expression(value).get(), try Parser.expression(limit).get()]
+        self.isMinimum = isMinimum
         label = words.text(block.label)
         self.block = block
     }
@@ -158,7 +160,7 @@ struct QuantityPlan: Sendable {
     func quantity(from numbers: [Double?]) -> Quantity? {
         guard numbers.count == expressions.count, let limit = numbers[1] else { return nil }
         return Quantity(
-            value: numbers[0], unit: block.unit, label: label, limit: limit, isMinimum: block.isMinimum,
+            value: numbers[0], unit: block.unit, label: label, limit: limit, isMinimum: isMinimum,
             measure: block.measure)
     }
 }

@@ -138,17 +138,9 @@ struct StepPlanner {
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
         check.isSecret = secrets.contains(where: block.source.text.hasName) || variants.count > 1 && source.readsCause
-        if TextValues.pieces(source).count > 1 {
-            let bytes = Array(source.utf8)
-            for (line, statement) in zip(check.script.lines, check.script.program.statements) {
-                if case .assertion = line { continue }
-                check.constants +=
-                    String(decoding: bytes[statement.span.start..<statement.span.end], as: UTF8.self) + ";\n"
-            }
-        }
         if let quantity = block.quantity {
             check.quantity = try parsed(quantity.line) { () throws(SyntaxDiagnostic) in
-                try QuantityPlan(quantity, words: words)
+                try QuantityPlan(quantity, of: check.script, words: words)
             }
         }
         return check

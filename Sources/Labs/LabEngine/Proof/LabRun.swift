@@ -112,6 +112,8 @@ struct LabRun {
             if !shouldStop, let end = ends.first { results += proof.remedies(solvedAt: end) }
         }
         if !shouldStop { results += proof.emptyBlanks() }
+        let isOnlyInOtherModes = proof.block?.isPlayed(in: learners.source.lab.primaryMode) == false
+        if !shouldStop, depth == .full || isOnlyInOtherModes { results += proof.claims() }
         return ends
     }
 
@@ -129,7 +131,7 @@ struct LabRun {
             let proof = StepProof(entry: entry)
             let routes = depth == .firstSolutions ? Array(proof.routes.prefix(1)) : proof.routes
             for route in routes where !shouldStop {
-                let (result, end) = proof.solution(route)
+                let (result, end) = proof.solution(route, isForAuthor: true)
                 if depth != .solutionsOnly { results.append(result) }
                 trace.append(end.state.stateHash())
                 if index == 0, end.hasPassed(step: entry.stepNumber) { ends.append(end) }
@@ -141,7 +143,7 @@ struct LabRun {
     /// The state after the first solution of a step that is not tested itself.
     private mutating func solved(_ entry: Session) -> [Session] {
         let proof = StepProof(entry: entry)
-        let (result, end) = proof.solution(proof.routes[0])
+        let (result, end) = proof.solution(proof.routes[0], isForAuthor: true)
         if end.hasPassed(step: entry.stepNumber) { return [end] }
         if !depth.isAdditional { results.append(result) }
         return []

@@ -46,6 +46,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case otherCase
         /// The solutions of all cases together do not earn full points.
         case allRemedies
+        /// The assertions of a `claim` block hold at the start of its step.
+        case claim
 
         /// The name used in reports.
         package var name: String {
@@ -71,6 +73,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .waiting: "waiting"
             case .otherCase: "other case"
             case .allRemedies: "all remedies"
+            case .claim: "claim"
             }
         }
     }

@@ -19,9 +19,11 @@ struct StepProof {
     var routes: [Route?] { step.solutions.isEmpty ? [nil] : step.solutions }
 
     /// Plays a solution: none of its commands may fail, and it must pass.
-    func solution(_ route: Route?) -> (result: ProofResult, end: Session) {
+    ///
+    /// - Parameter isForAuthor: Whether failing checks run again to show their constants, which may be secret.
+    func solution(_ route: Route?, isForAuthor: Bool = false) -> (result: ProofResult, end: Session) {
         let commands = route.map(commands) ?? []
-        let (failure, end) = play(step.moves(route), commands)
+        let (failure, end) = play(step.moves(route), commands, isForAuthor: isForAuthor)
         let name = route.map { $0.name.isEmpty ? "the step's own commands" : $0.name } ?? "the answers"
         let line = failure?.line ?? route?.line ?? step.line
         return (result(.solution, name, line: line, failure: failure?.text), end)
@@ -29,7 +31,9 @@ struct StepProof {
 
     /// Plays moves that should solve the step, and reports why and where they fail. `commands` are the commands among
     /// the moves.
-    func play(_ moves: [Move], _ commands: [RouteCommand]) -> (failure: (line: Int?, text: String)?, end: Session) {
+    func play(_ moves: [Move], _ commands: [RouteCommand], isForAuthor: Bool = false) -> (
+        failure: (line: Int?, text: String)?, end: Session
+    ) {
         var session = entry
         let errors = session.playEach(moves).filter { !isExpected($0, commands) }
         if let change = session.scenarioChanges.first {
@@ -41,8 +45,11 @@ struct StepProof {
         let line = errors.first?.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
         guard session.hasPassed(step: step.number) else {
             let missing = verdicts.filter { !$0.holds && $0.part != .goal }
-            let text = "These tasks fail: " + missing.map(Self.text).joined(separator: "; ")
-            return ((line, text + (Self.firstError(errors, commands) ?? "")), session)
+            let failures = missing.map { isForAuthor ? TaskFailure($0, in: session) : TaskFailure($0.reasons) }
+            let text =
+                "These tasks fail: "
+                + zip(missing, failures).map { "\"\($0.title)\" (\($1.text))" }.joined(separator: "; ")
+            return ((line ?? failures.first?.line, text + (Self.firstError(errors, commands) ?? "")), session)
         }
         guard let line, let error = errors.first else { return (nil, session) }
         let remedy = "If learners should see this error, add `// mutant ok: it fails` after the command."
@@ -64,7 +71,7 @@ struct StepProof {
         return zip(step.checks, verdicts).compactMap { check, verdict in
             guard check.kind != .keep else { return nil }
             let assertions = check.script.assertions.count
-            let holding = session.state.evaluator(session.stepStart).outcome(of: check).holds.count { $0 }
+            let holding = session.state.evaluator(session.stepStart).run(check.script).outcomes.count(where: \.holds)
             var failure: String?
             if verdict.holds {
                 failure = "The check passes before the learner has done anything. Make it test the result of the step."
@@ -72,7 +79,9 @@ struct StepProof {
                 failure =
                     "\(holding) of its \(assertions) assertions pass before the learner has done anything. All of them must fail at that point."
             }
-            return result(.untouched, check.title, line: check.line, failure: failure)
+            var result = result(.untouched, check.title, line: check.line, failure: failure)
+            result.warning = skippedCondition(in: verdict)
+            return result
         }
     }
 
@@ -91,8 +100,18 @@ struct StepProof {
         }
         var result = result(.wrong, route.name, line: route.line, failure: failure)
         let advice = verdicts.flatMap(\.reasons).compactMap(\.message).first { $0.contains(FilledText.placeholder) }
-        result.warning = advice.map { "A {{= ...}} in this advice has no value: \(ProseLiteral.unquoted($0))" }
+        result.warning =
+            advice.map { "A {{= ...}} in this advice has no value: \(ProseLiteral.unquoted($0))" }
+            ?? verdicts.compactMap(skippedCondition).first
         return result
+    }
+
+    private func skippedCondition(in verdict: Verdict) -> String? {
+        guard let skipped = verdict.reasons.flatMap(\.skippedConditions).first, let check = step.check(of: verdict)
+        else { return nil }
+        return
+            "The advice on line \(check.line + skipped.line) is skipped, because its condition fails (\(skipped.error)). "
+            + "Handle this state in an `if` above it, or use `?.`."
     }
 
     /// Each keep must be named by a wrong answer that breaks it, in any case.
@@ -140,16 +159,6 @@ struct StepProof {
         guard let error = errors.first else { return nil }
         let place = error.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
         return ". First error\(place.map { ", on line \($0)" } ?? ""): \(error.text)"
-    }
-
-    private static func text(_ verdict: Verdict) -> String {
-        let why = verdict.reasons.map { reason -> String in
-            let text = ([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: ": ")
-            guard text.hasSuffix("it is undefined"), case .call? = try? Parser.expression(reason.assertion).get().kind
-            else { return text }
-            return text + ". If this call is an action, write `void` before it"
-        }
-        return "\"\(verdict.title)\" (\(why.joined(separator: "; ")))"
     }
 
     private static func list(_ titles: [String]) -> String {

@@ -93,10 +93,6 @@ extension Session {
 
     /// The first sentence of an advice says what is wrong. The remedy in the rest is shown only after a check.
     private func problem(in advice: String?) -> String? {
-        guard let words = advice.map({ plan.values.plain($0).split(separator: " ") }), !words.isEmpty else {
-            return nil
-        }
-        let last: Int? = words.firstIndex { ".?!".contains($0.suffix(1)) && $0 != "e.g." && $0 != "i.e." }
-        return words.prefix(last.map { $0 + 1 } ?? words.count).joined(separator: " ")
+        advice.flatMap { FirstSentence.of(plan.values.plain($0)) }
     }
 }

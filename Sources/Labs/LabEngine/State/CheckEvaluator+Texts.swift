@@ -19,8 +19,14 @@ struct FilledText {
 }
 
 extension CheckEvaluator {
-    /// - Parameter constants: `const` declarations that the expressions may use.
-    func filled(_ markdown: String, constants: String = "") -> FilledText {
+    func expressions(in markdown: String) -> [String] {
+        TextValues.pieces(markdown).compactMap {
+            if case .value(let source) = $0 { variables.text(source) } else { nil }
+        }
+    }
+
+    /// - Parameter known: The values of those `expressions(in:)` that were evaluated with the constants of a check.
+    func filled(_ markdown: String, known: [String: BSONValue] = [:]) -> FilledText {
         var result = FilledText()
         var lineOffset = 0
         for piece in TextValues.pieces(markdown) {
@@ -29,7 +35,7 @@ extension CheckEvaluator {
                 result.markdown += literal
                 lineOffset += literal.utf8.count { $0 == UInt8(ascii: "\n") }
             case .value(let source):
-                switch text(of: variables.text(source), constants: constants) {
+                switch text(of: variables.text(source), known: known) {
                 case .success(let text):
                     result.markdown += Self.markdown(of: text.replacing("\n", with: " "), from: source)
                 case .failure(let error):
@@ -53,10 +59,8 @@ extension CheckEvaluator {
         if case .double(let number) = value { numberStyle.text(number) } else { value.answerText }
     }
 
-    private func text(of source: String, constants: String) -> Result<String, EvaluationError> {
-        // One failing constant must not break an expression that does not use it.
-        let scoped = constants.isEmpty ? nil : value("(() => {\n\(constants)\nreturn (\(source))\n})()")
-        return (scoped.map(Result.success) ?? result(source)).flatMap { value in
+    private func text(of source: String, known: [String: BSONValue]) -> Result<String, EvaluationError> {
+        (known[source].map(Result.success) ?? result(source)).flatMap { value in
             let text = text(of: value)
             // `toFixed` turns these into strings.
             guard value.double?.isFinite ?? !["NaN", "Infinity", "-Infinity"].contains(text) else {

@@ -41,19 +41,29 @@ struct CheckEvaluator {
     /// - Parameter advises: Whether to find the first advice even so.
     func outcome(of check: CheckPlan, measures: Bool = false, explains: Bool = true, advises: Bool = false) -> Outcome {
         let plan = measures ? check.quantity : nil
-        let (outcomes, numbers) = run(check.script, measuring: plan?.expressions ?? [])
-        let quantity: Quantity? = plan?.quantity(from: numbers)
+        let result = run(check.script, measuring: plan?.expressions ?? [])
+        let quantity: Quantity? = plan?.quantity(from: result.numbers)
         let explains: Bool = explains || quantity?.isMet == true
-        let failures: [AssertionOutcome] = outcomes.filter { !$0.holds && !$0.isConsequence }
-        let reasons = failures.prefix(explains ? .max : advises ? 1 : 0).map { outcome -> Reason in
-            let advice: String? =
-                outcome.authorMessage.isEmpty ? nil : filled(outcome.authorMessage, constants: check.constants).markdown
-            guard !check.isSecret else { return Reason(notes: advice == nil ? ["not done yet"] : [], message: advice) }
-            return Reason(assertion: outcome.source, findings: outcome.findings, message: advice)
-        }
+        let failures = zip(check.script.assertions, result.outcomes).filter { !$1.holds && !$1.isConsequence }
+        let reasons = failures.prefix(explains ? .max : advises ? 1 : 0).map { reason(for: $0, $1, of: check) }
         return Outcome(
-            holds: outcomes.map(\.holds), reasons: explains ? reasons : [], quantity: quantity,
+            holds: result.outcomes.map(\.holds), reasons: explains ? reasons : [], quantity: quantity,
             firstAdvice: reasons.first?.message)
+    }
+
+    private func reason(for assertion: CheckScript.Assertion, _ outcome: AssertionOutcome, of check: CheckPlan)
+        -> Reason
+    {
+        let chosen = CheckRun.choose(
+            from: assertion.advice, of: check.script, shell: shellBox.value, sandbox: sandboxBox.value,
+            start: startBox.value, expressions: expressions(in:))
+        let advice = chosen.text.map { filled($0, known: chosen.values).markdown }
+        var reason =
+            check.isSecret
+            ? Reason(notes: advice == nil ? ["not done yet"] : [], message: advice)
+            : Reason(assertion: outcome.source, findings: outcome.findings, message: advice)
+        reason.skippedConditions = chosen.skipped
+        return reason
     }
 
     func quantity(of check: CheckPlan) -> Quantity? {
@@ -65,11 +75,12 @@ struct CheckEvaluator {
         run(script.prefix(neededBy: expressions), measuring: expressions).numbers
     }
 
-    func run(_ script: CheckScript, measuring expressions: [Expression]) -> (
-        outcomes: [AssertionOutcome], numbers: [Double?]
-    ) {
+    func run(_ script: CheckScript, measuring expressions: [Expression] = [], listsConstants: Bool = false)
+        -> CheckResult
+    {
         CheckRun.evaluate(
-            script, measuring: expressions, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value)
+            script, measuring: expressions, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value,
+            listsConstants: listsConstants)
     }
 
     /// Why a keep is broken; empty while it holds.

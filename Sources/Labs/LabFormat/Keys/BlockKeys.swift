@@ -4,8 +4,12 @@ extension KeySet {
         kind.keys.map { (kind.rawValue, $0) }
     }
 
-    fileprivate init(_ block: BlockKind, _ keys: [YAMLKey], exactlyOne: [String] = [], atLeastOne: [String] = []) {
+    fileprivate init(
+        _ block: BlockKind, _ keys: [YAMLKey], exactlyOne: [String] = [], atLeastOne: [String] = [],
+        notBoth: [String] = []
+    ) {
         self.init(block.phrase, keys, exactlyOne: exactlyOne, atLeastOne: atLeastOne)
+        self.notBoth = notBoth
         mayBeEmpty = ViewBlock.Kind(rawValue: block.rawValue)?.defaultTitle != nil
     }
 }
@@ -24,7 +28,7 @@ extension BlockKind {
         case .table: .table
         case .timeline: .timeline
         case .topology, .replication: KeySet(self, [.optionalCaption])
-        case .shell, .setup, .given, .solution, .wrong, .output, .check, .fill, .hint, .passed, .alert: nil
+        case .shell, .setup, .given, .solution, .wrong, .output, .check, .claim, .fill, .hint, .passed, .alert: nil
         }
     }
 }
@@ -108,10 +112,10 @@ extension KeySet {
             YAMLKey(
                 "label", .prose, "What the figure is, such as `Busiest shard`.",
                 required: "Add the name of the figure: `label: ...`"),
-            YAMLKey("atLeast", .expression, "The lower limit, as an expression."),
-            YAMLKey("atMost", .expression, "The upper limit, as an expression."),
+            YAMLKey("atLeast", .expression, "The lower limit, as an expression. The default is the check's."),
+            YAMLKey("atMost", .expression, "The upper limit, as an expression. The default is the check's."),
             YAMLKey("marks", .text, "The scene's measure on which the limit is drawn."),
-        ], exactlyOne: ["atLeast", "atMost"])
+        ], notBoth: ["atLeast", "atMost"])
 
     fileprivate static let enhancement = KeySet(
         .enhancement, [.capability, .source, YAMLKey("section", .prose, "The section of the source.")])

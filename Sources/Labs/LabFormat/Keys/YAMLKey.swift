@@ -32,6 +32,8 @@ package struct KeySet: Sendable {
     /// Keys that exclude each other, and of which one is required.
     package let exactlyOne: [String]
     package let atLeastOne: [String]
+    /// Two optional keys that exclude each other.
+    package var notBoth: [String] = []
     /// Whether a block with these keys may have no content.
     package var mayBeEmpty = false
 

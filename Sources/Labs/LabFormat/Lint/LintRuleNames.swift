@@ -42,7 +42,7 @@ extension Rule {
         "shell-option", at: "the value", "An option that its method does not have.", severity: .warning)
     static let shellName = Rule(
         "shell-name", at: "the name", "A namespace, method or variable that the shell does not know.")
-    static let checkEmpty = Rule("check-empty", at: "the opening fence", "A check that asserts nothing.")
+    static let checkEmpty = Rule("check-empty", at: "the opening fence", "A check or claim that asserts nothing.")
     static let checkConstant = Rule(
         "check-constant", at: "the assertion",
         "An assertion that is always true, or an assignment used as one.")
@@ -50,10 +50,17 @@ extension Rule {
         "check-action", at: "the expression",
         "An action that is written as an assertion, or an assertion inside a loop.",
         severity: .warning)
+    static let advice = Rule(
+        "advice", at: "the comment", "Advice that is misplaced, incomplete or never shown.", severity: .warning)
+    static let quantityLimit = Rule(
+        "quantity-limit", at: "the opening fence or the limit",
+        "A quantity without a limit. One that differs from the check's is a warning.")
     static let plainAnswer = Rule(
         "plain-answer", at: "the expression", "An answer that looks like a date, range or list but is calculated.",
         severity: .warning)
-    static let shellRules = [shellSyntax, shellName, shellOption, checkEmpty, checkConstant, checkAction, plainAnswer]
+    static let shellRules = [
+        shellSyntax, shellName, shellOption, checkEmpty, checkConstant, checkAction, advice, quantityLimit, plainAnswer,
+    ]
 
     static let variableUndeclared = Rule(
         "variable-undeclared", at: "the ${", "`${x}` refers to an undeclared variable.")

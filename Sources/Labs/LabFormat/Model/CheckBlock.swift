@@ -21,6 +21,15 @@ package struct CheckBlock: Sendable, Hashable {
     package internal(set) var quantity: QuantityBlock?
 }
 
+/// A `claim` block: an experiment that shows a statement of the lesson to be true. Only the lab's tests run it.
+package struct ClaimBlock: Sendable, Hashable {
+    package let title: String
+    /// Written like the source of a check.
+    package let source: Excerpt
+    package let line: Int
+    let cases: [LabReference]
+}
+
 /// A `goal` block (golf): the learner minimises or maximises a value.
 package struct GoalBlock: Sendable, Hashable {
     package enum Better: String, Sendable, Hashable, CaseIterable {
@@ -40,16 +49,20 @@ package struct GoalBlock: Sendable, Hashable {
 
 /// A `quantity` block: the figure that a task shows, with its unit and limit. It never affects the verdict.
 package struct QuantityBlock: Sendable, Hashable {
+    package struct Limit: Sendable, Hashable {
+        package let expression: Excerpt
+        /// True for `atLeast`, false for `atMost`.
+        package let isMinimum: Bool
+    }
+
     /// An expression that may use the constants of its check.
     package let value: Excerpt
     /// Empty for a plain number.
     package let unit: String
     /// The words that follow the figure; variables are not replaced yet.
     package let label: String
-    /// An expression, like `value`.
-    package let limit: Excerpt
-    /// True for `atLeast`, false for `atMost`.
-    package let isMinimum: Bool
+    /// Nil if it is taken from the check.
+    package let limit: Limit?
     /// The scene's measure on which the limit is drawn.
     package let measure: String?
     package let line: Int

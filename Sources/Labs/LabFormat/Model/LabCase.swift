@@ -22,6 +22,7 @@ protocol CasePart {
 extension ShellBlock: CasePart {}
 extension SolutionBlock: CasePart {}
 extension WrongBlock: CasePart {}
+extension ClaimBlock: CasePart {}
 extension Prose: CasePart {}
 
 extension CasePart {
@@ -57,6 +58,7 @@ extension Step {
         step.setup = setup.belonging(to: id)
         step.solutions = solutions.belonging(to: id)
         step.wrongs = wrongs.belonging(to: id)
+        step.claims = claims.belonging(to: id)
         step.hints = hints.belonging(to: id)
         step.closingTexts = closingTexts.belonging(to: id)
         step.nodes = nodes.map { node -> LabNode in

@@ -52,6 +52,7 @@ package struct Step: Sendable, Hashable {
     /// The `shell solution` blocks in file order.
     package var solutions: [SolutionBlock] = []
     package var wrongs: [WrongBlock] = []
+    package internal(set) var claims: [ClaimBlock] = []
     package var hints: [Prose] = []
     /// The `passed` blocks: one for all cases, and one for each case.
     package internal(set) var closingTexts: [Prose] = []

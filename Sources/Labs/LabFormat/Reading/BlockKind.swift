@@ -9,6 +9,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     case output
     case check
     case quantity
+    case claim
     case goal
     case quiz
     case fill
@@ -37,14 +38,14 @@ enum BlockKind: String, CaseIterable, Sendable {
         case .check, .goal, .quiz, .fill: ["points"]
         case .wrong: ["fails", "case"]
         case .setup: ["file", "case"]
-        case .solution, .hint, .passed: ["case"]
+        case .solution, .hint, .passed, .claim: ["case"]
         default: []
         }
     }
 
     var title: Presence {
         switch self {
-        case .check, .goal, .wrong: .required
+        case .check, .claim, .goal, .wrong: .required
         case .solution, .given: .optional
         default: .none
         }
@@ -62,6 +63,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     /// The kind that an info string names; nil for a foreign language.
     init?(_ info: InfoString) {
         guard let kind = Self(rawValue: info.language.text) else { return nil }
+        if kind == .claim, info.titles.isEmpty { return nil }
         guard kind == .shell else {
             self = kind
             return
@@ -70,5 +72,8 @@ enum BlockKind: String, CaseIterable, Sendable {
         self = variant ?? .shell
     }
 
-    static let languages = allCases.map(\.rawValue).filter { !$0.contains(" ") }
+    /// The kinds that their name alone identifies. A `claim` fence without a title is ordinary code.
+    static let reserved = allCases.filter { $0 != .claim }
+
+    static let languages = reserved.map(\.rawValue).filter { !$0.contains(" ") }
 }

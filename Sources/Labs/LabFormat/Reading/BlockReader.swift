@@ -85,6 +85,12 @@ struct BlockReader {
             declaredPoints: info.points, source: fence.content, line: fence.firstLine)
     }
 
+    func claim(_ fence: Fence, _ info: BlockInfo) -> ClaimBlock {
+        _ = isEmpty(fence, .claim)
+        return ClaimBlock(
+            title: info.title?.text ?? "", source: fence.content, line: fence.firstLine, cases: info.cases)
+    }
+
     func fill(_ fence: Fence, _ info: BlockInfo) -> FillBlock? {
         let (fragment, _) = FragmentReader.read(fence.content, blanks: true, notes: false, findings: findings)
         if !isEmpty(fence, .fill), fragment.blanks.isEmpty {

@@ -18,6 +18,10 @@ extension Document {
                 .unknownBlock, at: info.language.offset,
                 "Unknown block type `\(info.language.text)` with the attribute `\(attribute.key.text)=`",
                 "Use \(listed(BlockKind.with(attribute: attribute.key.text), "or"))")
+        } else if info.resemblesClaim {
+            findings.report(
+                Rule.unknownBlock.asWarning, at: info.language.offset, "Learners see this block as code",
+                "If it is a claim, start it with `claim \"title\"`")
         }
     }
 
@@ -77,6 +81,13 @@ extension InfoString {
         "zsh",
     ]
 
+    fileprivate var resemblesClaim: Bool {
+        guard !titles.isEmpty else {
+            return language.text == "claim" && (openQuote != nil || !words.isEmpty || !attributes.isEmpty)
+        }
+        return words.first?.text == "claim" || nearest(language.text, in: ["claim"]) != nil
+    }
+
     /// Whether the word only describes code in a known language, as in `json output`.
     fileprivate func isAnnotation(_ kind: BlockKind) -> Bool {
         let words: [BlockKind] = [
@@ -90,7 +101,9 @@ extension InfoString {
 extension BlockKind {
     /// The kind that a single word names: `check`, and `wrong` for `shell wrong`.
     fileprivate init?(word: String) {
-        guard let kind = Self(rawValue: word) ?? Self(rawValue: "shell \(word)") else { return nil }
+        guard let kind = Self(rawValue: word) ?? Self(rawValue: "shell \(word)"), Self.reserved.contains(kind) else {
+            return nil
+        }
         self = kind
     }
 
@@ -104,7 +117,7 @@ extension BlockKind {
         guard !knownLanguages.contains(language) else { return nil }
         let word = language.lowercased()
         let letters = word.filter(\.isLetter)
-        if let kind = allCases.first(where: { $0.rawValue.filter(\.isLetter) == letters }) ?? Self(word: letters) {
+        if let kind = reserved.first(where: { $0.rawValue.filter(\.isLetter) == letters }) ?? Self(word: letters) {
             return kind.rawValue
         }
         // As in `check:points=2`: a block name followed by a character that does not occur in language names.

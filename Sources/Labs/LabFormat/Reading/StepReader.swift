@@ -118,6 +118,7 @@ struct StepReader {
         case .wrong: step.wrongs.append(blocks.wrong(fence, info))
         case .check: step.nodes.append(.check(blocks.check(fence, info)))
         case .quantity: readQuantity(fence)
+        case .claim: step.claims.append(blocks.claim(fence, info))
         case .goal: append(blocks.goal(fence, info).map(LabNode.goal))
         case .quiz: readQuiz(fence, info)
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))

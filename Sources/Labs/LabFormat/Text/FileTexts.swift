@@ -91,13 +91,7 @@ extension CheckBlock {
             bytes.replaceSubrange(variable.range, with: repeatElement(UInt8(ascii: "x"), count: variable.range.count))
         }
         guard case .success(let script) = CheckScript.parse(String(decoding: bytes, as: UTF8.self)) else { return [] }
-        let original = Array(text.utf8)
-        var cursor = 0
-        return script.assertions.compactMap { assertion in
-            let message = Array(assertion.message.utf8)
-            guard let start = bytes.offset(of: message, from: max(cursor, assertion.span.end)) else { return nil }
-            cursor = start + message.count
-            return String(decoding: original[start..<cursor], as: UTF8.self)
-        }
+        let original = SourceText(text)
+        return script.assertions.flatMap(\.advice).map { $0.text(in: original) }
     }
 }

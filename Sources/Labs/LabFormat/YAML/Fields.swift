@@ -37,7 +37,7 @@ struct Fields {
     func kind(of key: String) -> ValueKind { declared[key]?.kind ?? .text }
 
     /// The entries of the keys that exclude each other, in the order of their declaration.
-    var alternatives: [YAMLEntry] { declared.exactlyOne.compactMap(entry) }
+    var alternatives: [YAMLEntry] { (declared.exactlyOne + declared.notBoth).compactMap(entry) }
 
     /// Reports keys that only apply to another alternative.
     func reportKeys(notFor chosen: YAMLEntry) {

@@ -9,13 +9,20 @@ package struct AssertionOutcome: Sendable, Hashable {
     package var holds: Bool
     /// Why it is false: the value of each side, what is missing, or where two values differ.
     package var findings: [Finding]
-    /// The author's message to the learner if it is false; may be empty.
-    package var authorMessage: String
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
 
     /// The findings as plain text.
     package var explanation: [String] { findings.map(\.text) }
+}
+
+/// What one run of a check found.
+package struct CheckResult: Sendable {
+    package let outcomes: [AssertionOutcome]
+    /// An entry for each measured expression: nil if it fails or its value is not a finite number.
+    package let numbers: [Double?]
+    /// The constants that are not functions, as in `total = 7`, if they were asked for.
+    package let constants: [String]
 }
 
 /// Evaluates check blocks.
@@ -32,12 +39,11 @@ package enum CheckRun {
     }
 
     /// Evaluates the check, then `expressions`, which may use the check's constants but cannot change an outcome.
-    ///
-    /// `numbers` has an entry for each expression: nil if it fails or its value is not a finite number.
     package static func evaluate(
         _ script: CheckScript, measuring expressions: [Expression], shell: Shell, sandbox: Sandbox, start: Sandbox,
-        limits: ShellLimits = .check
-    ) -> (outcomes: [AssertionOutcome], numbers: [Double?]) {
+        limits: ShellLimits = .check, listsConstants: Bool = false
+    ) -> CheckResult {
+        var constants: [String] = []
         var numbers = [Double?](repeating: nil, count: expressions.count)
         var shell = shell
         var sandbox = sandbox
@@ -47,6 +53,7 @@ package enum CheckRun {
             var check = CheckMachine()
             try machine.inNewScope { (machine) throws(Interruption) in
                 for line in script.lines { outcomes += try check.run(line, in: &machine) }
+                if listsConstants { constants = check.constantValues(in: &machine) }
                 for index in expressions.indices { numbers[index] = try check.number(expressions[index], in: &machine) }
             }
             return .undefined
@@ -54,13 +61,10 @@ package enum CheckRun {
         if let error = result.error {
             // A limit was exceeded: assertions that were not reached are false.
             for assertion in script.assertions.dropFirst(outcomes.count) {
-                outcomes.append(
-                    AssertionOutcome(
-                        source: assertion.source, holds: false, findings: [.note(error.text)],
-                        authorMessage: assertion.message))
+                outcomes.append(AssertionOutcome(source: assertion.source, holds: false, findings: [.note(error.text)]))
             }
         }
-        return (outcomes, numbers)
+        return CheckResult(outcomes: outcomes, numbers: numbers, constants: constants)
     }
 
     /// Evaluates one expression, such as a goal or a quiz answer, on copies of the shell and the sandbox.
@@ -126,6 +130,16 @@ struct CheckMachine {
         }
     }
 
+    func constantValues(in machine: inout Machine) -> [String] {
+        var texts: [String] = []
+        for (name, _) in constants {
+            guard let value = machine.value(ofConstant: name) else { continue }
+            if case .object(let reference) = value, case .function = machine.state.heap[reference] { continue }
+            texts.append("\(name) = \(machine.describe(value))")
+        }
+        return texts + failed.keys.sorted().map { "\($0) has no value" }
+    }
+
     private mutating func declare(_ statement: Statement, in machine: inout Machine) throws(Interruption) {
         guard case .declaration(_, let declarators) = statement.kind else { return }
         for declarator in declarators {
@@ -152,15 +166,14 @@ struct CheckMachine {
     }
 
     /// Why one of the used constants could not be evaluated.
-    private func reasonOfFailure(in used: Set<String>) -> String? {
+    func reasonOfFailure(in used: Set<String>) -> String? {
         failed.sorted { $0.key < $1.key }.first { used.contains($0.key) }?.value
     }
 
     private func outcome(
         of assertion: CheckScript.Assertion, in machine: inout Machine
     ) throws(Interruption) -> AssertionOutcome {
-        var outcome = AssertionOutcome(
-            source: assertion.source, holds: false, findings: [], authorMessage: assertion.message)
+        var outcome = AssertionOutcome(source: assertion.source, holds: false, findings: [])
         if let actionFailure {
             outcome.findings = [.note("an action before it failed: \(actionFailure)")]
             return outcome

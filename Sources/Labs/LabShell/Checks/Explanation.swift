@@ -124,10 +124,7 @@ struct Explanation {
         let bare = sides.compactMap { if case .identifier(let name) = $0.withoutParentheses.kind { name } else { nil } }
         var parts: [String] = []
         for (name, unit) in constants where !bare.contains(name) {
-            guard let (scope, position) = machine.find(name), case .scope(let holder) = machine.state.heap[scope] else {
-                continue
-            }
-            let value = holder.bindings[position].value
+            guard let value = machine.value(ofConstant: name) else { continue }
             switch value {
             case .number, .string, .bool, .null: parts.append("\(name) \(text(value, unit: unit, in: &machine))")
             case .object(let reference):
@@ -150,5 +147,12 @@ struct Explanation {
             return error.text
         case .thrown: return machine.shellError(interruption).text
         }
+    }
+}
+
+extension Machine {
+    func value(ofConstant name: String) -> Value? {
+        guard let (scope, position) = find(name), case .scope(let holder) = state.heap[scope] else { return nil }
+        return holder.bindings[position].value
     }
 }

@@ -1,8 +1,11 @@
-/// The parsed source of a check block: `const` lines, actions, assertions with the message for learners, and the author's notes.
+/// The parsed source of a check block: `const` lines, actions, assertions with their advice, and the author's notes.
 package struct CheckScript: Sendable {
     package var lines: [Line]
-    /// Comments on lines of their own, or after a `const`.
+    /// The comments that are not advice.
     package var notes: [Comment]
+    /// Mistakes in the advice, which do not keep the check from running.
+    package let adviceProblems: [SyntaxDiagnostic]
+    package let source: SourceText
 
     package enum Line: Sendable {
         case constant(Statement)
@@ -15,8 +18,8 @@ package struct CheckScript: Sendable {
         package var expression: Expression
         /// As written in the block, with its line ends.
         package var source: String
-        /// The comment after it, which the learner reads if it is false; may be empty.
-        package var message: String
+        /// If it is false, the learner reads the first of these that applies.
+        package var advice: [Advice]
 
         package var span: SourceSpan { expression.span }
     }
@@ -24,6 +27,9 @@ package struct CheckScript: Sendable {
     package var assertions: [Assertion] {
         lines.compactMap { if case .assertion(let assertion) = $0 { assertion } else { nil } }
     }
+
+    /// The line of the check on which an assertion starts, from 1.
+    package func line(of assertion: Assertion) -> Int { source.line(of: assertion.span.start) }
 
     /// All lines as a program, for `Vocabulary.problems`.
     package var program: Program {
@@ -62,7 +68,10 @@ package struct CheckScript: Sendable {
             }
         }
         // A name that the script does not declare may be a setup's variable, which any line can change.
-        return names.isEmpty ? CheckScript(lines: Array(lines.prefix(count)), notes: notes) : self
+        guard names.isEmpty else { return self }
+        var script = self
+        script.lines.removeSubrange(count...)
+        return script
     }
 
     /// An assertion ends with its line, unless a bracket or an operator is still open there.
@@ -82,24 +91,25 @@ package struct CheckScript: Sendable {
     private static func split(
         _ statements: [Statement], _ comments: [Comment], _ text: SourceText
     ) throws(SyntaxDiagnostic) -> CheckScript {
-        var trailing: [Int: Comment] = [:]
-        for comment in comments where comment.isLine && !comment.ownLine {
-            trailing[text.line(of: comment.span.start)] = comment
-        }
-        var used: Set<SourceSpan> = []
+        var reader = AdviceReader(comments, in: text)
         var lines: [Line] = []
-        for statement in statements {
+        for (index, statement) in statements.enumerated() {
             switch statement.kind {
             case .declaration(.const, _): lines.append(.constant(statement))
             case .expression(let expression) where expression.isAction: lines.append(.action(statement))
             case _ where statement.loopBody != nil: lines.append(.action(statement))
             case .expression(let expression):
-                let comment = trailing[text.line(of: expression.span.end)]
-                if let comment { used.insert(comment.span) }
+                // Assertions on the same line share their advice.
+                let line = text.line(of: expression.span.end)
+                let advice: [Advice]
+                if case .assertion(let previous)? = lines.last, text.line(of: previous.span.end) == line {
+                    advice = previous.advice
+                } else {
+                    let next = statements[(index + 1)...].first { text.line(of: $0.span.end) > line }
+                    advice = reader.advice(after: expression.span, before: next?.span.start)
+                }
                 lines.append(
-                    .assertion(
-                        Assertion(
-                            expression: expression, source: text.slice(expression.span), message: comment?.text ?? "")))
+                    .assertion(Assertion(expression: expression, source: text.slice(expression.span), advice: advice)))
             case .empty: break
             default:
                 throw SyntaxDiagnostic(
@@ -107,7 +117,8 @@ package struct CheckScript: Sendable {
                     remedy: "Put other statements into a function, const f = () => { ... }, and run it with void f().")
             }
         }
-        return CheckScript(lines: lines, notes: comments.filter { !used.contains($0.span) })
+        reader.skip(to: .max)
+        return CheckScript(lines: lines, notes: reader.notes, adviceProblems: reader.problems, source: text)
     }
 }
 

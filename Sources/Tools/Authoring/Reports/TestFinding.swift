@@ -65,7 +65,7 @@ struct TestFinding {
         case .controls: return "\(call), then \(result.subject)"
         case .waiting: return "\(call), then \(result.subject) and :check"
         case .solution, .picture, .value: return "\(call), then :solution run"
-        case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .allRemedies: return call
+        case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .allRemedies, .claim: return call
         case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
         }
     }

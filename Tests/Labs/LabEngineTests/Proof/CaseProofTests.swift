@@ -118,6 +118,12 @@ struct CaseProofTests {
         #expect(alone.passed && alone.cases == ["b"] && alone.results.allSatisfy { $0.labCase == "b" })
     }
 
+    @Test("A claim is tested in the cases that it names")
+    func claims() throws {
+        let report = try report(["```quiz": "```claim case=a case=b \"It is A\"\ncause == 'a'\n```\n\n```quiz"])
+        #expect(failures(report) == ["b: claim It is A"])
+    }
+
     @Test("A cause that ends by itself is reported")
     func waiting() throws {
         let heals = #" || cause == "b" && Date.now() - start(() => Date.now()) > 200000"#

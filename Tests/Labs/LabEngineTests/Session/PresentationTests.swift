@@ -119,6 +119,18 @@ struct PresentationTests {
         #expect(session.currentVerdicts[0].quantity?.value == nil)
     }
 
+    @Test(arguments: [
+        ("count >= 2", "count", 2.0, true), ("true && (1 + 2 >= count)", "count", 3, false),
+        ("count == 0", "count", 0, false), ("count > 0 && count <= 9", "count > 0 ? count : null", 9, false),
+        ("[count].length >= 4", "([ count ]?.length)", 4, true),
+    ])
+    func aQuantityTakesItsLimitFromItsCheck(assertion: String, value: String, limit: Double, isMinimum: Bool) throws {
+        let text = Self.text.replacing("atLeast: 1 + 1\n", with: "").replacing("count >= 2", with: assertion)
+        let quantity = try start(text.replacing("value: count", with: "value: \(value)")).currentVerdicts[0].quantity
+        #expect(quantity?.limit == limit)
+        #expect(quantity?.isMinimum == isMinimum)
+    }
+
     @Test func aLimitWithoutAValueHidesTheQuantity() throws {
         #expect(try start(Self.text.replacing("1 + 1", with: "null")).currentVerdicts[0].quantity == nil)
     }

@@ -86,7 +86,7 @@ enum Cases: LabRule {
 extension Step {
     fileprivate var caseReferences: [LabReference] {
         var references: [LabReference] = setup.flatMap(\.cases) + solutions.flatMap(\.cases) + wrongs.flatMap(\.cases)
-        references += (hints + closingTexts).flatMap(\.cases)
+        references += (hints + closingTexts).flatMap(\.cases) + claims.flatMap(\.cases)
         for case .options(let options) in quizzes.map(\.response) { references += options.flatMap(\.rightIn) }
         return references
     }

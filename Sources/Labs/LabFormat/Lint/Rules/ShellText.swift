@@ -59,6 +59,7 @@ private struct ShellReader {
         for block in step.solutions { solved.formUnion(program(MappedText(block.fragment), declared: known)) }
         for block in step.wrongs { _ = program(MappedText(block.fragment), declared: known) }
         for block in step.checks { check(block) }
+        for block in step.claims { _ = script(block.source, of: .claim, atLine: block.line) }
         for block in step.goals { expression(block.value, declared: prepared) }
         for block in step.quizzes {
             if let when = block.experiment.when { expression(when, declared: prepared) }
@@ -136,9 +137,7 @@ private struct ShellReader {
         switch Parser.expression(text.text) {
         case .failure(let problem): report(.shellSyntax, problem)
         case .success(let expression):
-            let problems =
-                (linted.vocabulary?.problems(in: expression, declared: declared) ?? [])
-                + (linted.spelling?.problems(in: [expression], declared: declared, source: linted.source) ?? [])
+            let problems = names(in: expression, declared)
             for problem in problems { report(.shellName, problem) }
             if problems.isEmpty, let plainRemedy,
                 let message = PlainAnswer.misreading(of: excerpt.text, parsed: expression)
@@ -151,14 +150,28 @@ private struct ShellReader {
     }
 
     private func check(_ block: CheckBlock) {
-        let text = substituted(MappedText(block.source, in: linted.source))
+        guard let assertions = script(block.source, of: .check, atLine: block.line) else { return }
+        advice(of: block, assertions)
+        guard let quantity = block.quantity else { return }
+        let known = linted.findings.diagnostics.count
+        expression(quantity.value, declared: assertions.declared)
+        if let limit = quantity.limit { expression(limit.expression, declared: assertions.declared) }
+        guard linted.findings.diagnostics[known...].allSatisfy({ $0.severity == .warning }) else { return }
+        QuantityLimit.check(quantity, of: assertions.script, values: Substitution(samples), linted.findings)
+    }
+
+    /// Checks the lines of a check or a claim; nil if they do not parse.
+    private func script(_ source: Excerpt, of kind: BlockKind, atLine line: Int) -> Assertions? {
+        let text = substituted(MappedText(source, in: linted.source))
         switch CheckScript.parse(text.text) {
-        case .failure(let problem): report(.shellSyntax, problem, text)
+        case .failure(let problem):
+            report(.shellSyntax, problem, text)
+            return nil
         case .success(let script):
-            if script.assertions.isEmpty, !block.source.text.allSatisfy(\.isWhitespace) {
+            if script.assertions.isEmpty, !source.text.allSatisfy(\.isWhitespace) {
                 linted.findings.report(
-                    .checkEmpty, atLine: block.line, "This check asserts nothing",
-                    "Add an assertion that is true once the step is done")
+                    .checkEmpty, atLine: line, "This \(kind.rawValue) asserts nothing",
+                    "Add an assertion that is true \(kind == .claim ? "if its title is" : "once the step is done")")
             }
             for problem in names(in: script.program, prepared) { report(.shellName, problem, text) }
             let assertions = Assertions(
@@ -166,9 +179,7 @@ private struct ShellReader {
                 truth: AssertionTruth { text.isVerbatim($0.start..<$0.end, in: linted.source) })
             for problem in assertions.problems { report(.checkConstant, problem, text) }
             for problem in actions.problems(in: script, source: text.text) { report(.checkAction, problem, text) }
-            advice(of: block, declared: assertions.declared)
-            guard let quantity = block.quantity else { return }
-            for part in [quantity.value, quantity.limit] { expression(part, declared: assertions.declared) }
+            return assertions
         }
     }
 
@@ -181,8 +192,17 @@ private struct ShellReader {
         }
     }
 
-    /// Earlier releases printed the values in advice as typed, so their mistakes are warnings.
-    private func advice(of block: CheckBlock, declared: Set<String>) {
+    /// Earlier releases did not evaluate advice, so its mistakes are warnings.
+    private func advice(of block: CheckBlock, _ assertions: Assertions) {
+        let text = substituted(MappedText(block.source, in: linted.source))
+        let declared = assertions.declared
+        for problem in assertions.script.adviceProblems { report(.advice, problem, text) }
+        for condition in assertions.script.assertions.flatMap(\.advice).compactMap(\.condition) {
+            for var problem in names(in: condition.expression, declared) {
+                problem.span = problem.span.shifted(by: condition.offset)
+                report(Rule.shellName.asWarning, problem, text)
+            }
+        }
         guard block.source.text.containsBytes(of: "{{=") else { return }
         for value in values(in: block.source.text, from: block.source.offset) {
             expression(value, declared: declared, warns: true)
@@ -215,6 +235,11 @@ private struct ShellReader {
             in: program.statements.flatMap(\.parts), declared: declared.union(program.declaredNames),
             source: linted.source)
         return (linted.vocabulary?.problems(in: program, declared: declared) ?? []) + (misspelled ?? [])
+    }
+
+    private func names(in expression: Expression, _ declared: Set<String>) -> [SyntaxDiagnostic] {
+        (linted.vocabulary?.problems(in: expression, declared: declared) ?? [])
+            + (linted.spelling?.problems(in: [expression], declared: declared, source: linted.source) ?? [])
     }
 
     /// Reports problems in commands. A line that is not a database shell command gets only one diagnostic, which says

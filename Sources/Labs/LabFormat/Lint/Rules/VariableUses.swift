@@ -60,6 +60,10 @@ struct VariableUses {
         for line in Set((step.allowed + step.fixed).map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.setup { setup(block) }
         for block in step.solutions { shell(block.fragment) }
+        for block in step.claims {
+            plain(linted.source.line(block.line))
+            shell(MappedText(block.source, in: linted.source))
+        }
         for block in step.wrongs {
             plain(linted.source.line(block.line))
             shell(block.fragment)

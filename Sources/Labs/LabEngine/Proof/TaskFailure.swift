@@ -1,0 +1,47 @@
+import LabShell
+import ShellSyntax
+
+/// Why a task or a claim fails, for the lab's author.
+struct TaskFailure {
+    /// The line of the first false assertion in the lab's file.
+    private(set) var line: Int?
+    private(set) var text: String
+
+    /// Uses only what a verdict says, which leaves out secrets.
+    init(_ reasons: [Reason]) {
+        text = reasons.map { reason -> String in
+            let text = ([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: ": ")
+            guard text.hasSuffix("it is undefined"), case .call? = try? Parser.expression(reason.assertion).get().kind
+            else { return text }
+            return text + ". If this call is an action, write `void` before it"
+        }.joined(separator: "; ")
+    }
+
+    /// Evaluates the script of the block that opens on a line, and lists its constants; nil if it holds.
+    init?(_ script: CheckScript, atLine fence: Int, in session: Session) {
+        let run = session.evaluator.run(script, listsConstants: true)
+        let failures = zip(script.assertions, run.outcomes).filter { !$1.holds && !$1.isConsequence }
+        guard let (first, _) = failures.first else { return nil }
+        self.init(failures.map { Reason(assertion: $1.source, findings: $1.findings) })
+        line = fence + script.line(of: first)
+        if !run.constants.isEmpty { text += "; constants: " + run.constants.joined(separator: ", ") }
+    }
+
+    init(_ verdict: Verdict, in session: Session) {
+        self.init(verdict.reasons)
+        guard let check = session.step.check(of: verdict) else { return }
+        if verdict.part == .check {
+            self = TaskFailure(check.script, atLine: check.line, in: session) ?? self
+        } else {
+            // A keep broke in an earlier state, whose constants are gone.
+            let broken = check.script.assertions.first { $0.source == verdict.reasons.first?.assertion }
+            line = check.line + (broken.map(check.script.line) ?? 0)
+        }
+    }
+}
+
+extension StepPlan {
+    func check(of verdict: Verdict) -> CheckPlan? {
+        verdict.part == .check || verdict.part == .keep ? checks.first { $0.title == verdict.title } : nil
+    }
+}

@@ -1,0 +1,83 @@
+package import BSON
+package import LabSandbox
+package import ShellSyntax
+
+/// The advice that applies to a false assertion.
+package struct ChosenAdvice: Sendable {
+    package struct SkippedCondition: Sendable, Hashable {
+        /// Its line in the check, from 1.
+        package let line: Int
+        package let error: String
+    }
+
+    /// Nil if no advice applies.
+    package var text: String?
+    /// The values of the expressions in the text, by their source. Those that fail or are null are missing.
+    package var values: [String: BSONValue] = [:]
+    package var skipped: [SkippedCondition] = []
+}
+
+extension CheckRun {
+    /// Finds the first advice whose condition is true, after the check's constants and actions have run.
+    ///
+    /// This is a run of its own, so it cannot affect the verdict. Unlike in assertions, null compares as in JavaScript.
+    ///
+    /// - Parameter expressions: Finds the expressions in a text.
+    package static func choose(
+        from options: [Advice], of script: CheckScript, shell: Shell, sandbox: Sandbox, start: Sandbox,
+        expressions: (String) -> [String]
+    ) -> ChosenAdvice {
+        var chosen = ChosenAdvice(text: options.first { $0.condition == nil }?.text(in: script.source))
+        guard let first = options.first, first.condition != nil || !expressions(chosen.text ?? "").isEmpty else {
+            return chosen
+        }
+        var shell = shell
+        var sandbox = sandbox
+        var runningLine: Int?
+        let result = shell.evaluate(on: &sandbox, start: start, limits: .check) { (machine) throws(Interruption) in
+            var check = CheckMachine()
+            try machine.inNewScope { (machine) throws(Interruption) in
+                for line in script.lines {
+                    if case .assertion = line { continue }
+                    _ = try check.run(line, in: &machine)
+                }
+                for option in options {
+                    guard let condition = option.condition?.expression else { break }
+                    runningLine = option.line
+                    let (value, error) = try check.attempt(condition, in: &machine)
+                    runningLine = nil
+                    if let error { chosen.skipped.append(.init(line: option.line, error: error)) }
+                    guard isTruthy(value) else { continue }
+                    chosen.text = option.text(in: script.source)
+                    break
+                }
+                for source in expressions(chosen.text ?? "") {
+                    guard case .success(let expression) = Parser.expression(source) else { continue }
+                    let value = try check.attempt(expression, in: &machine).value
+                    if !value.isNullish { chosen.values[source] = try? machine.bson(of: value, at: expression.span) }
+                }
+            }
+            return .undefined
+        }
+        if let runningLine, let error = result.error {
+            chosen.skipped.append(.init(line: runningLine, error: error.text))
+        }
+        return chosen
+    }
+}
+
+extension CheckMachine {
+    /// The value of an expression, or undefined and the reason why it fails.
+    fileprivate func attempt(
+        _ expression: Expression, in machine: inout Machine
+    ) throws(Interruption) -> (value: Value, error: String?) {
+        let (outerScope, outerDepth) = (machine.scope, machine.depth)
+        do {
+            return (try machine.evaluate(expression), nil)
+        } catch {
+            (machine.scope, machine.depth) = (outerScope, outerDepth)
+            let reason = try Explanation.reason(error, in: &machine)
+            return (.undefined, reasonOfFailure(in: expression.namesUsed) ?? reason)
+        }
+    }
+}
