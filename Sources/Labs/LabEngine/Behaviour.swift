@@ -39,6 +39,8 @@ struct InputRules: Sendable {
     var maxWrittenBytes: Int? { behaviour < 15 ? 4_000 : nil }
     /// Whether a question that asks for a percentage refuses 0.25, instead of taking it as a wrong answer.
     var refusesFractions: Bool { behaviour >= 15 }
+    /// Whether a number is refused instead of wrong if it is right with a decimal comma, or as a fraction of 100.
+    var refusesOtherNotations: Bool { behaviour >= 16 }
 
     var shell: ShellRules {
         var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)

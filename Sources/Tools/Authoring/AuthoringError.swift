@@ -14,6 +14,8 @@ package enum AuthoringError: UserError, Equatable {
     case notOwn(String, pack: String?)
     case invalidLabName(String)
     case fileExists(String)
+    case attachmentExists(String)
+    case cannotCopyCourse
     case cannotWrite(String)
     case library(PlainError)
 
@@ -33,6 +35,8 @@ package enum AuthoringError: UserError, Equatable {
         case .invalidLabName(let name):
             "\"\(name)\" is not a valid lab name. Use topic/name or courses/name with lowercase letters, digits and hyphens."
         case .fileExists(let path): "\(path) already exists. Choose another name."
+        case .attachmentExists(let path): "\(path) already exists with other content. Choose another topic."
+        case .cannotCopyCourse: "--from copies a lab, not a course. Name both labs as topic/name."
         case .cannotWrite(let path): "Cannot write \(path). Check the path and its permissions."
         case .library(let error): error.message
         }

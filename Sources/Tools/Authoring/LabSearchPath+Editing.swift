@@ -10,7 +10,10 @@ extension LabSearchPath {
         }
         guard folder.diskPath != nil else {
             let kind = folder.isBundled ? "a bundled lab" : "in a pack file"
-            throw PlainError("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
+            let remedy =
+                folder.isBundled
+                ? "Copy it with: shardlab new topic/name --from \(lab)" : "Pass the path of a lab file."
+            throw PlainError("\(lab) is \(kind) and cannot be edited. \(remedy)")
         }
         return DisplayPath.relative(folder.path(lab + ".md"))
     }

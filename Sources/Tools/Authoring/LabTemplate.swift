@@ -1,6 +1,3 @@
-import Foundation
-import LabLibrary
-import SystemIO
 import Wording
 
 /// The lab that `shardlab new` creates. Its text explains each part.
@@ -9,25 +6,10 @@ package enum LabTemplate {
     package static func create(_ id: String, in folder: String, warn: (String) -> Void = { _ in })
         throws(AuthoringError) -> String
     {
-        let parts = id.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count == 2,
-            parts.allSatisfy({ $0.wholeMatch(of: /[a-z0-9][a-z0-9-]*/.matchingSemantics(.unicodeScalar)) != nil }),
-            parts[1] != "enhancements"
-        else { throw .invalidLabName(id) }
-        let path = DisplayPath.relative("\(folder)/\(id).md")
-        let title = capitalised(String(parts[1]).replacing("-", with: " "))
-        let labs = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
-        let text =
-            parts[0] == LabsFolder.courses
-            ? CourseTemplate.text(title: title, in: labs, warn: warn) : text(title: title)
-        do {
-            try FileManager.default.createDirectory(
-                atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)
-            try Data(text.utf8).write(to: URL(filePath: path), options: .withoutOverwriting)
-        } catch {
-            throw FileManager.default.fileExists(atPath: path) ? .fileExists(path) : .cannotWrite(path)
-        }
-        return path
+        let document = try NewDocument(id, in: folder)
+        let title = capitalised(document.name.replacing("-", with: " "))
+        return try document.write(
+            document.isCourse ? CourseTemplate.text(title: title, in: document.labs, warn: warn) : text(title: title))
     }
 
     private static func text(title: String) -> String {

@@ -26,6 +26,7 @@ struct ExerciseTests {
         ```quiz
         ask: How many?
         answer: 4000 + 321
+        wrong: [{ answer: 4000 - 321, why: A secret difference. }]
         ```
         """
 
@@ -53,6 +54,13 @@ struct ExerciseTests {
         }
         let shown = try await send(["show": "0"], to: site)
         #expect(shown.contains("secret-field") && shown.contains("8765") && !shown.contains("4321"))
+    }
+
+    @Test("A likely wrong value gets its explanation")
+    func feedback() async throws {
+        let site = try site()
+        #expect(try await send(["exercise-2": "3679"], to: site).contains("A secret difference."))
+        #expect(try await !send(["exercise-2": "3"], to: site).contains("A secret difference."))
     }
 
     @Test("Blanks and typed answers are judged, and what was typed stays text")

@@ -73,6 +73,8 @@ SAMPLES = [
     ("quiz", "{ ask: Which, predict: true, options: [{ text: A, right: true }, { text: B, why: Late, last: true }] }"),
     ("quiz", "{ ask: Which, options: [{ text: A, rightIn: [a], why: Late }, { text: B, rightIn: [b], why: Late }] }"),
     ("quiz", "{ ask: How many, answer: cluster.shards().length, within: 0.5 }"),
+    ("quiz", "{ ask: How much, answer: load.failed, unit: MB, wrong: [{ answer: load.running, why: Late }] }"),
+    ("quiz", "{ ask: Which, text: mongos, wrong: [{ text: [mongod], why: It stores }], why: It routes }"),
     ("quiz", "{ ask: Which command, text: [movePrimary] }"),
     ("quiz", "{ ask: Why, model: Because ranges move. }"),
     (

@@ -27,4 +27,16 @@ struct MinutesTests {
         #expect(
             lint(minutes: "ten", Self.timedStep).map(\.message) == ["`minutes` must be a whole number, not `ten`"])
     }
+
+    @Test func omittedKeysHaveDefaults() throws {
+        let task = "## Ask\n\n```quiz\nask: A\ntext: a\n```\n\n```quiz points=3\nask: B\ntext: b\n```\n"
+        let steps = [Self.readingStep, task, "## End\n\n```step\nminutes: 2\npoints: 0\n```\n"]
+        let parsed = parseLab(text: "---\ntitle: x\n---\n\n" + steps.joined(separator: "\n"), path: "lab.md")
+        let lab = try #require(parsed.lab)
+        #expect(parsed.diagnostics.map(\.rendered) == [])
+        #expect(lab.steps.map(\.minutes) == [0, 5, 2])
+        #expect(lab.minutes == 7)
+        #expect(lab.steps[1].quizzes.map(\.points) == [1, 3])
+        #expect(lab.modes == [.lab, .demo])
+    }
 }

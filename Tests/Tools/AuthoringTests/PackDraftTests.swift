@@ -85,4 +85,12 @@ import Testing
         let found = try LintPaths.diagnostics([], in: workspace.library)
         #expect(found.map(\.message) == ["The file has 200 KiB, more than the limit of 128 KiB"])
     }
+
+    @Test func onlyAPartOfATopicHasAnAmbiguousName() throws {
+        #expect(try PackDraft("shop/first", in: workspace.library).hasAmbiguousName)
+        #expect(try !PackDraft("shop/first", name: "shop", in: workspace.library).hasAmbiguousName)
+        #expect(try !PackDraft("ops", in: workspace.library).hasAmbiguousName)
+        try workspace.save("web/only.md")
+        #expect(try !PackDraft("web/only", in: workspace.library).hasAmbiguousName)
+    }
 }

@@ -34,6 +34,8 @@ struct Lint: ParsableCommand {
 
     @OptionGroup var labs: LabsOptions
 
+    @OptionGroup var data: PackFolder
+
     private var chosenFormat: ReportFormat {
         get throws { try .chosen(format, flags: [(.json, json), (.sarif, sarif)]) }
     }
@@ -53,7 +55,7 @@ struct Lint: ParsableCommand {
     func run() throws {
         let format = try chosenFormat
         try format.cleaningErrors {
-            let library = try labs.searchPath()
+            let library = try labs.searchPath(data)
             var unsaved: [String: [UInt8]] = [:]
             let diagnostics: [Diagnostic]
             if let name {

@@ -6,7 +6,7 @@ import SystemIO
 
 struct New: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Create a lab or a course from a template.",
+        abstract: "Create a lab or a course from a template, or copy a lab.",
         discussion: """
             The file is created in the nearest labs folder, or in a new one in the current directory. The template \
             passes lint and test.
@@ -15,20 +15,33 @@ struct New: ParsableCommand {
     @Argument(help: "topic/name for a lab, or courses/name for a course, in lowercase letters, digits and hyphens.")
     var lab: String
 
+    @Option(
+        help: ArgumentHelp(
+            "Copy this bundled, installed or own lab, with its images, data files and scripts.", valueName: "lab"),
+        completion: .labs)
+    var from: String?
+
     @OptionGroup var labs: LabsOptions
+
+    @OptionGroup var data: PackFolder
 
     func run() throws {
         let folder = try LabSearchPath.folderForNewLab(labs: labs.path)
-        let others = LabSearchPath(own: nil, packStores: InstalledPacks.searched(dataPath: nil))
+        let others = LabSearchPath(own: nil, packStores: InstalledPacks.searched(dataPath: data.path))
         var warnings: [String] = []
-        let path = try LabTemplate.create(lab, in: folder) { warnings.append($0) }
+        let path =
+            if let from {
+                try LabCopy.create(lab, in: folder, from: from, library: others)
+            } else {
+                try LabTemplate.create(lab, in: folder) { warnings.append($0) }
+            }
         let course = String(lab.trimmingPrefix(LabsFolder.courses + "/"))
         let calls =
             course == lab
             ? ["preview \(lab)", "lint \(RunCall.quoted(path))", "run \(lab)", "test \(lab) --seeds 5"]
             : ["lint \(RunCall.quoted(path))", "show \(course)", "run --course \(course)", "pack \(course)"]
-        let option = labs.path.map { " --labs " + RunCall.quoted($0) } ?? ""
-        let next = calls.map { "  shardlab \($0)\(option)" }
+        let options = (labs.path.map { ["--labs", $0] } ?? []) + others.packOptions
+        let next = calls.map { (["  shardlab", $0] + options.map(RunCall.quoted)).joined(separator: " ") }
         try Console.print((["Created \(path). Edit it, then run:"] + next).joined(separator: "\n"))
         for warning in warnings { Console.warn(warning) }
         if let (hidden, _) = others.file(named: lab) {

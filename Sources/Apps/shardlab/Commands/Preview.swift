@@ -26,8 +26,10 @@ struct Preview: ParsableCommand {
 
     @OptionGroup var labs: LabsOptions
 
+    @OptionGroup var data: PackFolder
+
     func run() throws {
-        let library = try labs.searchPath()
+        let library = try labs.searchPath(data)
         let path = try library.editablePath(of: lab)
         let seed: UInt64? = try caseID.map {
             try PlayableLab.edition(library.texts(of: path)).lab.seed(ofOption: $0)

@@ -45,6 +45,8 @@ struct ShellCommand: ParsableCommand {
 
     @OptionGroup var labs: LabsOptions
 
+    @OptionGroup var data: PackFolder
+
     func validate() throws {
         guard !tier.isEmpty, tier.allSatisfy({ $0.isLetter || $0.isNumber }) else {
             throw ValidationError("--tier must be a size such as M40.")
@@ -67,7 +69,7 @@ struct ShellCommand: ParsableCommand {
         }
         defer { cluster.close() }
         for name in cluster.ignoredOptions { Console.printError("Ignoring the unsupported URI option \"\(name)\".") }
-        let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)
+        let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
         try player.play(on: cluster).check()
     }
 
@@ -75,7 +77,7 @@ struct ShellCommand: ParsableCommand {
         if let uri { return try run(on: uri) }
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
-        let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)
+        let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
         let result = try player.play(
             PersistedSession(session), ClusterDisplay(base: player.display(RunCall())), resumeCommand: "shardlab shell")
         try result.check()

@@ -53,6 +53,8 @@ struct Test: ParsableCommand {
 
     @OptionGroup var labs: LabsOptions
 
+    @OptionGroup var data: PackFolder
+
     private var chosenFormat: ReportFormat {
         get throws { try .chosen(format, flags: [(.json, json)]) }
     }
@@ -69,7 +71,7 @@ struct Test: ParsableCommand {
     func run() throws {
         let format = try chosenFormat
         try format.cleaningErrors {
-            let library = try labs.searchPath()
+            let library = try labs.searchPath(data)
             format.printScope(paths, in: library)
             var tests = TestRun(paths, in: library, format: format)
             tests.options.seeds = seeds

@@ -92,6 +92,7 @@ extension LabDigest {
     private static func add(_ quiz: QuizBlock, to digest: inout DigestBuilder) {
         if let when = quiz.experiment.when { digest.add("quiz when", CodeText.significant(when.text)) }
         if let after = quiz.experiment.after { digest.add("quiz after", CodeText.significant(after)) }
+        if let unit = quiz.unit { digest.add("quiz unit", unit) }
         switch quiz.response {
         case .options(let options):
             digest.add(
@@ -120,6 +121,7 @@ extension LabDigest {
             case .quiz(let quiz):
                 digest.add("ask", quiz.ask)
                 for text in quiz.experiment.texts { digest.add("result", text) }
+                for text in quiz.feedback.texts { digest.add("why", text) }
                 if case .options(let options) = quiz.response {
                     digest.add("options", options.flatMap { [$0.text, $0.why] })
                 }

@@ -61,10 +61,20 @@ extension Session {
             return ExpectedAnswer.spellings(spellings).judge(text) == .right
         case .value(let source, let within):
             guard let value = state.evaluator(stepStart).value(source) else { return false }
-            let question = if case .question(let quiz) = exercise { plan.replaced(quiz.ask) } else { "" }
-            let expected = ExpectedAnswer.value(value, within: within)
-            return expected.judge(text, question: question, style: plan.lab.numberStyle) == .right
+            return matches(text, .value(value, within: within), in: exercise)
         }
+    }
+
+    /// Why a typed answer is wrong, as Markdown in which variables are not replaced yet.
+    package func feedback(on text: String, for exercise: Exercise) -> [String] {
+        guard case .question(let quiz) = exercise else { return [] }
+        return explanation(from: quiz.feedback) { matches(text, $0, in: exercise) }
+    }
+
+    private func matches(_ text: String, _ expected: ExpectedAnswer, in exercise: Exercise) -> Bool {
+        let quiz: QuizBlock? = if case .question(let quiz) = exercise { quiz } else { nil }
+        let question = plan.replaced(quiz?.ask ?? "")
+        return expected.judge(text, question: question, unit: quiz?.unit, style: plan.lab.numberStyle) == .right
     }
 
     /// Spacing and the kind of quotation marks do not change what code means.

@@ -60,6 +60,9 @@ package struct QuizPlan: Sendable, Hashable {
     package let points: Int
     package let predict: Bool
     package let response: Response
+    let unit: String?
+    /// Its variables are not replaced yet.
+    package let feedback: QuizBlock.Feedback
     let experiment: Experiment
 
     /// See `QuizBlock.Experiment`.

@@ -105,6 +105,7 @@ struct LabRun {
         if depth == .full {
             for end in ends.prefix(1) {
                 results += proof.display(after: end) + proof.fractions(after: end) + proof.predictions(after: end)
+                results += proof.feedback(after: end)
             }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }

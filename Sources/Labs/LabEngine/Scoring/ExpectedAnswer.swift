@@ -16,8 +16,10 @@ enum ExpectedAnswer {
         var problem: String? { if case .unreadable(let message) = self { message } else { nil } }
     }
 
-    /// - Parameter question: its words are the units that a number may have.
-    func judge(_ text: String, question: String = "", style: NumberStyle = .point) -> Judgement {
+    /// - Parameter question: its words are the units that a number may have, unless a unit is declared.
+    func judge(_ text: String, question: String = "", unit declared: String? = nil, style: NumberStyle = .point)
+        -> Judgement
+    {
         let text = text.trimmed
         switch self {
         case .spellings(let spellings):
@@ -28,18 +30,17 @@ enum ExpectedAnswer {
             guard let expected = value.double else { return Self.judge(text, value: value, within: within) }
             let (numbers, unit) = Self.numbers(in: text, style: style)
             guard !numbers.isEmpty else { return .unreadable("Enter a number, such as 12 or \(style.text(3.5)).") }
-            guard unit.isEmpty || QuestionUnits(question: question).contains(unit) else {
-                return .unreadable("Enter only the number, in the unit that the question asks for.")
+            guard unit.isEmpty || QuestionUnits(question: question, declared: declared).contains(unit) else {
+                return .unreadable("Enter only the number, in \(declared ?? "the unit that the question asks for").")
             }
             return Judgement(numbers.contains { Self.isClose($0, to: expected, within: within) })
         }
     }
 
-    /// Whether a text is a bare number between 0 and 1, although the question asks for a percentage.
-    static func isFraction(_ text: String, question: String, style: NumberStyle) -> Bool {
+    /// Whether a text is a bare number between 0 and 1.
+    static func isFraction(_ text: String, style: NumberStyle) -> Bool {
         let (numbers, unit) = numbers(in: text.trimmed, style: style)
         return unit.isEmpty && numbers.contains { $0 > 0 && $0 < 1 }
-            && QuestionUnits(question: question).asksForPercentage
     }
 
     private static func judge(_ text: String, spelling: String) -> Judgement {

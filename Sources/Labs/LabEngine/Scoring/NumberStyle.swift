@@ -7,6 +7,7 @@ struct NumberStyle: Sendable, Hashable {
     let decimalSeparator: Character
 
     static let point = NumberStyle(decimalSeparator: ".")
+    static let comma = NumberStyle(decimalSeparator: ",")
 
     private static let commaLanguages = words(
         """

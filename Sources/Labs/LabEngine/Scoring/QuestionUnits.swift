@@ -1,7 +1,8 @@
-/// The units that may follow a number in an answer. A lab does not declare them, so they come from the question's words.
+/// The units that may follow a number in an answer. Unless the question declares one, they come from its words.
 ///
 /// "How many MB does the shard hold after 5 minutes?" accepts `MB` and `megabytes`, but neither `GB` nor `minutes`.
 struct QuestionUnits {
+    private let declared: String?
     private let question: String
     private let words: Set<String>
     /// The measures that follow "how many" or "in".
@@ -25,23 +26,28 @@ struct QuestionUnits {
 
     private static let abbreviations = ["req": "request", "op": "operation", "doc": "document"]
 
-    init(question: String) {
+    init(question: String, declared: String? = nil) {
+        self.declared = declared
         self.question = question.lowercased()
         let all = Self.words(in: self.question.replacing("many of 100 ", with: "many % "))
         words = Set(all)
         asked = Set(zip(all, all.dropFirst()).filter { ["many", "in"].contains($0.0) }.map(\.1))
             .filter { Self.symbols[$0] != nil }
         let isNamed: Bool = zip([""] + all, all).contains { $1 == "%" && $0.last?.isNumber != true }
-        asksForPercentage = isNamed && (asked.isEmpty || asked.contains("%"))
+        let isAsked = isNamed && (asked.isEmpty || asked.contains("%"))
+        asksForPercentage = declared.map { Self.parts(of: $0) == ["%"] } ?? isAsked
     }
 
     func contains(_ unit: String) -> Bool {
-        let parts = Self.words(in: unit.lowercased()).filter { $0 != "per" }
+        let parts = Self.parts(of: unit)
+        if let declared { return parts.isEmpty ? Answers.same(unit, declared) : parts == Self.parts(of: declared) }
         guard let first = parts.first else { return false }
         if Self.symbols[first] != nil, !asked.isEmpty, !asked.contains(first) { return false }
         // Chinese and Japanese have no spaces between words.
         return parts.allSatisfy { words.contains($0) || !$0.allSatisfy(\.isASCII) && question.contains($0) }
     }
+
+    private static func parts(of unit: String) -> [String] { words(in: unit.lowercased()).filter { $0 != "per" } }
 
     /// Splits a text into singular words, with measures replaced by their symbols.
     private static func words(in text: String) -> [String] {

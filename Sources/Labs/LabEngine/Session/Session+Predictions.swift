@@ -16,16 +16,12 @@ extension Session {
         case .options(let options):
             if Answers.options(text, of: options.count) == nil { return [Self.invalidChoice(text, options)] }
         case .text(let spellings): expected = .spellings(spellings)
-        case .expression(let source, _):
+        case .expression(let source, let within):
             // Finding the answer's type means playing the solution, which is too slow to do for every plain number.
-            guard Double(text) == nil || isFraction(text, in: quiz),
-                let value = solvedValue(source, of: quiz, from: state)
-            else { break }
-            expected = .value(value, within: nil)
+            guard !isPlainNumber(text, in: quiz), let value = solvedValue(source, of: quiz, from: state) else { break }
+            expected = .value(value, within: rules.refusesOtherNotations ? within : nil)
         }
-        if let judgement = expected.map({ judge(text, $0, in: quiz) }), judgement.problem != nil {
-            return grade(quiz, judgement)
-        }
+        if let expected, let refusal = judge(text, expected, in: quiz).refusal { return [refusal] }
         return wait(for: quiz, with: text)
     }
 
@@ -110,7 +106,9 @@ extension Session {
 
     private func comparison(of text: String?, in quiz: QuizPlan) -> (actual: String, isRight: Bool, why: [String])? {
         func compare(_ expected: ExpectedAnswer, shownAs actual: String) -> (String, Bool, [String]) {
-            (ProseLiteral.quoted(actual), text.map { judge($0, expected, in: quiz) } == .right, [])
+            let isRight = text.map { judge($0, expected, in: quiz) } == .right
+            let why = isRight ? nil : text.map { feedback(on: $0, in: quiz) }
+            return (ProseLiteral.quoted(actual), isRight, why ?? [])
         }
         switch quiz.response {
         case .options(let options):

@@ -15,9 +15,9 @@ extension Session {
             // The answer is a value of the sandbox, which a changed scenario could make trivial.
             if let warning = scenarioWarning { return [.refused(warning)] }
             guard let value = state.evaluator(stepStart).value(source) else { return [Self.noValueYet] }
-            return grade(quiz, judge(text, .value(value, within: within), in: quiz))
+            return grade(text, .value(value, within: within), in: quiz)
         case .text(let spellings) where rules.comparesAnswersByValue:
-            return grade(quiz, judge(text, .spellings(spellings), in: quiz))
+            return grade(text, .spellings(spellings), in: quiz)
         case .expression(let source, let within): return giveBySpelling(text, source, within, in: quiz)
         case .text(let spellings): return grade(quiz, right: Answers.matches(text, anyOf: spellings), why: [])
         }
@@ -36,30 +36,11 @@ extension Session {
 
     private static let noValueYet = Effect.refused("The answer depends on the step's commands. Run them first.", nil)
 
-    func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
-        let whole = expected.judge(text, question: quiz.ask, style: plan.lab.numberStyle)
-        // This only reveals that the answer is not below 1 %.
-        if whole == .wrong, case .value(let value, _) = expected, value.double ?? 0 >= 1, isFraction(text, in: quiz) {
-            return .unreadable(
-                "The question asks for a percentage: enter 25 instead of \(plan.lab.numberStyle.text(0.25)), for example."
-            )
-        }
-        // Only the right answer tells `:answer 1 server` from `:answer 1 shard-02`, where 1 is the question's number.
-        let rest = String(text.dropFirst(2))
-        guard whole != .right, step.quizzes.count == 1, text.hasPrefix("1 "), !TypedLine.isChoice(rest) else {
-            return whole
-        }
-        let unnumbered = expected.judge(rest, question: quiz.ask, style: plan.lab.numberStyle)
-        return unnumbered.problem == nil ? unnumbered : whole
-    }
-
-    func isFraction(_ text: String, in quiz: QuizPlan) -> Bool {
-        rules.refusesFractions && ExpectedAnswer.isFraction(text, question: quiz.ask, style: plan.lab.numberStyle)
-    }
-
-    mutating func grade(_ quiz: QuizPlan, _ judgement: ExpectedAnswer.Judgement) -> [Effect] {
-        if let problem = judgement.problem { return [.refused("\(problem) No points were deducted.", nil)] }
-        return grade(quiz, right: judgement == .right, why: [])
+    /// Halves what the question is worth if the typed answer is wrong, but not if it cannot be read.
+    private mutating func grade(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> [Effect] {
+        let judgement = judge(text, expected, in: quiz)
+        if let refusal = judgement.refusal { return [refusal] }
+        return grade(quiz, right: judgement == .right, why: judgement == .right ? [] : feedback(on: text, in: quiz))
     }
 
     private mutating func giveBySpelling(

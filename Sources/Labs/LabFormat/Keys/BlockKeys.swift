@@ -40,9 +40,7 @@ extension KeySet {
             YAMLKey(
                 "id", .pattern(Slug.pattern),
                 "Identifies the step in recorded work; by default the heading in lowercase with hyphens."),
-            YAMLKey(
-                "minutes", .count(0...1_000), "How long a learner needs.",
-                required: "Add the time that a learner needs: `minutes: 10`"),
+            YAMLKey("minutes", .count(0...1_000), "How long a learner needs; by default \(Step.defaultMinutes)."),
             YAMLKey("points", .count(0...10_000), "The sum of the parts' points; 0 marks a step that is only read."),
             YAMLKey("enhancement", .text, "The id of an enhancement, as `topic.name`."),
             YAMLKey("modes", .list(.cases(of: Mode.self)), "The modes in which the step is played; by default all."),
@@ -71,12 +69,23 @@ extension KeySet {
             YAMLKey("text", .either([.prose, .list(.prose)]), "The right answer as plain text, or its spellings."),
             YAMLKey("model", .prose, "A model answer. Learners write a few sentences, which staff grade."),
             YAMLKey("within", .number(atLeast: 0), "How far off a number may be.", appliesTo: "answer"),
+            YAMLKey("unit", .text, "The only unit that may follow the number, such as `MB`.", appliesTo: "answer"),
+            YAMLKey("wrong", .list(.mapping(mistake)), "Likely wrong answers.", appliesTo: "answer", "text"),
+            YAMLKey("why", .prose, "What learners read after any other wrong answer.", appliesTo: "answer", "text"),
             YAMLKey("predict", .flag, "Asks the question before an experiment, and judges it afterwards."),
             YAMLKey("when", .expression, "An expression that becomes true at the event that settles a prediction."),
             YAMLKey("after", .expression, "The command that runs a prediction's experiment."),
             YAMLKey("result", .prose, "A few words on what happened, shown beside the prediction."),
             YAMLKey("explain", .prose, "The explanation of a prediction's result."),
         ], exactlyOne: ["options", "answer", "text", "model"])
+
+    private static let mistake = KeySet(
+        "an entry of `wrong`",
+        [
+            YAMLKey("answer", .expression, "An expression whose value is a wrong answer."),
+            YAMLKey("text", .either([.prose, .list(.prose)]), "A wrong answer as plain text, or its spellings."),
+            YAMLKey("why", .prose, "Why the answer is wrong.", required: "Say why this answer is wrong: `why: ...`"),
+        ], exactlyOne: ["answer", "text"])
 
     private static let option = KeySet(
         "an option",

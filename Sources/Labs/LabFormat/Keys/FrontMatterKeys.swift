@@ -3,19 +3,13 @@ extension KeySet {
         "the front matter",
         [
             .title("The lab's name."),
-            YAMLKey(
-                "difficulty", .cases(of: Difficulty.self), "How much a learner should already know.",
-                required: "Use beginner, intermediate or advanced"),
-            YAMLKey(
-                "minutes", .count(0...10_000), "How long a learner needs: the sum of the steps' minutes.",
-                required: "Add the total of the steps' minutes"),
+            YAMLKey("difficulty", .cases(of: Difficulty.self), "How much a learner should know; by default beginner."),
+            YAMLKey("minutes", .count(0...10_000), "How long a learner needs: the sum of the steps' minutes."),
             YAMLKey("tags", .list(.text), "Search keywords."),
             .capability,
             .source,
-            .modes("The modes in which the lab can be played."),
-            YAMLKey(
-                "sandbox", .registered(.sandbox), "The cluster that the lab starts with.",
-                required: "Add `sandbox: { shards: 2 }`"),
+            YAMLKey("modes", .list(.cases(of: Mode.self)), "The modes that the lab offers; by default lab and demo."),
+            YAMLKey("sandbox", .registered(.sandbox), "The cluster that the lab starts with; by default two shards."),
             YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
             YAMLKey(
                 "scenario", .cases(of: ScenarioRule.self),
@@ -86,7 +80,9 @@ extension KeySet {
             YAMLKey(
                 "labs", .list(.either([.text, .mapping(courseLab)])), "The labs in order, as `topic/name`.",
                 required: "List the course's labs in order: `- lab: topic/name`"),
-            .modes("The modes in which the labs are played."),
+            YAMLKey(
+                "modes", .list(.cases(of: Mode.self)), "The modes in which the labs are played.",
+                required: "Add `modes: [lab, demo, challenge]`, or a subset"),
             YAMLKey("audience", .prose, "Who the course is for."),
             YAMLKey("story", .prose, "A few sentences on what learners do and learn."),
             YAMLKey("resources", .list(.mapping(resource)), "Further reading."),
@@ -131,11 +127,5 @@ extension YAMLKey {
 
     fileprivate static func title(_ summary: String) -> YAMLKey {
         YAMLKey("title", .prose, summary, required: "Add `title: ...`")
-    }
-
-    fileprivate static func modes(_ summary: String) -> YAMLKey {
-        YAMLKey(
-            "modes", .list(.cases(of: Mode.self)), summary, required: "Add `modes: [lab, demo, challenge]`, or a subset"
-        )
     }
 }

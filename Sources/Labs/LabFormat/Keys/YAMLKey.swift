@@ -8,12 +8,12 @@ package struct YAMLKey: Sendable {
     package let remedyIfMissing: String?
     /// A flag that makes a required key optional when it is true.
     package let optionalIf: String?
-    /// The key of `KeySet.exactlyOne` without which this one is not allowed.
-    package let appliesTo: String?
+    /// The keys of `KeySet.exactlyOne` with which this one is allowed; empty for all.
+    package let appliesTo: [String]
 
     package init(
         _ name: String, _ kind: ValueKind, _ summary: String, required remedyIfMissing: String? = nil,
-        unless optionalIf: String? = nil, appliesTo: String? = nil
+        unless optionalIf: String? = nil, appliesTo: String...
     ) {
         self.name = name
         self.kind = kind

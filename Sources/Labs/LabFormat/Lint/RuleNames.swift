@@ -38,7 +38,8 @@ extension Rule {
         "A lab block that is indented, or inside a list, block quote or `<details>`.")
 
     static let markdownExtension = Rule(
-        "markdown-extension", at: "the marker", "A formula, diagram, admonition, emoji shortcode or malformed alert.",
+        "markdown-extension", at: "the marker",
+        "A formula, diagram, emoji shortcode, malformed alert, or markup of MkDocs or Docusaurus.",
         severity: .warning)
     static let emphasis = Rule(
         "emphasis", at: "the symbol", "Emphasis that depends on the version of libcmark, as in `**5 €**each`.",
@@ -65,8 +66,11 @@ extension Rule {
     static let blank = Rule("blank", at: "the {{", "A blank that is unclosed, incomplete or misplaced.")
     static let quizRight = Rule(
         "quiz-right", at: "the opening fence", "A quiz without a right option, or with fewer than two options.")
+    static let optionOrder = Rule(
+        "option-order", at: "the option", "An option such as \"All of the above\" that is shuffled.", severity: .warning
+    )
 
     static let blockRules = [
-        unknownBlock, infoString, unknownAttribute, missingTitle, blockPlace, emptyText, blank, quizRight,
+        unknownBlock, infoString, unknownAttribute, missingTitle, blockPlace, emptyText, blank, quizRight, optionOrder,
     ]
 }

@@ -17,10 +17,10 @@ enum ProseTriggers {
         for at in bytes.indices where isCandidate[Int(bytes[at])] {
             if mayStartFinding(bytes, at: at) { return true }
         }
-        return false
+        return bytes.containsBytes(of: "import ")
     }
 
-    private static let isCandidate: [Bool] = (0...255).map { "[]<&|!:$`~*_".utf8.contains($0) }
+    private static let isCandidate: [Bool] = (0...255).map { "[]<&|!:$`~*_?={".utf8.contains($0) }
 
     private static func mayStartFinding(_ bytes: UnsafeBufferPointer<UInt8>, at: Int) -> Bool {
         let byte = bytes[at]
@@ -32,6 +32,7 @@ enum ProseTriggers {
         case Byte.lessThan: return next > Byte.space && next != Byte.equals
         case Byte.ampersand: return next == Byte.hash || Byte.isLetter(next)
         case Byte.bar: return true
+        case Byte.openBrace: return SiteMarkup.startsAttributes(bytes, at: at)
         case Byte.star, Byte.underscore: return next >= 0x80 || (at > 0 && bytes[at - 1] >= 0x80)
         case Byte.colon: return isTriple || Emoji.shortcode(in: bytes, at: at) != nil
         case Byte.dollar: return next != Byte.openBrace && !Byte.isAlphanumeric(next)

@@ -17,7 +17,7 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var difficulty: Difficulty = .beginner
     /// The estimated time that a learner needs; the steps' minutes add up to it.
     package internal(set) var minutes: Int = 0
-    /// Nil if the value is missing or invalid, which has been reported already.
+    /// Nil if the value is missing or invalid.
     var minutesPosition: SourcePosition?
     package internal(set) var tags: [String] = []
     package internal(set) var capability: String?

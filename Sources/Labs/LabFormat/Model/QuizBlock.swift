@@ -33,8 +33,27 @@ package struct QuizBlock: Sendable, Hashable {
         package var texts: [String] { [result, explanation].compactMap(\.self) }
     }
 
+    /// What learners read after they have typed a wrong answer.
+    package struct Feedback: Sendable, Hashable {
+        package var mistakes: [Mistake] = []
+        /// Shown if the answer is none of the mistakes.
+        package var why: String?
+
+        package var texts: [String] { mistakes.map(\.why) + [why].compactMap(\.self) }
+    }
+
+    /// An entry of `wrong`: a likely wrong value or text.
+    package struct Mistake: Sendable, Hashable {
+        package let response: Response
+        package let why: String
+        package let line: Int
+    }
+
     package let ask: String
     package internal(set) var response: Response
+    /// The only unit that may follow a number. If nil, the question's words decide.
+    package let unit: String?
+    package let feedback: Feedback
     /// Whether the question is answered before an experiment, and judged after it.
     package let predict: Bool
     package let experiment: Experiment

@@ -1,5 +1,7 @@
 /// A step of a lab: a `##` heading and its content.
 package struct Step: Sendable, Hashable {
+    static let defaultMinutes = 5
+
     package var id: String
     /// The heading as plain text.
     package let title: String

@@ -6,6 +6,8 @@ package struct VariableDeclaration: Sendable, Hashable {
         case pick([String])
         /// One of low, low + step, low + 2 * step and so on, up to and including high.
         case integers(low: Int64, high: Int64, step: Int64)
+
+        var isIntegers: Bool { if case .integers = self { true } else { false } }
     }
 
     package let name: String

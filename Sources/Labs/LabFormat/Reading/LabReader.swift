@@ -10,6 +10,7 @@ struct LabReader {
         reader.readFrontMatter()
         reader.readIntro()
         reader.lab.steps = document.sections.map { StepReader.read($0, of: document, labModes: reader.lab.modes) }
+        if reader.lab.minutesPosition == nil { reader.lab.minutes = reader.lab.steps.reduce(0) { $0 + $1.minutes } }
         return reader.lab
     }
 
@@ -29,7 +30,7 @@ struct LabReader {
             lab.minutes = minutes
             lab.minutesPosition = document.findings.position(of: entry.value.offset)
         }
-        lab.modes = fields.choices("modes", of: Mode.self) ?? []
+        lab.modes = fields.entry("modes") == nil ? [.lab, .demo] : fields.choices("modes", of: Mode.self) ?? []
         lab.description = fields.line("description")
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text

@@ -7,7 +7,8 @@ package enum PointShares {
         return (0..<parts).map { $0 < rest ? share + 1 : share }
     }
 
-    /// Sets the step's points, and distributes what is left to the blocks without `points=`.
+    /// Sets the step's points, and distributes what is left to the blocks without `points=`. If the step
+    /// declares none, each of them gets one point.
     static func share(_ step: inout Step, findings: Findings) {
         if step.isIncomplete {
             step.points = step.declaredPoints ?? 0
@@ -16,15 +17,7 @@ package enum PointShares {
         let parts = step.nodes.indices.compactMap { index in step.nodes[index].scored.map { (index, $0) } }
         let declared = parts.compactMap(\.1.declaredPoints).reduce(0, +)
         let open = parts.filter { $0.1.declaredPoints == nil }
-        guard let total = step.declaredPoints else {
-            step.points = declared
-            if let first = open.first {
-                findings.report(
-                    .points, atLine: first.1.line, "No points are set for this block or its step",
-                    "Add `points=` here or `points:` to the step")
-            }
-            return
-        }
+        let total = step.declaredPoints ?? declared + open.count
         step.points = total
         guard declared <= total, declared == total || !open.isEmpty || parts.isEmpty else {
             let note = step.writtenBlocks.isEmpty ? "" : " without the written answers"

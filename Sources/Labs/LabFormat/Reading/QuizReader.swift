@@ -6,11 +6,12 @@ extension BlockReader {
         let predict = fields.flag("predict") ?? false
         let response = response(fields, fence)
         let experiment = experiment(fields, isPrediction: predict)
+        let unit = fields.text("unit")
+        let feedback = feedback(fields, for: response)
         guard let ask, let response else { return nil }
         let block = QuizBlock(
-            ask: ask.text, response: response, predict: predict, experiment: experiment, points: info.points ?? 0,
-            declaredPoints: info.points,
-            line: fence.firstLine)
+            ask: ask.text, response: response, unit: unit?.text, feedback: feedback, predict: predict,
+            experiment: experiment, points: info.points ?? 0, declaredPoints: info.points, line: fence.firstLine)
         return .quiz(block)
     }
 
@@ -38,24 +39,47 @@ extension BlockReader {
     }
 
     private func response(_ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
-        let entries = fields.alternatives
-        guard let entry = entries.first else {
+        guard let entry = alternative(of: fields, named: "This `quiz` block") else {
             findings.report(
                 .missingKey, at: fence.offset, "This `quiz` block has no `options`, `answer`, `text` or `model`",
                 "Add `options` to choose from, `answer: expression`, `text: plain text` or `model: a model answer`")
             return nil
         }
+        fields.reportKeys(notFor: entry)
+        if entry.key == "options" { return options(fields, fence) }
+        return typedAnswer(entry, fields, within: entry.key == "answer" ? within(fields) : nil)
+    }
+
+    /// The first of the keys that exclude each other. Further ones are reported.
+    private func alternative(of fields: Fields, named name: String) -> YAMLEntry? {
+        let entries = fields.alternatives
         for other in entries.dropFirst() {
             findings.report(
-                .unknownKey, at: other.keyOffset, "This `quiz` block has both `\(entry.key)` and `\(other.key)`",
+                .unknownKey, at: other.keyOffset, "\(name) has both `\(entries[0].key)` and `\(other.key)`",
                 "Remove one of them")
         }
-        fields.reportKeys(notFor: entry)
-        if entry.key == "answer" {
-            let within = within(fields)
-            return fields.text("answer").map { .expression($0, within: within) }
+        return entries.first
+    }
+
+    private func feedback(_ fields: Fields, for response: QuizBlock.Response?) -> QuizBlock.Feedback {
+        let within: Double? = if case .expression(_, let within)? = response { within } else { nil }
+        let mistakes = fields.records("wrong")?.compactMap { mistake($0, within: within) }
+        return QuizBlock.Feedback(mistakes: mistakes ?? [], why: fields.text("why")?.text)
+    }
+
+    private func mistake(_ fields: Fields, within: Double?) -> QuizBlock.Mistake? {
+        let why = fields.text("why")
+        guard let entry = alternative(of: fields, named: "This entry of `wrong`") else {
+            fields.reportMissing(fields.declared.exactlyOne, "Add `answer: expression` or `text: plain text`")
+            return nil
         }
-        return entry.key == "text" ? spellings(entry, fields) : options(fields, fence)
+        guard let response = typedAnswer(entry, fields, within: within), let why else { return nil }
+        return QuizBlock.Mistake(
+            response: response, why: why.text, line: findings.source.lineNumber(at: entry.keyOffset))
+    }
+
+    private func typedAnswer(_ entry: YAMLEntry, _ fields: Fields, within: Double?) -> QuizBlock.Response? {
+        entry.key == "text" ? spellings(entry, fields) : fields.text("answer").map { .expression($0, within: within) }
     }
 
     /// One text, or a list of them.
@@ -91,9 +115,21 @@ extension BlockReader {
         let cases: [LabReference] = (fields.texts("rightIn") ?? []).map {
             LabReference(name: $0.text, position: findings.position(of: $0.offset))
         }
+        if let text, !last { reportPosition(in: text) }
         return text.map {
             QuizBlock.Option(text: $0.text, right: right, why: why?.text ?? "", last: last, rightIn: cases)
         }
+    }
+
+    private func reportPosition(in option: Excerpt) {
+        guard option.text.containsBytes(of: "bove") else { return }
+        let words = option.text.lowercased().split { !$0.isLetter }.filter { $0 != "of" && $0 != "the" }
+        guard words.dropFirst().first == "above",
+            ["all", "any", "both", "either", "neither", "none"].contains(words[0])
+        else { return }
+        findings.report(
+            .optionOrder, at: option.offset, "This option refers to those above it, but options are shuffled",
+            "Add `last: true`")
     }
 
     private func reportRepeated(_ records: [Fields]) {

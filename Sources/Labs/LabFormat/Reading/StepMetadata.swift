@@ -17,7 +17,7 @@ extension Step {
                     "Use lowercase letters, digits and hyphens")
             }
         }
-        minutes = fields.count("minutes") ?? 0
+        if fields.entry("minutes") != nil { minutes = fields.count("minutes") ?? 0 }
         declaredPoints = fields.count("points")
         pointsPosition = fields.entry("points").map { findings.position(of: $0.value.offset) }
         enhancement = fields.text("enhancement").map(reference)

@@ -28,6 +28,7 @@ struct StepReader {
         step = Step(id: Slug.of(heading.title), title: heading.title, line: section.line)
         step.heading = heading.markdown
         step.isReading = heading.isReading
+        step.minutes = heading.isReading ? 0 : Step.defaultMinutes
         step.subheadings = section.blocks.headings
         step.modes = labModes
     }
@@ -39,18 +40,13 @@ struct StepReader {
         let hasStep = items.contains { item in
             if case .fence(let fence) = item { BlockKind(fence.info) == .step } else { false }
         }
-        if !hasStep, !step.isReading {
-            step.isIncomplete = true
-            guard document.source.text(document.source.line(section.line)).trimmed.hasPrefix("#") else {
-                return findings.report(
-                    .missingKey, atLine: section.line,
-                    "The `---` below this text makes it the heading of a step, which has no `step` block",
-                    "To start a new card, put a blank line before the `---`")
-            }
-            findings.report(
-                .missingKey, atLine: section.line, "This step has no `step` block",
-                "Add one directly after the heading, with `minutes` and `points`, or end the heading with `{.reading}`")
-        }
+        let isUnderlined = !document.source.text(document.source.line(section.line)).trimmed.hasPrefix("#")
+        guard isUnderlined, !hasStep, !step.isReading else { return }
+        step.isIncomplete = true
+        findings.report(
+            .missingKey, atLine: section.line,
+            "The `---` below this text makes it the heading of a step, which has no `step` block",
+            "To start a new card, put a blank line before the `---`")
     }
 
     private mutating func finishReading() {
@@ -59,7 +55,7 @@ struct StepReader {
         step.isIncomplete = true
         findings.report(
             .points, atLine: scored.line, "A `{.reading}` step cannot have a check, quiz, fill or goal",
-            "Remove `{.reading}` from the heading, and give the step a `step` block")
+            "Remove `{.reading}` from the heading")
     }
 
     private mutating func read(_ item: Item, isFirst: Bool) {

@@ -63,7 +63,7 @@ extension LabText {
 extension QuizBlock {
     fileprivate var texts: [LabText] {
         var texts = [LabText(question: ask, line: line)]
-        texts += experiment.texts.map { LabText($0, isInline: false, line: line) }
+        texts += (experiment.texts + feedback.texts).map { LabText($0, isInline: false, line: line) }
         guard case .options(let options) = response else { return texts }
         for option in options {
             texts += [LabText(option.text, line: line), LabText(option.why, isInline: false, line: line)]

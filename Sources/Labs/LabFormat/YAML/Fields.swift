@@ -41,10 +41,11 @@ struct Fields {
 
     /// Reports keys that only apply to another alternative.
     func reportKeys(notFor chosen: YAMLEntry) {
-        for key in declared.keys {
-            guard let other = key.appliesTo, other != chosen.key, let entry = entry(key.name) else { continue }
+        for key in declared.keys where !key.appliesTo.isEmpty && !key.appliesTo.contains(chosen.key) {
+            guard let entry = entry(key.name) else { continue }
+            let others = listed(key.appliesTo.map { "`\($0)`" })
             findings.report(
-                .unknownKey, at: entry.keyOffset, "`\(key.name)` applies to `\(other)`, not to `\(chosen.key)`",
+                .unknownKey, at: entry.keyOffset, "`\(key.name)` applies to \(others), not to `\(chosen.key)`",
                 "Remove it")
         }
     }

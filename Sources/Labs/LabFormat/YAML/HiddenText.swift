@@ -43,24 +43,37 @@ struct HiddenText {
         }
     }
 
-    /// Hides the unquoted values of keys at the margin, with the indented lines that continue them; false if there is none.
+    /// Hides the unquoted values of keys, with the indented lines that continue them; false if there is none.
     mutating func hideValues(of keys: [String]) -> Bool {
-        let starts = keys.map { "\($0):".utf8 }
-        let candidates = text.utf8.split(separator: Byte.newline, omittingEmptySubsequences: false).enumerated()
-            .filter { _, line in starts.contains { line.starts(with: $0) } }
         var hasHidden = false
-        for (number, _) in candidates {
+        for number in lineNumbers(of: keys) {
             let isHidden = edit { lines in
                 let line = YAMLLine(lines[number])
-                guard line.indent == 0, let key = line.key, keys.contains(key), let value = line.value,
-                    !YAMLLine.isQuotedOrBlock(lines[number][value])
+                guard let value = line.value, !YAMLLine.isQuotedOrBlock(lines[number][value])
                 else { return nil }
-                let rest = lines[(number + 1)...].prefix { YAMLLine($0).indent > 0 && !$0.isEmpty }
+                let rest = lines[(number + 1)...].prefix { YAMLLine($0).indent > line.keyColumn && !$0.isEmpty }
                 return [(number, value)] + rest.indices.map { ($0, YAMLLine(lines[$0]).indent..<lines[$0].endIndex) }
             }
             hasHidden = hasHidden || isHidden
         }
         return hasHidden
+    }
+
+    /// The lines, from 0, with one of these keys at the margin or in an entry of a list, but not inside a longer text.
+    private func lineNumbers(of keys: [String]) -> [Int] {
+        var numbers: [Int] = []
+        var startsList = false
+        var entryColumn = 0
+        for (number, scalars) in text.unicodeScalars.split(separator: "\n", omittingEmptySubsequences: false)
+            .enumerated()
+        {
+            guard let first = scalars.first(where: { $0 != " " }), first != "#" else { continue }
+            let line = YAMLLine(Array(scalars))
+            if line.keyColumn == 0 || startsList && first == "-" { entryColumn = line.keyColumn }
+            startsList = line.keyColumn == 0 && line.value == nil
+            if line.keyColumn == entryColumn, let key = line.key, keys.contains(key) { numbers.append(number) }
+        }
+        return numbers
     }
 
     /// The original of a hidden key or value; nil for any other text.
@@ -93,6 +106,8 @@ struct HiddenText {
 struct YAMLLine {
     /// The number of spaces before the text.
     let indent: Int
+    /// Where the text starts after the dashes of list entries.
+    let keyColumn: Int
     /// Nil if the line has none.
     private(set) var key: String?
     /// Where the value is, without spaces around it; nil if it is empty.
@@ -105,6 +120,7 @@ struct YAMLLine {
             start += 2
             while start < line.count, line[start] == " " { start += 1 }
         }
+        keyColumn = start
         let word = line[min(start, line.count)...].prefix { $0.properties.isAlphabetic || $0 == "-" || $0 == "_" }
         guard !word.isEmpty, word.endIndex + 1 < line.count, line[word.endIndex] == ":", line[word.endIndex + 1] == " "
         else { return }

@@ -41,6 +41,11 @@ package struct LabSearchPath: Sendable {
     /// The author's labs: those of `--labs`, or the nearest folder `labs`.
     package var own: LabsFolder? { folders.first { $0.origin == .own } }
 
+    /// `--data-dir` with its value for a suggested command, if it adds a folder of packs.
+    package var packOptions: [String] {
+        packStores.dropLast().flatMap { ["--data-dir", DisplayPath.relative($0.dataFolder.path)] }
+    }
+
     /// What `lint` and `test` work on without an argument.
     package var ownOrBundled: LabsFolder { own ?? .bundled }
 

@@ -10,15 +10,20 @@ package struct PackDraft {
     package private(set) var diagnostics: [Diagnostic]
     /// The bundled labs that it refers to, sorted.
     package let bundledLabs: [String]
+    /// Whether it has its topic's name by default, as a pack of the topic's other labs would.
+    package let hasAmbiguousName: Bool
 
     /// - Parameter name: Defaults to the course's name.
     package init(_ argument: String?, name: String? = nil, in library: LabSearchPath) throws(AuthoringError) {
         let source = try PackSource(argument, in: library)
+        let isNamed = name != nil || source.roots.contains { $0.hasPrefix(LabsFolder.courses + "/") }
         let name = name ?? source.defaultName
         // An installed version of this pack is replaced, so the new one cannot refer to it.
         let searchPath = LabSearchPath(folders: source.library.folders.filter { $0.origin != .pack(name) })
         let selection = try PackSelection(source.roots, of: source.folder, in: searchPath)
         bundledLabs = selection.bundledLabs.sorted()
+        hasAmbiguousName =
+            !isNamed && source.folder.ids().contains { $0.hasPrefix(name + "/") && selection.files[$0 + ".md"] == nil }
         // Lint and the folder may spell the path to the folder differently.
         diagnostics = try LintPaths.diagnostics(of: source.folder, in: searchPath).filter {
             selection.documents.contains($0.origin.split(separator: "/").suffix(2).joined(separator: "/"))

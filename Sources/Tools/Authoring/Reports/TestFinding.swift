@@ -23,7 +23,7 @@ struct TestFinding {
         text = "\(path):\(result.line): \(result.kind == .lint ? "" : test)\(message)"
         let isKnown = library.folder(ofLab: result.lab)?.path(result.lab + ".md") == report.path
         let lab = isKnown ? result.lab : path
-        reproduction = Self.command(result, lab: lab, labsPath: library.labsOption).map { "To reproduce: \($0)" }
+        reproduction = Self.command(result, lab: lab, in: library).map { "To reproduce: \($0)" }
     }
 
     /// The text, and how to reproduce it on a second line.
@@ -54,11 +54,14 @@ struct TestFinding {
         }
     }
 
-    private static func command(_ result: ProofResult, lab: String, labsPath: String?) -> String? {
+    private static func command(_ result: ProofResult, lab: String, in library: LabSearchPath) -> String? {
         guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
             return nil
         }
-        let call = RunCall(lab: lab, learner: result.learner, mode: mode, step: step, labsPath: labsPath).text
+        let call = RunCall(
+            lab: lab, learner: result.learner, mode: mode, step: step, dataOptions: library.packOptions,
+            labsPath: library.labsOption
+        ).text
         switch result.kind {
         case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"

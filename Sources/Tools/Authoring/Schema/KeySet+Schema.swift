@@ -12,7 +12,10 @@ extension KeySet {
             var property = key.kind.schema
             property["description"] = .string(key.summary)
             properties[key.name] = .object(property)
-            dependencies[key.name] = key.appliesTo.map { .strings([$0]) }
+            guard !key.appliesTo.isEmpty else { continue }
+            dependencies[key.name] =
+                key.appliesTo.count == 1
+                ? .strings(key.appliesTo) : .object(["anyOf": .array(key.appliesTo.map(Self.requiring))])
         }
         var schema: Keywords = [
             "type": mayBeEmpty ? .strings(["object", "null"]) : .string("object"),

@@ -95,7 +95,9 @@ struct ExerciseBox {
         let lettered = entries.enumerated().map { (letter: Enhancement.letter(ofExercise: $0), entry: $1) }
         guard showsAnswer else {
             let open = lettered.filter { $0.entry.isCorrect != true }.map(\.letter).joined(separator: ", ")
-            let details: Markup = entries.count > 1 && !open.isEmpty ? "<p>Look at \(open) again.</p>" : ""
+            let wrong = entries.filter { $0.isCorrect == false }
+            let reasons = wrong.flatMap { session.feedback(on: $0.text, for: $0.exercise) }.map(prose.blocks)
+            let details: Markup = entries.count > 1 && !open.isEmpty ? "<p>Look at \(open) again.</p>" : "\(reasons)"
             return box(title, content, feedback: verdict(isCorrect, details), offersAnswer: isCorrect != true)
         }
         let answers = lettered.map { letter, entry -> Markup in

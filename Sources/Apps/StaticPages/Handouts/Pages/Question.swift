@@ -19,11 +19,14 @@ struct Question {
     private var answer: String?
     /// The other accepted answers: a numeric tolerance or alternative spellings.
     private var tolerance: String?
+    /// Empty in a handout without answers.
+    private let feedback: [AnswerFeedback]
 
     init(_ quiz: QuizPlan, of step: PlayedStep) {
         let name = step.plan.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
         label = quiz.predict ? "\(name) \u{B7} Predict first" : name
         (markdown, points, isSingleChoice) = (quiz.text.markdown, quiz.points, quiz.isSingleChoice)
+        feedback = step.solution?.work.feedback[quiz.number] ?? []
         answer = step.solution?.work.answers[quiz.number]
         switch quiz.response {
         case .options(let all):
@@ -36,6 +39,7 @@ struct Question {
     /// - Parameter index: The index of the question's node in the enhancement.
     init(_ quiz: QuizBlock, index: Int, of reading: Reading, values: Substitution, showsAnswers: Bool) {
         (label, markdown, points) = ("Exercise", quiz.ask, 0)
+        feedback = reading.feedback[index] ?? []
         isSingleChoice = quiz.rightOptions.count == 1
         answer = reading.answers[.question(quiz)]
         options = (reading.options[index] ?? []).map {
@@ -60,6 +64,7 @@ struct Question {
     func markup(_ prose: ProseMarkup) -> Markup {
         let (lead, body) = prose.question(markdown)
         let instruction = options.isEmpty ? nil : isSingleChoice ? "Choose one" : "Select all that apply"
+        let reply: Markup = "\(line)\(feedback.map { explanation($0, prose) })"
         return """
             <div class="question">
               <p class="label">
@@ -67,7 +72,7 @@ struct Question {
               </p>
               <p class="ask">\(lead)</p>
               \(body)
-              \(options.isEmpty ? line : "<ul role=\"list\">\(options.map { row($0, prose) })</ul>")
+              \(options.isEmpty ? reply : "<ul role=\"list\">\(options.map { row($0, prose) })</ul>")
             </div>
             """
     }
@@ -76,6 +81,12 @@ struct Question {
         guard let answer else { return #"<p class="reply">Answer: <span class="gap"></span></p>"# }
         let accepted: Markup? = tolerance.map { " <small>\($0)</small>" }
         return "<p class=\"reply\">Answer: <span><mark>\(Self.rounded(answer))</mark>\(accepted)</span></p>"
+    }
+
+    private func explanation(_ entry: AnswerFeedback, _ prose: ProseMarkup) -> Markup {
+        let other = feedback.count > 1 ? "Other wrong answers" : "Wrong answers"
+        let label = entry.answer.map { "Not \(Self.rounded($0))" } ?? other
+        return "<div class=\"why\"><b>\(label):</b> \(prose.blocks(entry.why))</div>"
     }
 
     /// A computed number has up to 17 digits, of which five significant ones are shown.

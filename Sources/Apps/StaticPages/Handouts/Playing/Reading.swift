@@ -10,6 +10,7 @@ struct Reading {
     private(set) var options: [Int: [QuizBlock.Option]] = [:]
     /// Empty in a handout without answers.
     private(set) var answers: [Exercise: String] = [:]
+    private(set) var feedback: [Int: [AnswerFeedback]] = [:]
 
     init(_ enhancement: Enhancement, in session: Session, showsAnswers: Bool) {
         self.enhancement = enhancement
@@ -19,6 +20,7 @@ struct Reading {
             if case .fill(let block) = node { exercises += block.fragment.blanks.map(Exercise.blank) }
             guard case .quiz(let quiz) = node else { continue }
             options[index] = session.options(of: quiz, index: index)
+            if showsAnswers { feedback[index] = session.evaluated(quiz.feedback) }
             exercises.append(.question(quiz))
         }
         for exercise in exercises where showsAnswers { answers[exercise] = session.answer(to: exercise) }

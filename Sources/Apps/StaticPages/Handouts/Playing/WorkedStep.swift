@@ -14,6 +14,7 @@ struct WorkedStep {
     private(set) var blanks: [Int: String] = [:]
     /// The text that answers a question, by its number.
     private(set) var answers: [Int: String] = [:]
+    private(set) var feedback: [Int: [AnswerFeedback]] = [:]
     /// The values that files take from the sandbox, by their expression.
     private(set) var fileValues: [String: String] = [:]
     private(set) var verdicts: [Verdict] = []
@@ -30,6 +31,7 @@ struct WorkedStep {
                     + "Run shardlab test on the lab.")
         }
         for blank in step.blanks where blank.place == .command { blanks[blank.number] = blank.answer }
+        readFeedback(in: session)
         readValues(of: step.fills, in: session)
         closingText = session.closingText
     }
@@ -37,6 +39,7 @@ struct WorkedStep {
     private mutating func play(_ move: Move, in session: inout Session) {
         guard let input = session.input(for: move) else { return }
         let effects = session.handle(input)
+        readFeedback(in: session)
         switch input {
         case .command(let text): commands.append(Command(text: text, effects: effects))
         case .answer(let number, let text): answers[number] = text
@@ -44,6 +47,16 @@ struct WorkedStep {
             blanks[number] = text
             readValues(of: session.step.fills.filter { $0.blanks.last?.number == number }, in: session)
         default: break
+        }
+    }
+
+    /// Evaluates a question's wrong answers as soon as it has been judged.
+    private mutating func readFeedback(in session: Session) {
+        for (quiz, state) in zip(session.step.quizzes, session.answers(ofStep: session.stepNumber)) {
+            switch state {
+            case .right, .settled: feedback[quiz.number] = feedback[quiz.number] ?? session.evaluated(quiz.feedback)
+            case .open, .waiting: break
+            }
         }
     }
 

@@ -25,7 +25,8 @@ struct PackCommand: ParsableCommand {
         completion: .file())
     var output: String?
 
-    @Option(help: "The pack's name. Adding a pack replaces the one with the same name. Defaults to the course's name.")
+    @Option(
+        help: "The pack's name. Adding a pack replaces the one with the same name. Defaults to the course or topic.")
     var name: String?
 
     @OptionGroup var labs: LabsOptions
@@ -46,5 +47,12 @@ struct PackCommand: ParsableCommand {
         }
         let (path, bytes) = try pack.write(to: output)
         try Console.printClean(PackText.written(pack, to: path, bytes: bytes, bundledLabs: draft.bundledLabs))
+        if draft.hasAmbiguousName {
+            Console.warn(
+                """
+                A pack of this topic's other labs is also named \(pack.name), and adding one replaces the other. \
+                To keep both, choose a name with --name.
+                """)
+        }
     }
 }

@@ -28,6 +28,7 @@ struct ProseScanner {
         for line in lines {
             let visible = bytes[line.bytes.indices]
             scanCallout(visible)
+            notes.problems += SiteMarkup.problems(in: visible)
             if table?.lineNumbers.contains(line.number) != true { scanDelimiterRow(line, visible) }
             scanInline(visible)
         }

@@ -63,7 +63,7 @@ private struct ShellReader {
         for block in step.goals { expression(block.value, declared: prepared) }
         for block in step.quizzes {
             if let when = block.experiment.when { expression(when, declared: prepared) }
-            if case .expression(let answer, _) = block.response {
+            for case .expression(let answer, _) in [block.response] + block.feedback.mistakes.map(\.response) {
                 expression(
                     answer, declared: solved, plainRemedy: "For a plain-text answer, use `text:` instead of `answer:`")
             }

@@ -18,7 +18,8 @@ enum StepPresence: LabRule {
         } else if !isScored, step.declaredPoints != 0 {
             findings.report(
                 .stepUnchecked, atLine: step.line, "This step has no check, quiz, fill or goal",
-                "Add one, or mark the step as reading-only with `points: 0`")
+                "Add one, or mark the step as reading-only with "
+                    + (step.declaredPoints == nil ? "`{.reading}` after its heading" : "`points: 0`"))
         }
         let needsCommands = !step.checks.allSatisfy { $0.kind == .keep } || !step.goals.isEmpty
         if needsCommands, step.referenceSolutions.isEmpty, step.fills.isEmpty {

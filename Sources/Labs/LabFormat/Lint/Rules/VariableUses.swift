@@ -96,7 +96,8 @@ struct VariableUses {
                 if let quantity = block.quantity { self.block(quantity.line) }
             case .goal(let block): self.block(block.line)
             case .quiz(let block):
-                var shown: [String] = [block.ask, block.experiment.after ?? ""]
+                var shown: [String] =
+                    [block.ask, block.experiment.after ?? "", block.unit ?? ""] + block.feedback.texts
                 if case .options(let options) = block.response { shown += options.filter { !$0.right }.map(\.why) }
                 question(at: block.line, showing: shown)
             case .written(let block): question(at: block.line, showing: [block.ask])
@@ -154,9 +155,12 @@ struct VariableUses {
     }
 
     private func reportShown(_ name: String, at offset: Int) {
+        // In the shell, the value of every variable is a string.
+        let isNumber = linted.lab.variables.contains { $0.name == name && $0.domain.isIntegers }
+        let code = isNumber ? "Number(\(name))" : name
         linted.findings.report(
             .secretShown, at: offset, "Learners would see the secret variable `\(name)` here",
-            "Show it only in the `passed` text of its step. In commands, write `\(name)` without ${} and quotes")
+            "Show it only in the `passed` text of its step. In commands, write `\(code)` without ${} and quotes")
     }
 
     private mutating func controls(_ block: ControlsBlock) {
