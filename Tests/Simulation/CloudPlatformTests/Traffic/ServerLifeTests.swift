@@ -156,13 +156,16 @@ import Testing
 
     @Test func sequentialChecksAddTheirTimeoutToTheInterval() throws {
         var world = World(shards: 0)
-        try world.call("traffic.service", "app", ["time": "400s", "distribution": "fixed"])
+        try world.call("traffic.service", "app", ["time": "1s", "distribution": "fixed"])
+        try world.call("traffic.slow", "app-1", 400)
         try world.call(
             "traffic.balancer", "lb", ["to": "app", "check": ["interval": "30s", "fall": 5, "sequential": true]])
         try world.call("traffic.start", "users", ["to": "lb", "users": 1, "thinkTime": "0s", "duration": "1s"])
-        for (seconds, isUp) in [(269, true), (32, false)] {
+        for (seconds, isUp) in [(269, true), (32, false), (200, true)] {
             world.wait(.seconds(Int64(seconds)))
             #expect(world.platform.traffic.balancers[0].pools[0].members[0].isUp == isUp)
+            // Its only worker stays busy until 400 s.
+            try world.call("traffic.slow", "app-1", 1)
         }
     }
 }
