@@ -44,7 +44,7 @@ import Testing
         "{ $lookup: { from: 't', pipeline: [\(wide)], as: 'm' } }, { $count: 'n' }",
         "{ $limit: 1 }, { $set: { s } }, ...list(100).map((_, i) => ({ $set: { i } })), { $count: 'n' }",
     ]) func stageBuffersCountAsMemory(_ stages: String) {
-        #expect(error(of: "db.t.aggregate([\(stages)])").contains("exceeded the sandbox's memory limit"))
+        #expect(error(of: "db.t.aggregate([\(stages)])").contains("within the sandbox's memory limit"))
     }
 
     @Test(arguments: [
@@ -64,7 +64,7 @@ import Testing
         "db.one.aggregate([{ $lookup: { from: 'big', pipeline: [{ $count: 'n' }], as: 'm' } }])",
     ]) func generatedDocumentsCountWhenTheyAreCollected(_ source: String) {
         let load = "load.start({ namespace: 'test.big', batch: 5000, batches: 1, documentBytes: 200000 }); wait('1s'); "
-        #expect(error(of: load + source).contains("exceeded the sandbox's memory limit"))
+        #expect(error(of: load + source).contains("within the sandbox's memory limit"))
     }
 
     @Test func anUpdateOfAllElementsIsLimitedInSize() {

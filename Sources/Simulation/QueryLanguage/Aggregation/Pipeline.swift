@@ -109,6 +109,27 @@ package struct Pipeline: Sendable {
         return rest
     }
 
+    /// Whether no `$limit` can end the input early.
+    package var readsAllInput: Bool {
+        for stage in stages {
+            switch stage {
+            case .limit: return false
+            case .group, .bucketAuto, .sort, .facet, .sample: return true
+            default: continue
+            }
+        }
+        return true
+    }
+
+    /// Refuses an input in advance that the first stage would have to collect, and cannot.
+    package func requireMemory(documents: Int, bytes: Int64, _ budget: StepBudget) throws(CommandError) {
+        switch stages.first {
+        case .sort? where bytes > SortRun.memoryLimit: throw SortRun.tooLarge
+        case .facet?: try budget.requireMemory(documents: documents, bytes: bytes)
+        default: break
+        }
+    }
+
     package func droppingFirst() -> Pipeline {
         var rest = self
         rest.stages = Array(stages.dropFirst())

@@ -8,7 +8,7 @@ package struct PipelineEnvironment {
     /// All documents of a collection of the same database.
     let read: (String) throws(CommandError) -> [BSONDocument]
     /// Random numbers for `$sample`, split off from the cluster's generator.
-    let chance: Generator
+    package let chance: Generator
 
     package init(
         constants: ExpressionConstants, budget: StepBudget,

@@ -25,6 +25,14 @@ package final class PipelineRun {
     /// False if the pipeline needs no more documents.
     package func push(_ document: BSONDocument) throws(CommandError) -> Bool { try push(document, into: 0) }
 
+    /// Pushes a document that represents `count` documents. More than one need a leading `$group` with `countedFields`.
+    package func push(_ document: BSONDocument, count: Int) throws(CommandError) -> Bool {
+        guard count > 1, let group = stages.first as? GroupRun else { return try push(document) }
+        try budget.take()
+        try group.add(document, count: count)
+        return true
+    }
+
     private func push(_ document: BSONDocument, into index: Int) throws(CommandError) -> Bool {
         guard index < stages.count else { return try output(document) }
         try budget.take(examining: document)

@@ -1,5 +1,6 @@
 package import BSON
 import SimKernel
+import Wording
 
 /// Limits the documents that a command handles and the memory that it holds, so that it always ends.
 ///
@@ -34,11 +35,29 @@ package final class StepBudget {
 
     /// Throws `ExceededTimeLimit` once the budget is used up.
     func check() throws(CommandError) {
-        guard left >= 0 else {
-            throw .exceededTimeLimit(
-                "operation exceeded time limit: it would examine more than \(limit) documents; narrow the filter")
-        }
+        guard left >= 0 else { throw tooManyDocuments }
         if let meter, meter.isExhausted { throw .workLimitExceeded }
+    }
+
+    /// Refuses work in advance that is certain to exceed the budget.
+    ///
+    /// - Parameter extraUnits: What the input is charged for the documents' size.
+    package func require(_ steps: Int, extraUnits: Int = 0) throws(CommandError) {
+        guard steps <= left, steps + extraUnits <= max(limit, meter?.left ?? .max) else { throw tooManyDocuments }
+    }
+
+    /// Refuses in advance to collect documents that do not fit into the memory.
+    package func requireMemory(documents: Int, bytes: Int64 = 0) throws(CommandError) {
+        try releasing { () throws(CommandError) in try hold(documents * Self.entryBytes + Int(bytes)) }
+    }
+
+    private var tooManyDocuments: CommandError {
+        .beyondLimit(
+            .exceededTimeLimit,
+            "examines at most \(Figure.grouped(Double(limit))) documents per command, and fewer if they are large or pass through pipeline stages",
+            advice:
+                "Select a range of an indexed field, start a pipeline with $sample or $limit, or use a smaller collection."
+        )
     }
 
     package func take(_ steps: Int = 1) throws(CommandError) {

@@ -35,11 +35,17 @@ extension WorkMeter {
 }
 
 extension CommandError {
+    /// Refuses a command because of a limit that only the simulation has. `limit` continues "ShardLab …".
+    package static func beyondLimit(_ code: ErrorCode, _ limit: String, advice: String) -> CommandError {
+        CommandError(code, "This command is valid on a MongoDB server, but ShardLab \(limit). \(advice)")
+    }
+
     /// The input has used up its `WorkMeter`.
     package static let workLimitExceeded = CommandError.exceededTimeLimit(
         "operation exceeded time limit: the input does too much work; split it into smaller parts")
 
     /// The command has used up `WorkMeter.freeBytes`.
-    package static let outOfMemory = CommandError.exceededMemoryLimit(
-        "operation exceeded the sandbox's memory limit; process fewer or smaller documents")
+    package static let outOfMemory = CommandError.beyondLimit(
+        .exceededMemoryLimit, "cannot run it within the sandbox's memory limit",
+        advice: "Process fewer or smaller documents.")
 }

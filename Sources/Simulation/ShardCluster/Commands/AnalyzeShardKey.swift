@@ -25,7 +25,7 @@ extension Cluster {
         if wantsKey {
             let characteristics = try KeyCharacteristics(
                 donors(of: name).map(\.stored), pattern, sampleSize: try sampleSize(arguments, of: name))
-            examined = characteristics.sampled
+            examined = characteristics.frequencies.sampled
             reply.append("keyCharacteristics", .document(characteristics.document))
         }
         if wantsQueries {
@@ -70,15 +70,11 @@ extension Cluster {
 struct KeyCharacteristics {
     private let pattern: ShardKeyPattern
     private let total: DocumentTotals
-    private(set) var sampled = 0
+    let frequencies: KeyFrequencies
     private let isUnique: Bool
-    private var distinct = 0
-    private var common: [(value: BSONDocument, frequency: Int)] = []
     /// The correlation between key order and insertion order; nil where the insertion order is unknown.
     private var correlation: Double?
 
-    /// How many of the most common values are reported: the server's `numMostCommonValues`.
-    private static let mostCommon = 5
     /// The server's `analyzeShardKeyMonotonicityCorrelationCoefficientThreshold`.
     private static let monotonic = 0.7
 
@@ -97,43 +93,10 @@ struct KeyCharacteristics {
                 "Cannot analyze the characteristics of a shard key that does not have a supporting index")
         }
         isUnique = indexes.contains { ($0.unique || $0.name == "_id_") && $0.key.keys == pattern.fields.map(\.name) }
-        var samples: [(key: KeyString, value: BSONDocument)] = []
-        let step = max(1, total.count / max(1, sampleSize ?? total.count))
-        let budget = StepBudget()
-        var seen = 0
-        for share in shares {
-            try share.forEach(.collectionScan) { (_, document) throws(CommandError) in
-                try budget.take()
-                defer { seen += 1 }
-                guard seen % step == 0, samples.count < sampleSize ?? .max else { return true }
-                let value = try pattern.extract(from: document)
-                samples.append((KeyString(value.map(\.value), directions: []), value))
-                return true
-            }
-        }
-        sampled = samples.count
+        frequencies = try KeyFrequencies(shares, pattern, sampleSize: sampleSize ?? total.count)
         if !pattern.isHashed, let largest = shares.max(by: { $0.count < $1.count }), largest.bulkCount == 0 {
             correlation = try Self.correlation(of: pattern, in: largest)
         }
-        count(samples)
-    }
-
-    private mutating func count(_ samples: [(key: KeyString, value: BSONDocument)]) {
-        var groups: [(value: BSONDocument, frequency: Int)] = []
-        var last: KeyString?
-        for sample in samples.sorted(by: { $0.key < $1.key }) {
-            if sample.key == last {
-                groups[groups.count - 1].frequency += 1
-            } else {
-                groups.append((sample.value, 1))
-                last = sample.key
-            }
-        }
-        distinct = groups.count
-        let order = groups.indices.sorted {
-            groups[$0].frequency != groups[$1].frequency ? groups[$0].frequency > groups[$1].frequency : $0 < $1
-        }
-        common = order.prefix(Self.mostCommon).map { groups[$0] }
     }
 
     /// Pearson's coefficient of the documents' ranks by key and by insertion.
@@ -169,10 +132,10 @@ struct KeyCharacteristics {
         }
         return [
             "numDocsTotal": .int64(Int64(total.count)), "avgDocSizeBytes": .int64(total.bytes / Int64(total.count)),
-            "numDocsSampled": .int64(Int64(sampled)), "isUnique": .bool(isUnique),
-            "numDistinctValues": .int64(Int64(distinct)),
+            "numDocsSampled": .int64(Int64(frequencies.sampled)), "isUnique": .bool(isUnique),
+            "numDistinctValues": .int64(Int64(frequencies.distinct)),
             "mostCommonValues": .array(
-                common.map { ["value": .document($0.value), "frequency": .int64(Int64($0.frequency))] }),
+                frequencies.mostCommon.map { ["value": .document($0.value), "frequency": .int64(Int64($0.frequency))] }),
             "monotonicity": .document(monotonicity),
         ]
     }

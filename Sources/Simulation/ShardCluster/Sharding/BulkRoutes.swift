@@ -39,12 +39,11 @@ struct BulkRoutes: Sendable {
         guard let first = table.pattern.fields.first, first.name == shape.field, !first.hashed else {
             return try constantKey(of: shape, by: table)
         }
-        let rest = table.pattern.fields.count - 1
+        let indexing = BulkIndexing(trailingNulls: table.pattern.fields.count - 1)
         var byShard: [[Range<Int64>]] = []
         var start: Int64 = 0
         for span in table.spans {
-            let key = firstKey(from: span.upper, trailingNulls: rest)
-            let end = key.map { shape.firstRank(withKeyFrom: $0) } ?? shape.count
+            let end = shape.firstRank(withKeyFrom: indexing.first(atLeast: IndexKey(span.upper)))
             while byShard.count <= span.shard.slot { byShard.append([]) }
             if end > start { byShard[span.shard.slot].append(start..<end) }
             start = max(start, end)
@@ -63,19 +62,5 @@ struct BulkRoutes: Sendable {
         }
         let key = try table.pattern.key(of: [:])
         return [Part(shard: table.shard(owning: key), ranks: [0..<shape.count])]
-    }
-
-    /// The smallest integer whose shard key isn't below a bound.
-    ///
-    /// Not `partitioningIndex`: the number of all integers does not fit into an Int.
-    private static func firstKey(from bound: KeyString, trailingNulls rest: Int) -> Int64? {
-        let nulls = Array(repeating: BSONValue.null, count: rest)
-        var low = Int64.min
-        var high = Int64.max
-        while low < high {
-            let middle = low &+ Int64(bitPattern: UInt64(bitPattern: high &- low) >> 1)
-            if KeyString([.int64(middle)] + nulls) < bound { low = middle &+ 1 } else { high = middle }
-        }
-        return KeyString([.int64(low)] + nulls) < bound ? nil : low
     }
 }

@@ -19,7 +19,7 @@ struct MergingCursor {
         indexing = try collection.bulkIndexing(of: index)
         stored = IndexCursor(index.tree, from: range.lowBound, to: range.highBound, reverse: reverse)
         generated = indexing.map {
-            BulkStream(collection.bulk, order: $0.order, within: $0.numbers(in: range), reverse: reverse)
+            BulkStream(collection.bulk.runs, order: $0.order, within: $0.numbers(in: range), reverse: reverse)
         }
         nextStored = stored.next()
         nextGenerated = generated?.next()

@@ -1,8 +1,15 @@
 package import BSON
 package import QueryLanguage
 import SimKernel
+import Wording
 
 extension StoredCollection {
+    var withoutBulk: StoredCollection {
+        var copy = self
+        copy.bulk = BulkStore()
+        return copy
+    }
+
     /// Stores the part of a batch whose keys are in a range of the index that begins with its field, or the whole batch if
     /// there is no such index. Returns the size of that part. The batch's numbers must be unused.
     ///
@@ -49,8 +56,18 @@ extension StoredCollection {
         return try materialise(numbers: ids)
     }
 
+    mutating func materialise(_ selection: BulkSelection, limit: Int) throws(CommandError) {
+        if selection.count > limit { throw Self.tooManyGenerated(limit) }
+        let bytes = selection.selectedRuns.reduce(0) { $0 + Int($1.totals.bytes) }
+        try WorkMeter.charge(writing: selection.count, addedBytes: bytes)
+        _ = try materialise(numbers: (0..<selection.count).map { selection[$0].item.number })
+    }
+
     package mutating func materialiseAll(limit: Int) throws(CommandError) {
-        if bulkCount > limit { throw Self.tooManyGenerated(limit) }
+        guard bulkCount <= limit else {
+            throw Self.tooManyGenerated(
+                limit, advice: "Run it on a smaller collection, or on an empty one before its load starts.")
+        }
         try materialise(.collectionScan, limit: limit) { _ in true }
     }
 
@@ -83,7 +100,9 @@ extension StoredCollection {
     }
 
     func checkHoldsBulk(field: String) throws(CommandError) {
-        if let other = bulk.field, other != field {
+        // An index that cannot hold generated documents would have turned them into stored ones.
+        if bulk.field == field { return }
+        if let other = bulk.field {
             throw .illegalOperation("\(namespace) holds generated documents keyed by \(other), not \(field)")
         }
         for index in storedIndexes {
@@ -99,13 +118,17 @@ extension StoredCollection {
     }
 
     func bulkIndexError(_ name: String) -> CommandError {
-        .illegalOperation(
-            "index \(name) cannot hold generated documents: it must not be unique, and may have their key only as its "
-                + "first field, ascending")
+        .beyondLimit(
+            .illegalOperation, "cannot distribute a load's generated documents by the index \(name)",
+            advice: "Use the load's key as the shard key, or insert the documents with insertMany.")
     }
 
-    private static func tooManyGenerated(_ limit: Int) -> CommandError {
-        .exceededMemoryLimit(
-            "this would turn more than \(limit) generated documents into stored ones; narrow the filter")
+    private static func tooManyGenerated(
+        _ limit: Int, advice: String = "Use a filter that matches fewer documents, or drop the collection."
+    ) -> CommandError {
+        .beyondLimit(
+            .exceededMemoryLimit,
+            "would have to store a load's generated documents individually, and its limit for this command is \(Figure.grouped(Double(limit))) per shard",
+            advice: advice)
     }
 }

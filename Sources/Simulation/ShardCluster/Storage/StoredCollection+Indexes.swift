@@ -10,11 +10,11 @@ extension StoredCollection {
     package mutating func createIndex(_ spec: IndexSpec, materialiseLimit: Int) throws(CommandError) {
         if try spec.exists(among: indexes) { return }
         var index = try StoredIndex(spec, hash: hash)
-        WorkMeter.spend(2 * count)
         var staged = self
         if let field = bulk.field, BulkIndexing(index, field: field) == nil {
             try staged.materialiseAll(limit: materialiseLimit)
         }
+        WorkMeter.spend(2 * staged.realCount)
         try staged.records.visit { (id, document) throws(CommandError) in
             let keys = try index.definition.keys(of: document)
             if document.bytes.count > 1_024 { try WorkMeter.charge(writing: document.bytes.count / 1_024) }

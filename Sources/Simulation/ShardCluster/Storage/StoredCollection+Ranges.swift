@@ -112,6 +112,11 @@ private struct RangeSearch {
         let numbers = indexing.numbers(in: range)
         // Not `partitioningIndex`: the range's count may not fit into an Int.
         var (low, high) = (numbers.lowerBound, numbers.upperBound)
+        if indexing.order == .key {
+            // The first and the last chunk are unbounded, and each probe visits all runs.
+            low = min(high, collection.bulk.firstKey(from: low) ?? high)
+            high = max(low, collection.bulk.lastKey(before: high).map { $0 + 1 } ?? low)
+        }
         while low < high {
             let middle = low &+ Int64(bitPattern: UInt64(bitPattern: high &- low) >> 1)
             let key = indexing.indexKey(key: middle, number: middle)

@@ -40,6 +40,12 @@ struct AccumulatorState: Sendable {
         return bytes - before
     }
 
+    /// Repeats the last value, for the accumulators that `GroupStage.countedFields` allows.
+    mutating func addAgain(_ value: BSONValue?, times: Int) {
+        sum.addAgain(value, times: times)
+        count += Int64(times)
+    }
+
     private mutating func accumulate(_ new: BSONValue?, _ document: BSONDocument?) throws(CommandError) {
         switch kind {
         case .sum, .average: sum.add(new)

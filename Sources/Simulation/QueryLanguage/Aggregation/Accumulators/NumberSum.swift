@@ -26,6 +26,13 @@ struct NumberSum: Sendable {
         count += 1
     }
 
+    /// Repeats a whole number that was added before. Ignores other values.
+    mutating func addAgain(_ value: BSONValue?, times: Int) {
+        guard let value, value.isNumber, let number = value.int64 else { return }
+        whole += Int128(number) * Int128(times)
+        count += Int64(times)
+    }
+
     /// Knuth's TwoSum.
     private mutating func add(_ number: Double) {
         hasDouble = true

@@ -1,5 +1,6 @@
 package import BSON
 import SimKernel
+import Wording
 
 /// `$group`: accumulators over documents with the same key.
 package struct GroupStage: Sendable {
@@ -70,6 +71,11 @@ final class GroupRun: StageRun {
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
+        try add(document, count: 1)
+        return true
+    }
+
+    func add(_ document: BSONDocument, count: Int) throws(CommandError) {
         let scope = ExpressionScope(document, environment.constants)
         let id = try stage.id.evaluate(scope) ?? .null
         let key = KeyString(environment.constants.collation.key(id))
@@ -79,10 +85,10 @@ final class GroupRun: StageRun {
             place = known
         } else {
             guard groups.count < Self.groupLimit else {
-                throw CommandError(
+                throw .beyondLimit(
                     .queryExceededMemoryLimitNoDiskUseAllowed,
-                    "Exceeded memory limit for $group, but didn't allow external sort. Pass allowDiskUse:true to opt in."
-                )
+                    "cannot group on disk, and has a memory limit of \(Figure.grouped(Double(Self.groupLimit))) groups",
+                    advice: "Add a $match or a $sample before the $group.")
             }
             try memory.add(key)
             try memory.add(id.memoryBytes + stage.accumulators.count * MemoryLayout<AccumulatorState>.stride)
@@ -97,8 +103,8 @@ final class GroupRun: StageRun {
             let value = try accumulator.input.evaluate(scope)
             let growth = try groups[place].states[index].add(value, document: document)
             if growth != 0 { try memory.add(growth) }
+            if count > 1 { groups[place].states[index].addAgain(value, times: count - 1) }
         }
-        return true
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {

@@ -13,6 +13,10 @@ final class SortRun: StageRun {
 
     /// As the server's `internalQueryMaxBlockingSortMemoryUsageBytes`.
     static let memoryLimit = 104_857_600
+    static let tooLarge = CommandError.beyondLimit(
+        .queryExceededMemoryLimitNoDiskUseAllowed,
+        "cannot sort on disk, and has a memory limit of \(memoryLimit >> 20) MiB per $sort",
+        advice: "Add a $match before it, or start the pipeline with $sort and $limit.")
 
     init(_ pattern: SortPattern, _ environment: PipelineEnvironment) {
         self.pattern = pattern.collated(by: environment.constants.collation)
@@ -22,11 +26,7 @@ final class SortRun: StageRun {
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         bytes += document.bytes.count
-        guard bytes <= Self.memoryLimit else {
-            throw CommandError(
-                .queryExceededMemoryLimitNoDiskUseAllowed,
-                "Sort exceeded memory limit of \(Self.memoryLimit) bytes, but did not opt in to external sorting.")
-        }
+        guard bytes <= Self.memoryLimit else { throw Self.tooLarge }
         let key = isByWholeID ? pattern.key(values: [document["_id"] ?? .null]) : try pattern.key(document)
         try WorkMeter.charge(key.bytes.count / 256)
         try memory.add(key)

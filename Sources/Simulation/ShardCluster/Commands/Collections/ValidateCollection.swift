@@ -25,10 +25,12 @@ extension Cluster {
         let isRouted = if case .router = request.node { true } else { false }
         var raw = BSONDocument()
         var documents = 0
+        let budget = rules.computesBulkReads ? StepBudget() : nil
         for shard in contactTargets(of: name, request) {
             guard let stored = self[shard].collections[name] else { continue }
             documents = max(documents, stored.count)
-            var report = stored.validationReport(isOnlyMetadata: isOnlyMetadata, at: clock.latest)
+            let refused = isOnlyMetadata ? 0 : try stored.refusedCount(budget)
+            var report = stored.validationReport(isOnlyMetadata: isOnlyMetadata, refused: refused, at: clock.latest)
             if !isRouted { return .reply(success(report), latency: DocumentCosts.count(documents)) }
             report.append("ok", .double(1))
             raw.append(self[shard].name, .document(report))
@@ -81,13 +83,13 @@ extension Cluster {
 
 extension StoredCollection {
     /// One shard's reply to validate.
-    fileprivate func validationReport(isOnlyMetadata: Bool, at time: BSONTimestamp) -> BSONDocument {
+    fileprivate func validationReport(isOnlyMetadata: Bool, refused: Int, at time: BSONTimestamp) -> BSONDocument {
         var report: BSONDocument = [
             "ns": .string(namespace), "uuid": .binary(BSONBinary(subtype: 4, bytes: uuid)),
         ]
         if !isOnlyMetadata {
             report.append("nInvalidDocuments", 0)
-            report.append("nNonCompliantDocuments", .integer(refusedCount))
+            report.append("nNonCompliantDocuments", .integer(refused))
             report.append("nrecords", .integer(count))
             report.append("nIndexes", .integer(indexes.count))
             report.append(
@@ -99,7 +101,6 @@ extension StoredCollection {
         report.append("valid", true)
         report.append("repaired", false)
         if !isOnlyMetadata { report.append("readTimestamp", .timestamp(time)) }
-        let refused = isOnlyMetadata ? 0 : refusedCount
         let warning: BSONValue =
             "Detected one or more documents not compliant with the collection's schema. Check logs for log id 5363500."
         report.append("warnings", .array(refused > 0 ? [warning] : []))
@@ -110,10 +111,12 @@ extension StoredCollection {
     }
 
     /// Documents that the validator does not accept.
-    private var refusedCount: Int {
+    fileprivate func refusedCount(_ budget: StepBudget?) throws(CommandError) -> Int {
         guard let validator = options?.validator else { return 0 }
         var refused = 0
-        try? forEach(.collectionScan) { (_, document) throws(CommandError) in
+        try budget?.require(bulkCount)
+        try forEach(.collectionScan) { (record, document) throws(CommandError) in
+            if record == nil { try budget?.take(examining: document) }
             if !validator.accepts(document) { refused += 1 }
             return true
         }

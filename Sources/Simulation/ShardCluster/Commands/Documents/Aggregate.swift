@@ -150,11 +150,7 @@ extension Cluster {
         var bytes = 0
         let run = PipelineRun(pipeline, environment) { (document) throws(CommandError) in
             bytes += document.bytes.count
-            guard bytes <= CrudLimits.cursorBytes else {
-                throw .exceededMemoryLimit(
-                    "the results of this aggregation exceed the memory limit of \(CrudLimits.cursorBytes >> 20) MB; add a $match or a $limit"
-                )
-            }
+            guard bytes <= CrudLimits.cursorBytes else { throw resultsTooLarge }
             try budget.hold(document)
             results.append(document)
             return true
@@ -173,12 +169,31 @@ extension Cluster {
                 guard try run.push(document) else { break }
             }
             statistics = read.statistics
+        } else if case .sample(let size)? = pipeline.stages.first,
+            let sampled = try source.sample(size, of: query, environment, run.push(_:))
+        {
+            statistics = sampled
         } else {
-            statistics = try source.forEach(query, budget) { (document) throws(CommandError) in try run.push(document) }
+            var need = BulkSelection.Need.all
+            if case .group(let group)? = pipeline.stages.first { need = .counts(of: group.countedFields) }
+            if pipeline.readsAllInput {
+                let hasStages = pipeline.stages.count > (pipeline.output == nil ? 0 : 1)
+                let input = try source.requireAffordable(query, need: need, stages: hasStages ? 1 : 0, budget)
+                guard hasStages || input.bytes <= CrudLimits.cursorBytes else { throw resultsTooLarge }
+                try pipeline.requireMemory(documents: input.count, bytes: input.bytes, budget)
+            }
+            statistics = try source.forEach(query, need: need, budget) { (_, document, count) throws(CommandError) in
+                try run.push(document, count: count)
+            }
         }
         try run.finish()
         return (results, DocumentCosts.read(statistics))
     }
+
+    private static let resultsTooLarge = CommandError.beyondLimit(
+        .exceededMemoryLimit,
+        "has a memory limit of \(CrudLimits.cursorBytes >> 20) MiB for the results of an aggregation",
+        advice: "Add a $match or a $limit.")
 
     /// Fast path for a pipeline that begins with a `$group` that only counts; nil for any other pipeline. The document
     /// is nil if nothing matches.
@@ -206,7 +221,9 @@ extension Cluster {
                 let all = Matcher(root: .always, constants: .comparing(by: constants.collation))
                 let source = try cluster.source(of: Namespace(database, collection), for: all, request)
                 var documents: [BSONDocument] = []
-                try source.forEach(FindQuery(.all), budget) { (document) throws(CommandError) in
+                let generated = try source.requireAffordable(FindQuery(.all), need: .all, budget)
+                try budget.requireMemory(documents: generated.count, bytes: generated.bytes)
+                try source.forEach(FindQuery(.all), budget) { (_, document, _) throws(CommandError) in
                     try budget.hold(document)
                     documents.append(document)
                     return true

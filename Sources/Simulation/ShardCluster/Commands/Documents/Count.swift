@@ -69,14 +69,17 @@ extension ReadSource {
         if let documents {
             for document in documents where try matcher.matches(document) { counted.generated += 1 }
         }
+        try requireAffordable(FindQuery(firstOf: matcher, sort: nil, hint: hint), need: .counts(of: []), budget)
         for part in parts {
             let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)
-            var (count, examined) = (0, ReadStatistics())
-            try plan.visit(part.stored, &examined, isCovered: plan.scan != nil && plan.isExact) {
-                (_, document) throws(CommandError) in
+            var count = 0
+            let examined = try visit(
+                part, plan, matcher, need: .counts(of: []), isCovered: plan.scan != nil && plan.isExact
+            ) {
+                (_, document, represented) throws(CommandError) in
                 try budget.take(examining: document)
                 guard try plan.admits(document, matcher), !isOrphan(document, in: part) else { return true }
-                count += 1
+                count += represented
                 return true
             }
             statistics.append(examined)

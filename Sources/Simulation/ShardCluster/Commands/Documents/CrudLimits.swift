@@ -4,6 +4,8 @@ package enum CrudLimits {
     package static let batch = 100_000
     /// Generated documents that one update or delete may materialise.
     package static let materialised = 10_000
+    /// Generated documents that an index build or a resharding may materialise on each shard.
+    static let materialisedForIndex = 100_000
     /// The most documents that the cluster may store individually after a load that cannot use generated documents.
     package static let loadedDocuments: Int64 = 1_000_000
     /// The same limit in bytes, as the model counts them.

@@ -22,12 +22,13 @@ extension Cluster {
         var bytes = 0
         let statistics = try source.running(query, .distinct) { () throws(CommandError) in
             try source.distinct(query, path) { value in
-                guard bytes <= BSONLimits.documentBytes else { return }
+                guard bytes <= BSONLimits.documentBytes else { return false }
                 let key = KeyString(matcher.collation.key(value))
                 WorkMeter.spend(key.bytes.count / 256)
-                guard seen.insert(key).inserted else { return }
+                guard seen.insert(key).inserted else { return true }
                 bytes += key.bytes.count
                 values.append(value)
+                return true
             }
         }
         guard bytes <= BSONLimits.documentBytes else { throw .location(17217, "distinct too big, 16mb cap") }
@@ -42,18 +43,21 @@ extension ReadSource {
         guard parts.contains(where: { $0.hidden != nil }) else { return self }
         let parts = try parts.map { (part) throws(CommandError) in
             try part.stored.distinctScan(of: path, query) == nil
-                ? part : Part(shard: part.shard, stored: part.stored, hidden: nil)
+                ? part : Part(shard: part.shard, stored: part.stored, hidden: nil, computesBulk: part.computesBulk)
         }
         return ReadSource(parts: parts, pattern: pattern)
     }
 
-    /// The values of a field, possibly with duplicates.
+    /// Passes the values of a field to `body`, possibly with duplicates. False ends the scan of the current shard.
     func distinct(
-        _ query: FindQuery, _ path: FieldPath, _ body: (BSONValue) -> Void
+        _ query: FindQuery, _ path: FieldPath, _ body: (BSONValue) -> Bool
     ) throws(CommandError) -> [ReadStatistics] {
         guard documents == nil else { return try values(of: path, query, body) }
         var statistics: [ReadStatistics] = []
         let budget = StepBudget()
+        let scanned = parts.filter { $0.computesBulk && DistinctScan($0, query, path) == nil }
+        try ReadSource(parts: scanned, pattern: pattern).requireAffordable(
+            query, need: .counts(of: Set(path.parts.prefix(1))), budget)
         for part in parts {
             guard let scan = DistinctScan(part, query, path) else {
                 statistics += try ReadSource(parts: [part], pattern: pattern).values(of: path, query, body)
@@ -67,42 +71,40 @@ extension ReadSource {
     }
 
     private func values(
-        of path: FieldPath, _ query: FindQuery, _ body: (BSONValue) -> Void
+        of path: FieldPath, _ query: FindQuery, _ body: (BSONValue) -> Bool
     ) throws(CommandError) -> [ReadStatistics] {
-        try forEach(query, StepBudget()) { (document) throws(CommandError) in
-            _ = path.visit(document, leaf: .expanded) { element in
+        try forEach(query, need: .counts(of: Set(path.parts.prefix(1))), StepBudget()) { _, document, _ in
+            !path.visit(document, leaf: .expanded) { element in
                 guard let value = element.value else { return false }
                 if case .array(let elements) = value, !elements.isEmpty || element.arrayOffset == nil { return false }
-                body(value)
-                return false
+                return !body(value)
             }
-            return true
         }
     }
 
     /// Passes the matching documents to `body`, in no particular order, until it returns false.
     @discardableResult
     func forEach(
-        _ query: FindQuery, _ budget: StepBudget, _ body: (BSONDocument) throws(CommandError) -> Bool
+        _ query: FindQuery, need: BulkSelection.Need = .all, _ budget: StepBudget, _ body: BulkScan.Receiver
     ) throws(CommandError) -> [ReadStatistics] {
         var statistics: [ReadStatistics] = []
         if let documents {
             for document in documents where try query.matcher.matches(document) {
-                guard try body(document) else { break }
+                guard try body(nil, document, 1) else { break }
             }
             return statistics
         }
         var continues = true
         for part in parts where continues {
             let plan = try AccessPlan(part.stored, query.matcher, sort: nil, hint: query.hint)
-            var examined = ReadStatistics()
             var returned = 0
-            try plan.visit(part.stored, &examined) { (_, document) throws(CommandError) in
+            var examined = try visit(part, plan, query.matcher, need: need) {
+                (record, document, count) throws(CommandError) in
                 try budget.take(examining: document)
                 if part.hidden != nil, isOrphan(document, in: part) { return true }
                 guard try plan.admits(document, query.matcher) else { return true }
-                returned += 1
-                continues = try body(document)
+                returned += count
+                continues = try body(record, document, count)
                 return continues
             }
             examined.returned = returned
@@ -116,12 +118,11 @@ extension DistinctScan {
     /// Visits each value once; a document without the field has none.
     func visit(
         _ stored: StoredCollection, _ statistics: inout ReadStatistics, _ budget: StepBudget, of path: FieldPath,
-        _ body: (BSONValue) -> Void
+        _ body: (BSONValue) -> Bool
     ) throws(CommandError) {
         let hasField = { (document: BSONDocument) in document.value(at: path.parts) != nil }
-        try visit(stored, &statistics, budget, where: hasField) { document in
-            if let value = document.value(at: path.parts) { body(value) }
-            return true
+        try visit(stored, &statistics, budget, isCovered: true, where: hasField) { document in
+            document.value(at: path.parts).map(body) ?? true
         }
     }
 }

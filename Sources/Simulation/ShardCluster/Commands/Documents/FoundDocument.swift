@@ -79,7 +79,9 @@ extension Cluster {
     ) throws(CommandError) -> [FoundDocument] {
         let source = try source(of: name, for: matcher, request)
         let budget = StepBudget()
-        recordIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint))
+        let query = try FindQuery(firstOf: matcher, sort: nil, hint: hint)
+        recordIndexUse(of: name, source, query)
+        try source.requireAffordable(query, need: .counts(of: []), budget)
         var found: [FoundDocument] = []
         for part in source.parts {
             let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)
@@ -87,6 +89,10 @@ extension Cluster {
             if stored.bulkCount > 0 {
                 saveUndoCopy(of: name, on: part.shard)
                 stored = try change(name, on: part.shard) { stored throws(CommandError) in
+                    if let scan = source.bulkScan(part, plan, matcher, output: .matching) {
+                        try stored.materialise(scan.selection, limit: CrudLimits.materialised)
+                        return stored
+                    }
                     try stored.materialise(plan.access, limit: CrudLimits.materialised) {
                         document throws(CommandError) in
                         try matcher.matches(document)
@@ -94,8 +100,10 @@ extension Cluster {
                     return stored
                 }
             }
-            var examined = ReadStatistics()
-            try plan.visit(stored, &examined) { (record, document) throws(CommandError) in
+            let changed = ReadSource.Part(
+                shard: part.shard, stored: stored, hidden: part.hidden, computesBulk: part.computesBulk)
+            let examined = try source.visit(changed, plan, matcher, need: .all) {
+                (record, document, _) throws(CommandError) in
                 try budget.take(examining: document)
                 guard let record, try plan.admits(document, matcher), !source.isOrphan(document, in: part)
                 else {

@@ -153,7 +153,7 @@ extension ReadSource {
         return try parts.map { (part) throws(CommandError) in
             var own = ReadStatistics()
             if case .distinct(let path) = query.answer, let walk = DistinctScan(part, query, path) {
-                try walk.visit(part.stored, &own, StepBudget(), of: path) { _ in }
+                try walk.visit(part.stored, &own, StepBudget(), of: path) { _ in true }
             } else if let walk = distinctScan(query)?.walk {
                 try walk.visit(part.stored, &own, StepBudget(), for: query) { _ in true }
             } else {

@@ -16,6 +16,10 @@ final class PlanRun {
     private let budget: StepBudget
     private let maxWorks: Int
     private var isInterrupted = false
+    /// The number of documents that the current one represents.
+    private var weight = 1
+    /// Whether scans may compute their generated documents. A trial is short, and must stop at an exact point.
+    private let computesBulk: Bool
 
     /// Runs the plan to its end, for `maxWorks` works, or until it has `maxResults` results.
     init(
@@ -24,14 +28,17 @@ final class PlanRun {
     ) throws(CommandError) {
         (self.part, self.source, self.budget, self.maxWorks) = (part, source, budget, maxWorks)
         figures = StageStatistics(plan)
-        try run(plan, figures) { [figures] _ in figures.returned < maxResults }
+        computesBulk = part.computesBulk && maxWorks == .max
+        try run(plan, figures, StageDemand(countsAll: computesBulk && maxResults == .max)) { [figures] _ in
+            figures.returned < maxResults
+        }
         isFinished = !isInterrupted
     }
 
     /// Counts one work unit; false if none is left.
     @discardableResult
     private func work() -> Bool {
-        if works < maxWorks { works += 1 } else { isInterrupted = true }
+        if works < maxWorks { works += weight } else { isInterrupted = true }
         return !isInterrupted
     }
 
@@ -39,15 +46,33 @@ final class PlanRun {
     ///
     /// The optimiser would copy this function and the scans for every nesting of its closures: over a megabyte of code.
     @_optimize(none)
-    private func run(_ stage: PlanStage, _ own: StageStatistics, _ receiver: Receiver) throws(CommandError) {
+    private func run(_ stage: PlanStage, _ own: StageStatistics, _ demand: StageDemand, _ receiver: Receiver)
+        throws(CommandError)
+    {
         defer { own.works = works }
         var isWanted = true
         func emit(_ document: BSONDocument) throws(CommandError) -> Bool {
-            own.returned += 1
+            own.returned += weight
             isWanted = try receiver(document)
             return isWanted
         }
-        func read(_ body: Receiver) throws(CommandError) { try run(stage.inputs[0], own.inputs[0], body) }
+        func read(_ body: Receiver) throws(CommandError) {
+            try run(stage.inputs[0], own.inputs[0], demand.below(stage), body)
+        }
+        if computesBulk, let (scan, filter) = try demand.bulkScan(for: stage, on: part, of: source, budget) {
+            let statistics = try scan.visit(demand.countsAll ? .counts(of: []) : .all) {
+                (_, document, count) throws(CommandError) in
+                try budget.take(examining: document)
+                weight = count
+                return try filter?.matches(document) == false ? true : emit(document)
+            }
+            weight = 1
+            works += statistics.documentsExamined + (isWanted ? 1 : 0)
+            own.keys += statistics.keysExamined
+            if case .countKeys = stage.action { own.keys += 1 }
+            if case .scanCollection = stage.action { own.documents += statistics.documentsExamined }
+            return
+        }
         switch stage.action {
         case .nothing: work()
         case .scanCollection(let matcher):
@@ -72,13 +97,13 @@ final class PlanRun {
         case .union:
             var seen: Set<KeyString> = []
             for (input, figures) in zip(stage.inputs, own.inputs) where isWanted {
-                try run(input, figures) { (document) throws(CommandError) in
+                try run(input, figures, demand.below(stage)) { (document) throws(CommandError) in
                     try seen.insert(KeyString(document["_id"] ?? .null)).inserted ? emit(document) : true
                 }
             }
         case .fetch(let matcher):
             try read { (document) throws(CommandError) in
-                own.documents += 1
+                own.documents += weight
                 return try matcher?.matches(document) == false ? true : emit(document)
             }
         case .dropOrphans:
@@ -88,7 +113,11 @@ final class PlanRun {
         case .sort(let limit):
             // The stages above a sort only count documents.
             try read { _ in true }
-            for _ in 0..<min(own.inputs[0].returned, limit ?? .max) where isWanted && work() { _ = try emit([:]) }
+            let count = min(own.inputs[0].returned, limit ?? .max)
+            weight = computesBulk && demand.countsAll ? max(1, count) : 1
+            try budget.require(computesBulk ? count / weight : 0)
+            for _ in 0..<count / weight where isWanted && work() { _ = try emit([:]) }
+            weight = 1
             if isWanted { work() }
         case .skip(let amount):
             try read { (document) throws(CommandError) in try own.inputs[0].returned <= amount ? true : emit(document) }
@@ -102,12 +131,12 @@ final class PlanRun {
                 return
             }
             try read { _ in
-                own.matched += 1
+                own.matched += weight
                 return own.matched - skip < limit
             }
         case .write(let write):
             try read { (document) throws(CommandError) in
-                own.matched += 1
+                own.matched += weight
                 if write.returnsDocument { _ = try emit(document) }
                 return write.isMulti
             }

@@ -59,15 +59,13 @@ extension Cluster {
 
     /// The maximum number of indexes, including the one on `_id`.
     private static let indexLimit = 64
-    /// Generated documents that an index build may materialise.
-    private static let materialiseLimit = 100_000
 
     /// Builds on copies first, so that a failure on one shard changes none.
     private mutating func buildEverywhere(_ specs: [IndexSpec], on name: Namespace) throws(CommandError) {
         var built: [(ShardID, StoredCollection)] = []
         for shard in storingShards {
             guard var stored = self[shard].collections[name] else { continue }
-            for spec in specs { try stored.createIndex(spec, materialiseLimit: Self.materialiseLimit) }
+            for spec in specs { try stored.createIndex(spec, materialiseLimit: CrudLimits.materialisedForIndex) }
             built.append((shard, stored))
         }
         if built.isEmpty {
@@ -75,7 +73,7 @@ extension Cluster {
             let primary = try databasePrimary(name.database)
             try createCollection(checked, on: primary)
             guard var stored = shards[primary.slot].collections[name] else { return }
-            for spec in specs { try stored.createIndex(spec, materialiseLimit: Self.materialiseLimit) }
+            for spec in specs { try stored.createIndex(spec, materialiseLimit: CrudLimits.materialisedForIndex) }
             built.append((primary, stored))
         }
         for (id, stored) in built {

@@ -79,7 +79,7 @@ extension DistinctScan {
     ) throws(CommandError) {
         let isCovered = covers(query)
         var own = ReadStatistics()
-        try visit(stored, &own, budget, where: { _ in true }, body)
+        try visit(stored, &own, budget, isCovered: isCovered, where: { _ in true }, body)
         if !isCovered { own.documentsExamined = own.returned }
         statistics = own
     }

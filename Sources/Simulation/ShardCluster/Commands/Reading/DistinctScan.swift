@@ -6,6 +6,7 @@ struct DistinctScan: Sendable {
     let scan: IndexScan
     /// The fields up to the distinct one; those before it are fixed.
     private let fields: [(path: [String], isDescending: Bool)]
+    private let bulk: BulkScan?
 
     /// Nil where documents must be read: without an index that has the field after fixed ones only and provides the
     /// sort order, on arrays, on shards with orphans, and where the filter is more than an interval of that field.
@@ -28,6 +29,7 @@ struct DistinctScan: Sendable {
         }
         guard let best else { return nil }
         scan = best.scan
+        bulk = BulkScan(part, of: .empty, query.matcher, best.scan)
         fields = best.shape.fields[...best.place].map { (FieldPath($0.name).parts, $0.isDescending) }
     }
 
@@ -53,7 +55,7 @@ struct DistinctScan: Sendable {
     ///
     /// A seek costs a step for each run of generated documents, since it has to look into each.
     func visit(
-        _ stored: StoredCollection, _ statistics: inout ReadStatistics, _ budget: StepBudget,
+        _ stored: StoredCollection, _ statistics: inout ReadStatistics, _ budget: StepBudget, isCovered: Bool,
         where willDo: (BSONDocument) -> Bool, _ body: (BSONDocument) throws(CommandError) -> Bool
     ) throws(CommandError) {
         var continues = true
@@ -62,6 +64,21 @@ struct DistinctScan: Sendable {
             statistics.keysExamined += keys
             statistics.returned += returned
         }
+        let need = BulkSelection.Need.counts(of: Set(fields.map { $0.path[0] }))
+        if isCovered, let bulk, bulk.selection.summary(need) != nil {
+            var value: KeyString?
+            _ = try bulk.visit(need) { (_, document, count) throws(CommandError) in
+                try budget.take()
+                let key = key(of: document)
+                if key == value { return true }
+                keys += willDo(document) ? 1 : count
+                guard willDo(document) else { return true }
+                value = key
+                returned += 1
+                return try body(document)
+            }
+            return
+        }
         for range in scan.isReverse ? scan.ranges.reversed() : scan.ranges {
             var rest = range
             while continues, !rest.isEmpty {
@@ -69,14 +86,17 @@ struct DistinctScan: Sendable {
                 var value: KeyString?
                 var passed = 0
                 let access = StoredCollection.Access.index(scan.index.name, ranges: [rest], reverse: scan.isReverse)
-                try stored.forEach(access) { (_, document) throws(CommandError) in
+                try stored.forEach(access) { (record, document) throws(CommandError) in
                     let key = key(of: document)
                     if key == value {
                         passed += 1
                         return passed < Self.stride
                     }
                     keys += 1
-                    guard willDo(document) else { return true }
+                    guard willDo(document) else {
+                        if record == nil { try budget.take() }
+                        return true
+                    }
                     (value, passed) = (key, 0)
                     returned += 1
                     continues = try body(document)

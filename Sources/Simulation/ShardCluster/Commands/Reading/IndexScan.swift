@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import SimKernel
 
 /// IXSCAN: the scan of one index. A class, so that plans share it.
 final class IndexScan: Sendable {
@@ -94,6 +95,16 @@ final class IndexScan: Sendable {
         }
     }
 
+    private var checksRest: Bool {
+        bounds.map { $0.rangedFields < $0.fields.count } == true && !isMultikey && !hasLaterHashedBounds
+    }
+
+    /// Whether a document within the ranges meets the other conditions on its key.
+    func fetches(_ document: BSONDocument) throws(CommandError) -> Bool {
+        if let keyFilter, try !keyFilter.matches(document) { return false }
+        return !checksRest || bounds?.admits(document, definition.fields.paths, definition.fields.collation) != false
+    }
+
     /// Passes the documents within the bounds to `body` and counts the examined keys, including the one after each
     /// range except at the index's end.
     ///
@@ -104,16 +115,15 @@ final class IndexScan: Sendable {
     ) throws(CommandError) -> Bool {
         var seen: Set<Int64> = []
         var continues = true
-        let checksRest =
-            bounds.map { $0.rangedFields < $0.fields.count } == true && !isMultikey && !hasLaterHashedBounds
+        let filters = keyFilter != nil || checksRest
         let ordered = isReverse ? ranges.reversed() : ranges
         var keys = 0
         defer { statistics.keysExamined += keys }
         for (place, range) in ordered.enumerated() where continues {
             let access = StoredCollection.Access.index(index.name, ranges: [range], reverse: isReverse)
             try stored.forEach(access, keys: &keys) { (record, document) throws(CommandError) in
-                if let keyFilter, try !keyFilter.matches(document) { return true }
-                if checksRest, bounds?.admits(document, definition.fields.paths, definition.fields.collation) == false {
+                if filters, try !fetches(document) {
+                    if record == nil { try WorkMeter.charge(1) }
                     return true
                 }
                 if isMultikey, let record, !seen.insert(record.raw).inserted { return true }

@@ -15,6 +15,9 @@ extension ReadSource {
         if let documents {
             try run.take(documents)
         } else {
+            if parts.contains(where: \.computesBulk) {
+                try run.prepareBulk(of: self, wanted: reach.overflow ? .max : reach.partialValue)
+            }
             for part in parts { try run.take(part, of: self) }
         }
         return try run.finish(first: count, wanted: wanted)
@@ -31,6 +34,7 @@ private struct QueryRun {
     private var found: [(key: KeyString?, document: BSONDocument)] = []
     /// The memory of `found`.
     private var heldBytes = 0
+    private var need = BulkSelection.Need.all
 
     init(query: FindQuery, reach: Int, budget: StepBudget, result: ReadResult) {
         self.query = query
@@ -40,6 +44,13 @@ private struct QueryRun {
     }
 
     private var sort: SortPattern? { query.sort.flatMap { $0.isNatural || $0.isEmpty ? nil : $0 } }
+
+    /// Decides which generated documents a sort needs, and refuses it if they are too many.
+    mutating func prepareBulk(of source: ReadSource, wanted: Int) throws(CommandError) {
+        guard sort != nil || query.isBackwards else { return }
+        need = sort.map { .first(wanted, sortedBy: Set($0.fields.map { $0.path.parts[0] })) } ?? .last(wanted)
+        try source.requireAffordable(query, need: need, unlessIndexed: sort, budget)
+    }
 
     mutating func take(_ documents: [BSONDocument]) throws(CommandError) {
         var statistics = ReadStatistics()
@@ -68,13 +79,14 @@ private struct QueryRun {
         }
         let covered = query.form == .document ? CoveredProjection(query, plan, source.pattern) : nil
         let (isExact, isSorted, hides) = (plan.isExact, plan.isSorted, part.hidden != nil)
-        try plan.visit(part.stored, &statistics, isCovered: covered != nil) { (record, document) throws(CommandError) in
+        statistics = try source.visit(part, plan, query.matcher, need: need, isCovered: covered != nil) {
+            (record, document, count) throws(CommandError) in
             try budget.take(examining: document)
             if hides, source.isOrphan(document, in: part) { return true }
             if !isExact, try !query.matcher.matches(document) { return true }
             let shown = covered?.document(document) ?? query.form(of: document, record, plan)
             try add(document, shown: shown, isStored: record != nil && shown == nil)
-            matched += 1
+            matched += count
             if isSorted { return matched < due }
             if found.count > Self.pruneThreshold || heldBytes > Self.pruneBytes, found.count / 2 > reach { prune() }
             return true

@@ -11,8 +11,11 @@ struct ReadSource: Sendable {
         let stored: StoredCollection
         /// Ranges of orphans.
         let hidden: [ShardKeyRange]?
+        /// Whether it has generated documents, and reads may be computed from their rule.
+        let computesBulk: Bool
 
-        init(shard: ShardID, stored: StoredCollection, hidden: [ShardKeyRange]?) {
+        init(shard: ShardID, stored: StoredCollection, hidden: [ShardKeyRange]?, computesBulk: Bool = false) {
+            self.computesBulk = computesBulk && !stored.bulk.isEmpty
             self.shard = shard
             self.stored = stored
             self.hidden = hidden
@@ -102,7 +105,8 @@ extension Cluster {
         for shard in targets {
             guard let stored = try readable(name, on: shard, at: time) else { continue }
             let hidden = running.context.concern.level == .available ? nil : hiddenRanges(of: name, on: shard)
-            parts.append(ReadSource.Part(shard: shard, stored: stored, hidden: hidden))
+            parts.append(
+                ReadSource.Part(shard: shard, stored: stored, hidden: hidden, computesBulk: rules.computesBulkReads))
         }
         var source = ReadSource(parts: parts, pattern: pattern)
         source.isPartial = targets.count < owners.count
@@ -119,7 +123,7 @@ extension Cluster {
         let time = readTime(of: [shard])
         guard let stored = try readable(name, on: shard, at: time) else { return .empty }
         return ReadSource(
-            parts: [ReadSource.Part(shard: shard, stored: stored, hidden: nil)],
+            parts: [ReadSource.Part(shard: shard, stored: stored, hidden: nil, computesBulk: rules.computesBulkReads)],
             pattern: catalog.collections.read(name) { $0.pattern })
     }
 

@@ -13,9 +13,6 @@ struct ReshardedData {
     let donors: [Donor]
     let pattern: ShardKeyPattern
 
-    /// The maximum number of generated documents to store individually when the new key has no closed form.
-    private static let materialiseLimit = 100_000
-
     var totals: DocumentTotals {
         donors.reduce(DocumentTotals()) {
             $0 + DocumentTotals(count: $1.stored.count, bytes: $1.stored.dataBytes)
@@ -31,7 +28,8 @@ struct ReshardedData {
             var stored = given
             if stored.keyIndex(for: pattern) == nil {
                 do throws(CommandError) {
-                    try stored.createIndex(IndexSpec(key: pattern.document), materialiseLimit: Self.materialiseLimit)
+                    try stored.createIndex(
+                        IndexSpec(key: pattern.document), materialiseLimit: CrudLimits.materialisedForIndex)
                 } catch {
                     // An array in a hashed field, or parallel arrays.
                     throw error.code == 16766 || error.hasCode(.cannotIndexParallelArrays)
@@ -96,9 +94,7 @@ struct ReshardedData {
 extension StoredCollection {
     fileprivate var everything: RangePayload {
         get throws(CommandError) {
-            var real = self
-            real.bulk = BulkStore()
-            var payload = try real.payload(
+            var payload = try withoutBulk.payload(
                 of: KeyRange(low: KeyString(.minKey), high: .highest), keyIndex: IndexSpec.id.name)
             payload.runs = bulk.runs(withKeys: .min..<(.max))
             return payload

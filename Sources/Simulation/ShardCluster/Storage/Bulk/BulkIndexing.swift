@@ -37,6 +37,11 @@ struct BulkIndexing: Sendable {
         nulls = index.fields.nullKey(of: rest)
     }
 
+    /// The positions by the bulk field, followed by a number of ascending fields that the documents lack.
+    init(trailingNulls count: Int) {
+        (order, nulls) = (.key, KeyString([BSONValue](repeating: .null, count: count)).bytes)
+    }
+
     /// The key of a generated document.
     func indexKey(key: Int64, number: Int64) -> IndexKey {
         guard let nulls else { return IndexKey(BulkNumber.id(number)) }

@@ -49,15 +49,27 @@ struct BulkShape: Sendable, Hashable {
         return 4 + 17 + 1 + Int64(field.utf8.count) + 1 + 4 + pad + 1
     }
 
-    func document(rank: Int64, number: Int64) -> BSONDocument {
-        var document: BSONDocument = [
-            "_id": .objectID(BulkNumber.id(number)), field: .integer(key(ofRank: rank)),
-        ]
-        if padBytes > 0 {
-            if padBytes > 1_024 { WorkMeter.spend(Int(padBytes) / 1_024) }
-            document.append("pad", .string(String(repeating: "x", count: Int(padBytes))))
-        }
-        return document
+    /// The work of creating a document's padding.
+    var paddingUnits: Int { padBytes > 1_024 ? Int(padBytes) / 1_024 : 0 }
+
+    func document(rank: Int64, number: Int64, isPadded: Bool = true) -> BSONDocument {
+        let (id, key) = (BSONValue.objectID(BulkNumber.id(number)), BSONValue.integer(key(ofRank: rank)))
+        guard isPadded, padBytes > 0 else { return ["_id": id, field: key] }
+        if paddingUnits > 0 { WorkMeter.spend(paddingUnits) }
+        // `String(repeating:count:)` appends one character at a time.
+        let pad = String(decoding: [UInt8](repeating: UInt8(ascii: "x"), count: Int(padBytes)), as: UTF8.self)
+        return ["_id": id, field: key, "pad": .string(pad)]
+    }
+
+    /// What the values of some fields of generated documents vary with.
+    enum Dependence {
+        case constant, key, document
+    }
+
+    /// - Parameter fields: Nil for all fields.
+    static func dependence(of fields: Set<String>?, keyedBy field: String) -> Dependence {
+        guard let fields, !fields.contains("_id"), !fields.contains("pad") else { return .document }
+        return fields.contains(field) ? .key : .constant
     }
 }
 

@@ -13,10 +13,11 @@ extension BulkStore {
     }
 
     /// The runs of these ranks that a batch with this first number continues.
-    private func places(of shape: BulkShape, ranks: [Range<Int64>], before number: Int64) -> [Int]? {
+    private mutating func places(of shape: BulkShape, ranks: [Range<Int64>], before number: Int64) -> [Int]? {
         var places: [Int] = []
         places.reserveCapacity(ranks.count)
-        for index in runs.indices where places.count < ranks.count {
+        let candidates = open.candidates(for: shape, at: number, in: runs) ?? Array(runs.indices)
+        for index in candidates where places.count < ranks.count {
             if runs[index].ranks == ranks[places.count], runs[index].isFollowed(by: number),
                 runs[index].shape == shape
             {

@@ -4,6 +4,7 @@ struct BulkStore: Sendable {
     var totals = DocumentTotals()
     /// The index of the run that the next part of a repeated batch probably continues.
     private var hint = 0
+    var open = OpenRuns()
 
     var isEmpty: Bool { runs.isEmpty }
 
@@ -14,13 +15,19 @@ struct BulkStore: Sendable {
     mutating func append(_ run: BulkRun) {
         totals = totals + run.totals
         var joined = run
-        while let index = neighbour(of: joined), let union = runs[index].joined(joined) {
+        // The run that was joined last is overwritten, which avoids moving all later runs twice.
+        var replaced = hint..<hint
+        while let index = neighbour(of: joined, without: replaced), let union = runs[index].joined(joined) {
             joined = union
-            hint = index
-            runs.remove(at: index)
+            if !replaced.isEmpty {
+                runs.removeSubrange(replaced)
+                open.replace(replaced, with: nil)
+            }
+            hint = index < hint ? index : index - replaced.count
+            replaced = hint..<hint + 1
         }
-        if hint > runs.count { hint = runs.count }
-        runs.insert(joined, at: hint)
+        runs.replaceSubrange(replaced, with: CollectionOfOne(joined))
+        open.replace(replaced, with: joined)
         hint += 1
     }
 
@@ -94,14 +101,22 @@ struct BulkStore: Sendable {
         runs = runs.flatMap(pieces)
         totals = runs.reduce(DocumentTotals()) { $0 + $1.totals }
         hint = 0
+        open = OpenRuns(runs)
     }
 
     /// A run that can be joined with `run`; tries the probable ones first.
-    private func neighbour(of run: BulkRun) -> Int? {
-        for index in [hint, hint - 1, 0] where runs.indices.contains(index) && runs[index].joined(run) != nil {
-            return index
+    private func neighbour(of run: BulkRun, without gap: Range<Int>) -> Int? {
+        let (low, high, number) = (run.ranks.lowerBound, run.ranks.upperBound, run.firstNumber)
+        @inline(__always) func joins(_ index: Int) -> Bool {
+            // These comparisons rule out most runs without copying them.
+            (runs[index].firstNumber == number
+                || runs[index].ranks.lowerBound == low && runs[index].ranks.upperBound == high)
+                && !gap.contains(index) && runs[index].joined(run) != nil
         }
-        return runs.firstIndex { $0.shape == run.shape && $0.joined(run) != nil }
+        if gap.upperBound < runs.count, joins(gap.upperBound) { return gap.upperBound }
+        if gap.lowerBound > 0, joins(gap.lowerBound - 1) { return gap.lowerBound - 1 }
+        guard let candidates = open.candidates(for: run) else { return runs.indices.first(where: joins) }
+        return candidates.first(where: joins)
     }
 }
 

@@ -17,10 +17,10 @@ struct BulkStream {
     /// A binary heap, ordered by the next items.
     private var heap: [(item: Item, walk: BulkWalk)] = []
 
-    init(_ store: BulkStore, order: BulkIndexing.Order, within range: Range<Int64>, reverse: Bool) {
+    init(_ runs: [BulkRun], order: BulkIndexing.Order, within range: Range<Int64>, reverse: Bool) {
         self.order = order
         isReverse = reverse
-        for (index, run) in store.runs.enumerated() {
+        for (index, run) in runs.enumerated() {
             var walk = BulkWalk(run, index: index, order: order, within: range, reverse: reverse)
             if let item = walk.next() { heap.append((item, walk)) }
         }

@@ -63,7 +63,7 @@ struct BulkWalk {
     }
 
     /// The ranks with the same key as `rank`.
-    private static func group(of rank: Int64, _ run: BulkRun, _ allowed: Range<Int64>) -> Range<Int64> {
+    static func group(of rank: Int64, _ run: BulkRun, _ allowed: Range<Int64>) -> Range<Int64> {
         guard allowed.contains(rank) else { return rank..<rank }
         let key = run.shape.key(ofRank: rank)
         let low = run.shape.firstRank(withKeyFrom: key)

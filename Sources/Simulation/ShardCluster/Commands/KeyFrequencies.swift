@@ -1,0 +1,83 @@
+import BSON
+import QueryLanguage
+
+/// How often each value of a shard key occurs among evenly spaced documents of a collection.
+struct KeyFrequencies {
+    typealias Group = (value: BSONDocument, frequency: Int)
+
+    /// The server's `numMostCommonValues`.
+    private static let reported = 5
+
+    let sampled: Int
+    private let pattern: ShardKeyPattern
+    private let budget = StepBudget()
+    private var groups: [KeyString: Group] = [:]
+    /// Unique values that are counted without a group, because they cannot be reported.
+    private var omitted = 0
+
+    init(_ shares: [StoredCollection], _ pattern: ShardKeyPattern, sampleSize: Int) throws(CommandError) {
+        let total = shares.reduce(0) { $0 + $1.count }
+        self.pattern = pattern
+        sampled = min(sampleSize, total)
+        if sampled < total { try budget.require(sampled) }
+        let step = total / sampled
+        var position = 0
+        for share in shares {
+            try share.withoutBulk.forEach(.collectionScan) { (_, document) throws(CommandError) in
+                if position % step == 0, position / step < sampled { try add(document) } else { try budget.take() }
+                position += 1
+                return true
+            }
+            guard share.bulkCount > 0 else { continue }
+            let selection = BulkSelection(share.bulk.runs, keys: [.min..<(.max)], order: .number, isReverse: false)
+            if sampled == total {
+                try addAll(selection)
+            } else {
+                let end = min(position + selection.count, sampled * step)
+                for place in stride(from: (position + step - 1) / step * step, to: end, by: step) {
+                    try add(Self.unpadded(selection[place - position]))
+                }
+            }
+            position += selection.count
+        }
+    }
+
+    var distinct: Int { groups.count + omitted }
+
+    /// Ties are in key order.
+    var mostCommon: [Group] {
+        var best: [(key: KeyString, group: Group)] = []
+        for (key, group) in groups {
+            let place = best.lastIndex { ($0.group.frequency, key) > (group.frequency, $0.key) }.map { $0 + 1 } ?? 0
+            best.insert((key, group), at: place)
+            if best.count > Self.reported { best.removeLast() }
+        }
+        return best.map(\.group)
+    }
+
+    /// A key needs an index, and none on the padding can hold generated documents.
+    private static func unpadded(_ entry: BulkSelection.Entry) -> BSONDocument {
+        BulkSelection.Entry(item: entry.item, isPadded: false).document
+    }
+
+    private mutating func addAll(_ selection: BulkSelection) throws(CommandError) {
+        var need = BulkSelection.Need.counts(of: Set(pattern.fields.map { $0.path[0] }))
+        if pattern.fields[0].name == "_id" {
+            need = .first(Self.reported, sortedBy: [])
+            omitted += max(0, selection.count - Self.reported)
+        }
+        if selection.summary(need) == nil { try budget.require(selection.count) }
+        for entry in selection.entries(need) { try add(Self.unpadded(entry), count: entry.count) }
+    }
+
+    private mutating func add(_ document: BSONDocument, count: Int = 1) throws(CommandError) {
+        try budget.take()
+        let value = try pattern.extract(from: document)
+        let key = KeyString(value.values, directions: [])
+        let known = groups.count
+        groups[key, default: (value, 0)].frequency += count
+        guard groups.count > known else { return }
+        try budget.hold(key)
+        try budget.hold(value)
+    }
+}

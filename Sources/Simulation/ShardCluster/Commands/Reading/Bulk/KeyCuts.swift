@@ -1,0 +1,47 @@
+import BSON
+import QueryLanguage
+
+extension MatchNode {
+    /// The keys at which the filter's result for generated documents can change. It is nil if they must be tested one by
+    /// one.
+    ///
+    /// `{key: {$gt: 5}, status: "paid"}` has the cuts 5 and 6.
+    func keyCuts(of field: String) -> [Int64]? {
+        switch self {
+        case .always, .never: []
+        case .all(let nodes), .any(let nodes), .none(let nodes): allCuts(nodes.map { $0.keyCuts(of: field) })
+        case .field(let path, let predicate):
+            switch BulkShape.dependence(of: Set(path.parts.prefix(1)), keyedBy: field) {
+            case .constant: []
+            case .key: predicate.keyCuts
+            case .document: nil
+            }
+        case .expression(let expression):
+            BulkShape.dependence(of: expression.fieldsRead, keyedBy: field) == .constant ? [] : nil
+        case .schema: nil
+        }
+    }
+}
+
+extension MatchPredicate {
+    fileprivate var keyCuts: [Int64]? {
+        switch self {
+        case .equal(let value), .less(let value), .lessOrEqual(let value), .greater(let value),
+            .greaterOrEqual(let value):
+            Self.cuts(around: value)
+        case .isIn(let values, _): allCuts(values.map(Self.cuts))
+        case .not(let predicates): allCuts(predicates.map(\.keyCuts))
+        case .type: [Int64(Int32.min), Int64(Int32.max) + 1]
+        case .exists, .pattern, .size, .elementMatches, .elementSatisfies: []
+        case .modulo, .bits, .collated: nil
+        }
+    }
+
+    private static func cuts(around value: BSONValue) -> [Int64]? {
+        guard value.isNumber, value.double?.isInfinite != true else { return [] }
+        guard let number = value.double?.rounded(.down), abs(number) < 0x1p53 else { return nil }
+        return [Int64(number), Int64(number) + 1]
+    }
+}
+
+private func allCuts(_ lists: [[Int64]?]) -> [Int64]? { lists.contains(nil) ? nil : lists.flatMap { $0 ?? [] } }
