@@ -8,6 +8,8 @@ import Testing
 @Suite struct ResourceTests {
     private static let workLimitExceeded =
         "This takes more than 20000 steps. The input was undone. Check for an infinite loop, or split the work into smaller inputs."
+    private static let commandTooLarge =
+        "This takes more than 20000 steps. The input was undone. The command is valid on a MongoDB server, but too large for ShardLab. Run it on fewer or smaller documents."
 
     private static let setup = """
         db.t.insertMany(Array.from({ length: 200 }, (_, i) => ({ _id: i, a: i, text: 'ab'.repeat(40) })))
@@ -37,7 +39,7 @@ import Testing
                 return (result.error?.text ?? "no error", bench.sandbox.stateHash())
             }
         }.value
-        #expect(outcomes[0].0 == Self.workLimitExceeded)
+        #expect(outcomes[0].0 == (source.hasPrefix("for") ? Self.workLimitExceeded : Self.commandTooLarge))
         #expect(outcomes[0].1 == outcomes[1].1)
     }
 

@@ -22,6 +22,8 @@ struct Machine {
     var steps = 0
     /// The number of insert commands so far, for the hint in the step limit error.
     var insertCount = 0
+    /// Whether one database command took most of the steps, also for that hint.
+    var hasLargeCommand = false
     /// Measures the work done by commands and methods.
     let meter: WorkMeter
     let stop = StopRequest.current
@@ -96,11 +98,15 @@ struct Machine {
     }
 
     func stepLimitError(at span: SourceSpan?) -> ShellError {
-        .limit(
-            "This takes more than \(limits.steps) steps.", at: span,
-            remedy: insertCount > 100
-                ? "Check for an infinite loop. To insert many documents, use insertMany or load.start."
-                : "Check for an infinite loop, or split the work into smaller inputs.")
+        let remedy =
+            if hasLargeCommand {
+                "The command is valid on a MongoDB server, but too large for ShardLab. Run it on fewer or smaller documents."
+            } else if insertCount > 100 {
+                "Check for an infinite loop. To insert many documents, use insertMany or load.start."
+            } else {
+                "Check for an infinite loop, or split the work into smaller inputs."
+            }
+        return .limit("This takes more than \(limits.steps) steps.", at: span, remedy: remedy)
     }
 
     mutating func print(_ text: String, brief: Brief? = nil) throws(Interruption) {

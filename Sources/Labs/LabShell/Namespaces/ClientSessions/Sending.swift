@@ -12,7 +12,9 @@ extension Machine {
         let wrapped = withSession(withDefaults(command, traits), traits, on: database)
         state.heap.measureIfUncertain()
         world.simulation?.setShellMemory(state.heap.bytes)
+        let workLeft = meter.left
         var reply = run(wrapped, on: database)
+        if meter.isExhausted, workLeft / ShellLimits.unitsPerStep > limits.steps / 10 * 9 { hasLargeCommand = true }
         if isRetryable(wrapped, traits), Self.asksForRetry(reply, isRead: Self.isRead(traits)) {
             let second = run(wrapped, on: database)
             // If the retry performed no writes, the error of the first attempt is the one to report.
