@@ -27,7 +27,7 @@ extension Benchmark {
     }
 
     /// Plays each step's first solution, as a learner would type it.
-    static func solve(_ session: inout Session, inputs: Int = .max) throws {
+    static func solve(_ session: inout Session, inputs: Int = .max, afterStep: (Session) -> Void = { _ in }) throws {
         for _ in session.plan.steps {
             for move in session.demonstration {
                 guard session.journal.lines.count < inputs else { return }
@@ -39,6 +39,7 @@ extension Benchmark {
                     "The solution of step \(session.stepNumber) of \(session.plan.lab.id) does not pass. Run shardlab test."
                 )
             }
+            afterStep(session)
             if !session.isFinished { _ = session.handle(.next) }
         }
     }

@@ -1,4 +1,6 @@
-/// Wall time by the monotonic clock.
+import Foundation
+
+/// Wall time by the monotonic clock, and CPU time.
 enum Stopwatch {
     /// Seconds that `body` takes.
     static func seconds(_ body: () throws -> Void) rethrows -> Double {
@@ -7,6 +9,13 @@ enum Stopwatch {
         try body()
         let parts = (clock.now - start).components
         return Double(parts.seconds) + Double(parts.attoseconds) / 1e18
+    }
+
+    /// The CPU time that the process uses during `body`.
+    static func cpuSeconds(_ body: () -> Void) -> Double {
+        let start = clock()
+        body()
+        return Double(clock() - start) / Double(CLOCKS_PER_SEC)
     }
 
     /// The median time of `rounds` runs, after one warm-up run.
