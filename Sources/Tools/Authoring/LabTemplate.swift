@@ -18,8 +18,6 @@ package enum LabTemplate {
         title: "\(title)"
         description: One line for the catalogue that says what the learner does and learns.
         difficulty: beginner
-        minutes: 5
-        modes: [lab, demo]
         sandbox: { shards: 2 }
         scenario: fixed
         scene: shards
@@ -43,13 +41,15 @@ package enum LabTemplate {
         ```
 
         ```check points=4 "The documents are there"
-        db.items.countDocuments() == ${count}   // Shown after a failed check: items should have ${count} documents.
+        const stored = db.items.countDocuments()
+        stored >= ${count}
+          //> if (stored == 0) The collection is empty. Learners read this advice after a failed check.
+          //> else The collection has only {{= stored}} of ${count} documents. Insert the rest.
         ```
 
         ```quantity
-        value: db.items.countDocuments()
+        value: stored
         label: Documents in items
-        atLeast: ${count}
         ```
 
         ```hint
@@ -61,7 +61,13 @@ package enum LabTemplate {
         ```
 
         ```passed
-        Explain here what the learner has just seen.
+        Explain here what the learner has just seen: a collection that is not sharded stays on one shard.
+        ```
+
+        ```claim "A collection that is not sharded stays on one shard"
+        // A claim tests a statement of the lesson. Only `shardlab test` runs it.
+        for (let i = 1; i <= 100; i++) db.items.insertOne({ _id: i })
+        Object.values(cluster.where("shop.items")).includes(100)
         ```
 
         """

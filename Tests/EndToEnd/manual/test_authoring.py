@@ -19,6 +19,32 @@ def save(program, text: str, path: str = "labs/mine/a.md") -> None:
     file.write_text(text)
 
 
+def test_the_tutorial_builds_a_lab(program):
+    lab, statuses = "", []
+    page = (ROOT / "Docs/write/FirstLab.md").read_text()
+    for _, language, text in re.findall(r"(?ms)^(`{3,})(\w*)\n(.*?)^\1$", page):
+        if text.startswith("```shell\n"):
+            lab = lab.replace(re.search(r"(?s)```shell\n.*?```\n", lab)[0], text)
+        elif text.startswith("```quantity"):
+            lab = lab.replace("```shell wrong", f"{text}\n```shell wrong", 1)
+        elif language == "markdown":
+            lab += text + "\n"
+        save(program, lab, "labs/web/sizing.md")
+        for command, output in re.findall(r"(?m)^\$ shardlab (test .*)\n((?:[^$].*\n)*)", text):
+            result = program.run(*command.split())
+            assert result.stdout + result.stderr == output
+            statuses.append(result.returncode)
+    assert statuses == [1, 0]
+    assert program.output("lint") == ""
+    assert program.output("test", "web/sizing", "--strict").startswith("web/sizing: ")
+
+
+def test_the_whole_lab_passes_the_strict_tests(program):
+    save(program, example("reference/LabFormat.md", "title: Add a Shard"))
+    assert program.output("lint") == ""
+    assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
+
+
 def test_the_smallest_lab_is_packed_installed_and_copied(program):
     for name in "ab":
         save(program, example("reference/LabFormat.md", "title: A Third Shard"), f"project/labs/mine/{name}.md")

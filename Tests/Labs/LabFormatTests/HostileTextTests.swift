@@ -16,11 +16,12 @@ struct HostileTextTests {
     }
 
     @Test func everyTruncationIsRead() {
-        #expect(!Self.example.isEmpty)
+        let firstCheck = Self.example.firstRange(of: Array("```check".utf8))?.lowerBound ?? 0
+        #expect(firstCheck > 0)
         for length in stride(from: 0, to: Self.example.count, by: 7) {
             let found = Self.lint(Array(Self.example.prefix(length)))
-            // A truncated lab is invalid, unless only its last wrong answers are missing.
-            if length < Self.example.count - 600 { #expect(!found.isEmpty) }
+            // A truncated lab is invalid as long as it has no check.
+            if length < firstCheck { #expect(!found.isEmpty) }
             #expect(found == found.sorted())
         }
         #expect(Self.lint(Self.example).isEmpty)

@@ -47,16 +47,11 @@ struct SpecificationTests {
         #expect(lab.points == 10)
         let step = try #require(lab.steps.first)
         #expect(step.id == "add-a-shard-under-load")
-        #expect(step.checks.map(\.points) == [4, 3, 3])
-        #expect(
-            step.wrongs.map { $0.fails.map(\.name) } == [
-                ["The shard joined under load", "Clients noticed nothing"], ["The new shard serves"],
-            ])
+        #expect(step.checks.map(\.points) == [10])
+        #expect(step.wrongs.flatMap(\.fails).map(\.name) == [step.checks[0].title, step.checks[0].title])
         #expect(
             step.referenceSolutions.map(\.source) == [
                 """
-                load.start({ namespace: "shard_test.test_coll", batch: 100000, thinkTime: "1s" })
-                wait("15m")
                 sh.addShard("${newShard}")
                 wait("35m")
 

@@ -16,12 +16,14 @@ extension Vocabulary {
         (changing.change, changing.hasSubject) = (.byOption, true)
         return Vocabulary(
             types: [
-                "sh": table(["addShard": method, "shardCollection": method, "stopBalancer": method]),
+                "sh": table([
+                    "addShard": method, "shardCollection": method, "stopBalancer": method, "getBalancerState": method,
+                ]),
                 "load": table([
                     "start": method, "p95": method, "joined": method, "errors": method, "batchesBefore": method,
                     "running": Member(), "failed": Member(), "batches": Member(),
                 ]),
-                "cluster": table(["shard": method, "shards": method, "migrations": method]),
+                "cluster": table(["shard": method, "shards": method, "migrations": method, "where": method]),
                 "db": table(["getSiblingDB": Member(arity: 1...1, type: "db")], others: "collection"),
                 "collection": table(
                     [
@@ -38,6 +40,7 @@ extension Vocabulary {
             globals: [
                 "sh": Member(type: "sh"), "load": Member(type: "load"), "cluster": Member(type: "cluster"),
                 "db": Member(type: "db"), "wait": method, "print": method, "traffic": Member(type: "traffic"),
+                "fork": method, "Math": Member(), "Object": Member(),
             ])
     }()
 }

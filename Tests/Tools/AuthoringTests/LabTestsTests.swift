@@ -27,7 +27,7 @@ struct LabTestsTests {
         #expect(tests.progress == (2, 2))
         #expect(
             reports.flatMap { LabReportText.lines($0, in: workspace.library) } == [
-                "shop/first: 6 tests passed with 1 seed.",
+                "shop/first: 7 tests passed with 1 seed.",
                 "\(workspace.labs)/web/second.md:43: Insert documents: wrong answer \"a <b>\" (learner-1): "
                     + "It should fail \"Other\", but fails \"The documents are there\".",
                 "  To reproduce: shardlab run web/second --learner learner-1 --step 1, then :wrong \"a <b>\"",

@@ -19,6 +19,9 @@ enum BlanksInProse: LabRule {
                 // Only `result` and `explain` may hold values.
                 let areAllowed = values > 0 && linted.source.text(range).ranges(of: "{{=").count == values
                 report(in: range, linted, mayHoldValues: areAllowed)
+                for why in block.feedback.texts where why.containsBytes(of: "{{=") {
+                    prose(LabText(why, isInline: false, line: block.line), linted, mayHoldValues: false)
+                }
             case .written(let block): report(in: linted.source.block(at: block.line), linted)
             case .controls(let block): report(in: linted.source.block(at: block.line), linted)
             case .view(let block): report(in: linted.source.block(at: block.line), linted)
