@@ -76,6 +76,7 @@ struct InputRules: Sendable {
         rules.traffic.detachesMessages = behaviour >= 16
         rules.traffic.hashesCalls = behaviour >= 16
         rules.hasEnableShardingRole = behaviour >= 16
+        rules.routesReadsByKey = behaviour >= 16
         rules.cluster = ClusterRules(behaviour: behaviour)
         return rules
     }

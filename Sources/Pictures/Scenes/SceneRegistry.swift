@@ -13,6 +13,7 @@ package enum SceneRegistry {
         HashingScene.self,
         PurchaseScene.self,
         CapacityScene.self,
+        QueriesScene.self,
         ShardsScene.self,
         ReplicasScene.self,
         CloudScene.self,

@@ -94,11 +94,13 @@ package struct Platform: Sendable {
     private mutating func handle(_ event: PlatformEvent, cluster: inout Cluster) {
         switch event {
         case .sample:
+            countQueries(&cluster)
             sample(cluster)
             observeRentals(cluster)
             observeTraffic(cluster)
         case .batchDue(let load, let client): sendBatch(load: load, client: client, cluster: &cluster)
         case .batchDone(let load, let client): finishBatch(load: load, client: client, cluster: &cluster)
+        case .queryStep: stepQueries(&cluster)
         case .script(let index): runScript(index, cluster: &cluster)
         case .inserter(let index): runInserter(index, cluster: &cluster)
         case .instanceRunning(let index): startInstance(index)

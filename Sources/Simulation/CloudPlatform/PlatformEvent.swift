@@ -8,6 +8,8 @@ enum PlatformEvent: Sendable, Hashable {
     case batchDue(load: Int, client: Int)
     /// The answer to a client's batch arrives.
     case batchDone(load: Int, client: Int)
+    /// The rates and latencies of all queries are updated.
+    case queryStep
     /// A script continues.
     case script(Int)
     /// An inserter continues.
@@ -43,6 +45,7 @@ enum PlatformEvent: Sendable, Hashable {
         case .sample: 1
         case .batchDue(let load, let client): 2 | UInt64(load) << 8 | UInt64(client) << 32
         case .batchDone(let load, let client): 3 | UInt64(load) << 8 | UInt64(client) << 32
+        case .queryStep: 120
         case .script(let index): 4 | UInt64(index) << 8
         case .inserter(let index): 16 | UInt64(index) << 8
         case .instanceRunning(let index): 5 | UInt64(index) << 8

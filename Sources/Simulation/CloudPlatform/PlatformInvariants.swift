@@ -7,7 +7,7 @@ extension Platform {
     package var violations: [String] {
         [
             traffic.violations, databases.violations, poolViolations, elastic.scalingViolations,
-            elastic.discoveryViolations,
+            elastic.discoveryViolations, queryViolations,
         ].flatMap(\.self)
     }
 }

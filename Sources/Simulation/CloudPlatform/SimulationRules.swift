@@ -30,6 +30,8 @@ package struct SimulationRules: Sendable, Hashable {
     package var faultsReachServers = true
     /// Whether Atlas accepts the role `enableSharding`.
     package var hasEnableShardingRole = true
+    /// Whether a load that only reads follows its `keys`, and a pool's read is work for every shard that it asks.
+    package var routesReadsByKey = true
 
     package init() {}
 }

@@ -38,6 +38,8 @@ package struct Sandbox: Sendable {
         get { cluster.shellRequests }
         set { cluster.shellRequests = newValue }
     }
+    /// False for the copy on which a check runs, whose reads do not wait for the backlog of queries.
+    package var waitsBehindLoads = true
     package private(set) var now: Micros = 0
     /// The virtual time at which the sandbox was created.
     package let start: Micros
@@ -101,6 +103,8 @@ package struct Sandbox: Sendable {
             try checkTime()
             try checkMemory(for: command)
             WorkMeter.current?.freeBytes = memoryForCommand
+            platform.describeLoads(to: &cluster, for: command, waits: waitsBehindLoads)
+            defer { platform.updateQueries(after: command, &cluster) }
             switch cluster.begin(command, database: database, on: try address(of: node), as: .shell) {
             case .reply(let reply, let latency):
                 advance(to: now + latency)
@@ -200,13 +204,14 @@ package struct Sandbox: Sendable {
         }
     }
 
-    /// Adds the connections of the platform's pools to a reply of serverStatus.
+    /// Adds the connections of the platform's pools and loads to a reply of serverStatus.
     func withConnections(_ status: BSONDocument) -> BSONDocument {
         guard let host = status["host"]?.string else { return status }
+        let connections = platform.connections(to: host, ofLoads: cluster.loadConnections(to: host))
         var reply = BSONDocument()
         for (key, value) in status {
             reply.append(key, value)
-            if key == "localTime" { reply.append("connections", .document(platform.connections(to: host))) }
+            if key == "localTime" { reply.append("connections", .document(connections)) }
         }
         return reply
     }

@@ -55,11 +55,14 @@ package struct Cluster: Sendable {
     var querySamplers = NamespaceMap<QuerySampler>()
     var processes = ProcessSettings()
     var operationCounters = OperationCounters()
+    package var loadActivity = LoadActivity()
     var indexUses = NamespaceMap<[IndexUse]>()
     /// When commands that wait for the config servers are retried.
     var nextConfigPoll: Micros = 0
     /// The first member that the last command used, if it had a read preference or a concern.
     package internal(set) var lastContactedMember: NodeID?
+    /// The other members that it read from.
+    package internal(set) var otherContactedMembers: [NodeID] = []
     /// The number of shards whose replica set is disturbed (simulated event by event; see `disturb`).
     package internal(set) var disturbedSets = 0
     /// Waiting commands are being retried; see `retryWaitingCommands`.

@@ -147,4 +147,6 @@ package struct ClusterRules: Sendable, Hashable {
     /// Whether reads of generated documents are computed from their rule, or refused in advance if they are too large.
     /// Otherwise they create every document until they reach a limit, and `$sample` picks other documents.
     var computesBulkReads: Bool { behaviour >= 16 }
+    /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
+    package var showsLoads: Bool { behaviour >= 16 }
 }

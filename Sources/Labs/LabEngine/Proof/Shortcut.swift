@@ -72,6 +72,9 @@ extension Shortcut {
             name: "stopping the load", target: .scenario, entry: "load.stop", subjects: once(if: "load.running"),
             command: "load.stop()"),
         Shortcut(
+            name: "lowering the rates of the queries", target: .scenario, entry: "load.rate",
+            subjects: "load.queries().filter(q => q.rate > 1)", command: "load.rate(${JSON.stringify(x.name)}, 1)"),
+        Shortcut(
             name: "lowering the load on the nodes", target: .scenario, entry: "elastic.load",
             subjects: once(if: "elastic.status().running"), command: #"elastic.load({ shape: "steady", rate: 1 })"#),
         Shortcut(

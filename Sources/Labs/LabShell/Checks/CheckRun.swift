@@ -47,6 +47,7 @@ package enum CheckRun {
         var numbers = [Double?](repeating: nil, count: expressions.count)
         var shell = shell
         var sandbox = sandbox
+        sandbox.waitsBehindLoads = false
         var outcomes: [AssertionOutcome] = []
         let result = shell.evaluate(on: &sandbox, start: start, limits: limits, isCheck: true) {
             (machine) throws(Interruption) in
@@ -73,6 +74,7 @@ package enum CheckRun {
     ) -> ShellResult {
         var shell = shell
         var sandbox = sandbox
+        sandbox.waitsBehindLoads = false
         return shell.evaluate(on: &sandbox, start: start, limits: limits) { (machine) throws(Interruption) in
             try machine.evaluate(expression)
         }

@@ -39,6 +39,8 @@ struct SandboxPointer {
 
     var storeCounts: [StoreCounts] { sandbox.pointee.platform.storeCounts }
 
+    var sendsBatches: Bool { sandbox.pointee.platform.sendsBatches }
+
     var hasCluster: Bool { sandbox.pointee.platform.hasCluster }
 
     var outages: [Outage] { sandbox.pointee.platform.outages }

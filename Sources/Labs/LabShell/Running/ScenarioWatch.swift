@@ -53,6 +53,11 @@ package struct ScenarioWatch: Sendable {
             let names: [BSONValue?] = [argument?.document?["name"], reply.document?["test"], reply.document?["id"]]
             return Self.name(argument) ?? (kind.isStart ? names : [names[0]]).lazy.compactMap(Self.name).first
         }
+        if byLab, name == "load.start" {
+            // A load can also be changed through its id and its queries.
+            noteStart(kind, path[0], Self.name(reply.document?["id"]))
+            for query in reply.document?["queries"]?.array ?? [] { noteStart(kind, path[0], Self.name(query)) }
+        }
         guard !byLab else { return noteStart(kind, path[0], subject) }
         let options: [MethodOption] = zip(method.parameters, arguments).flatMap { parameter, argument in
             (parameter.options ?? []).filter { argument.document?[$0.name] != nil }

@@ -46,7 +46,8 @@ package enum UnavailableNames {
     ]
 
     private static let database: Reasons = [
-        "getProfilingStatus getProfilingLevel setProfilingLevel": needs("profile"),
+        "getProfilingStatus getProfilingLevel setProfilingLevel": needs("profile")
+            + " To find slow queries here, use db.currentOp() or load.queries().",
         "rotateCertificates": needs("rotateCertificates"),
         "getLogComponents setLogLevel": "Simulated servers have no log levels.",
         "cloneDatabase cloneCollection copyDatabase": "MongoDB has removed its command: copy with $out or $merge.",

@@ -2,6 +2,8 @@
 package enum Ink: Sendable, Hashable {
     /// The colour of a shard, a node or a term, by its position in creation order. It is never red.
     case owner(Int)
+    /// The colour of a query, which is none of the owners'.
+    case query(Int)
     /// Requests, and the goal.
     case accent
     case good, warning
@@ -13,11 +15,13 @@ package enum Ink: Sendable, Hashable {
     /// The background; also for text on a solid shape.
     case card
 
+    static let queryCount = 6
     private static let owners = ["k1", "k2", "k3", "k4", "k5", "k6"]
 
     package var className: String {
         switch self {
         case .owner(let index): Self.owners[Int(index.magnitude % UInt(Self.owners.count))]
+        case .query(let index): "q\(index % Self.queryCount + 1)"
         case .accent: "k-accent"
         case .good: "k-good"
         case .warning: "k-warn"

@@ -1,6 +1,6 @@
 /// Style sheets that the learner's pages, evidence pages and SVG files share.
 package enum Theme {
-    /// `--c1` to `--c6` are the owners' colours for shapes, and `--t1` to `--t6` for text.
+    /// `--c1` to `--c6` are the owners' colours for shapes, and `--t1` to `--t6` for text. `--q1` to `--q6` are for queries.
     /// Text has a contrast of at least 4.5 to 1.
     package static let colours: StaticString = """
         :root { color-scheme: light dark;
@@ -10,6 +10,7 @@ package enum Theme {
           --good: #117347; --good-tint: #e2f5eb; --warn: #8c5408; --warn-tint: #fdf1dc;
           --bad: #c02437; --bad-tint: #fde8ea;
           --c1: #3a6be4; --c2: #0b847e; --c3: #8f4fd8; --c4: #ab6700; --c5: #5f7694; --c6: #137fab;
+          --q1: #3b3f99; --q2: #567a0f; --q3: #b5338f; --q4: #8a5636; --q5: #17564a; --q6: #7d6288;
           --t1: #2c5ad0; --t2: #08736d; --t3: #7f3cca; --t4: #915700; --t5: #506683; --t6: #0c6d94 }
         @media screen and (prefers-color-scheme: dark) { :root {
           --paper: #0d1118; --card: #161c27; --soft: #1f2735; --rule: #323e53; --ink: #e8ecf4; --dim: #9ba8bd;
@@ -17,6 +18,7 @@ package enum Theme {
           --good: #5fd39a; --good-tint: #143225; --warn: #f0b75c; --warn-tint: #3a2c12;
           --bad: #ff7f8c; --bad-tint: #3d1a20;
           --c1: #6b95ff; --c2: #2cc5bb; --c3: #b98af2; --c4: #f0ad45; --c5: #93a8c4; --c6: #56bdea;
+          --q1: #b4b7ff; --q2: #a9cf54; --q3: #f08bd3; --q4: #d6a482; --q5: #a5e3cf; --q6: #e3d97f;
           --t1: #86a8ff; --t2: #2cc5bb; --t3: #c39af5; --t4: #f0ad45; --t5: #93a8c4; --t6: #56bdea } }
         """
 
@@ -25,7 +27,9 @@ package enum Theme {
         .k1 { --k: var(--c1); --kx: var(--t1) } .k2 { --k: var(--c2); --kx: var(--t2) }
         .k3 { --k: var(--c3); --kx: var(--t3) } .k4 { --k: var(--c4); --kx: var(--t4) }
         .k5 { --k: var(--c5); --kx: var(--t5) } .k6 { --k: var(--c6); --kx: var(--t6) }
-        .k1, .k2, .k3, .k4, .k5, .k6 { --kt: color-mix(in srgb, var(--k) 12%, var(--card)) }
+        .q1 { --k: var(--q1) } .q2 { --k: var(--q2) } .q3 { --k: var(--q3) }
+        .q4 { --k: var(--q4) } .q5 { --k: var(--q5) } .q6 { --k: var(--q6) }
+        .k1, .k2, .k3, .k4, .k5, .k6, .q1, .q2, .q3, .q4, .q5, .q6 { --kt: color-mix(in srgb, var(--k) 12%, var(--card)) }
         .k-accent { --k: var(--accent); --kt: var(--tint) } .k-good { --k: var(--good); --kt: var(--good-tint) }
         .k-warn { --k: var(--warn); --kt: var(--warn-tint) } .k-bad { --k: var(--bad); --kt: var(--bad-tint) }
         .k-ink { --k: var(--ink); --kt: var(--soft) } .k-dim { --k: var(--dim); --kt: var(--soft) }

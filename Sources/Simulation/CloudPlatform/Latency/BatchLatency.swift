@@ -5,9 +5,10 @@ import SimKernel
 /// sub-insert.
 extension Platform {
     mutating func latency(
-        of specification: LoadSpecification, _ concern: WriteConcern, from host: LoadHost, shares: BatchShares,
+        of specification: LoadSpecification, _ concern: WriteConcern, load: Int, shares: BatchShares,
         shards: [ShardReading], primariesAnswer: Bool
     ) -> Micros {
+        let host = loads.loads[load].host
         let commands = (specification.batch + ServiceModel.subInsert - 1) / ServiceModel.subInsert
         let rounds = Int(min(commands, 10))
         let batchDeviation = generator.lognormal(deviation: ServiceModel.batchDeviation)
@@ -25,9 +26,7 @@ extension Platform {
             }
             let queueIndex = loads.queueIndex(shard.name)
             loads.queues[queueIndex].inserts += shares.count(on: shard.name)
-            let service = Micros.seconds(total)
-            let end = loads.queues[queueIndex].queue.accept(at: now, service: service)
-            wait = max(wait, end - now - service)
+            wait = max(wait, loads.queues[queueIndex].accept(batchOf: load, service: .seconds(total), at: now))
         }
         var roundTrip = host.inClusterRegion ? ServiceModel.roundTripSeconds : ServiceModel.crossRegionRoundTripSeconds
         if primariesAnswer { roundTrip -= ServiceModel.majoritySeconds }
@@ -55,6 +54,8 @@ extension Platform {
 /// How many of a batch's documents each shard got.
 struct BatchShares {
     private(set) var counts: [(shard: String, count: Int64)] = []
+    /// Where the reads of a batch without inserts go.
+    var readFractions: [String: Double]?
 
     mutating func add(_ count: Int64, to shard: String) {
         if let index = counts.firstIndex(where: { $0.shard == shard }) {
@@ -68,8 +69,9 @@ struct BatchShares {
 
     func count(on shard: String) -> Int64 { counts.first { $0.shard == shard }?.count ?? 0 }
 
-    /// A shard's fraction of the batch. A batch without inserts is divided by the shards' document counts.
+    /// A shard's fraction of the batch. Without inserts or `readFractions`, it is divided by the shards' document counts.
     func fraction(of shard: ShardReading, among shards: [ShardReading]) -> Double {
+        if let readFractions { return readFractions[shard.name] ?? 0 }
         guard total == 0 else { return Double(count(on: shard.name)) / Double(total) }
         let documents = shards.reduce(0) { $0 + $1.documents }
         return documents == 0 ? 1 / Double(max(shards.count, 1)) : Double(shard.documents) / Double(documents)

@@ -31,6 +31,12 @@ package struct KeyInterval: Sendable, Hashable {
 }
 
 extension KeyDistribution {
+    var field: String {
+        switch self {
+        case .uniform(let keys), .zipf(let keys, _), .growing(let keys), .hot(let keys, _, _): keys.field
+        }
+    }
+
     /// Splits a batch of `count` documents, numbered from `firstNumber`, into parts. Empty parts are omitted.
     package func batches(count: Int64, firstNumber: Int64, padBytes: Int32) -> [BulkBatch] {
         guard count > 0 else { return [] }

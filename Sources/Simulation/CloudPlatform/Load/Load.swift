@@ -2,7 +2,7 @@ import PlatformCore
 import ShardCluster
 import SimKernel
 
-/// A load: its clients and the counts of their batches.
+/// A load: its clients and the counts of their batches, or its queries.
 struct Load: Sendable {
     /// What is notified when a batch ends.
     enum Owner: Sendable, Hashable {
@@ -24,8 +24,17 @@ struct Load: Sendable {
     let owner: Owner
     let host: LoadHost
     let began: Micros
+    var name: String?
+    /// Empty if it runs queries.
     var clients: [Client]
+    /// False while it is paused, and after it has ended.
     var running = true
+    var isPaused = false
+    var queries: [LoadQuery] = []
+    /// The collection when the queries were last priced, and last routed.
+    var priced: ProfileBasis?
+    var routed: ProfileBasis?
+    var readRoutes: ReadRoutes?
     var started: Int64 = 0
     var finished: Int64 = 0
     var documents: Int64 = 0
@@ -33,17 +42,25 @@ struct Load: Sendable {
     var lastShares = BatchShares()
     var isFailing = false
 
+    static let maxNameBytes = 60
+
     init(id: Int, _ specification: LoadSpecification, owner: Owner, host: LoadHost, at time: Micros) {
         self.id = id
         self.specification = specification
         self.owner = owner
         self.host = host
         began = time
-        clients = Array(repeating: .thinking, count: specification.clients)
+        clients = Array(repeating: .stopped, count: specification.clients)
     }
 
     /// Whether all requested batches have been started.
     var isExhausted: Bool { specification.batches.map { started >= $0 } ?? false }
+
+    var isLive: Bool { running || isPaused }
+    var hasQueries: Bool { !queries.isEmpty }
+    var queriesInFlight: Double { queries.reduce(0) { $0 + $1.flow.answered * $1.flow.mean } }
+
+    mutating func end() { (running, isPaused) = (false, false) }
 
     mutating func stop(client: Int) {
         clients[client] = .stopped
@@ -55,7 +72,9 @@ struct Load: Sendable {
         for number in [specification.batch, specification.thinkTime, began, started, finished, documents] {
             trace.combine(number)
         }
-        trace.combine(running ? UInt64(1) : 0)
+        trace.combine(running ? UInt64(1) : isPaused ? 2 : 0)
+        if let name { trace.combine(name) }
+        for query in queries { query.hash(into: &trace) }
         for client in clients {
             switch client {
             case .thinking: trace.combine(UInt64(1))

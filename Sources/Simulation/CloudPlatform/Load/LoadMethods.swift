@@ -5,17 +5,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    mutating func stopLoad(_ arguments: Arguments) throws(CommandError) -> BSONValue {
-        guard let value = arguments.value(0) else {
-            for index in loads.loads.indices { loads.loads[index].running = false }
-            return ["ok": 1]
-        }
-        guard let id = value.int64, let index = loads.loads.firstIndex(where: { Int64($0.id) == id }) else {
-            throw .badValue("load.stop: there is no load \(value). load.start returns a load's id.")
-        }
-        loads.loads[index].running = false
-        return ["ok": 1]
-    }
+    package var sendsBatches: Bool { loads.loads.contains { $0.running && !$0.hasQueries } }
 
     /// Documents per second; null if no batch has ended in the window.
     func throughput(_ arguments: Arguments) throws(CommandError) -> BSONValue {
@@ -45,12 +35,17 @@ extension Platform {
 
 extension Load {
     var document: BSONDocument {
-        [
+        var document: BSONDocument = [
             "id": .int32(Int32(id)), "namespace": .string(specification.namespace.text), "running": .bool(running),
             "clients": .int32(Int32(specification.clients)), "batch": .number(specification.batch),
             "thinkTimeMs": .number(specification.thinkTime / 1_000), "batches": .number(finished),
             "documents": .number(documents), "began": .date(VirtualDate.ms(began)),
         ]
+        if let name { document.append("name", .string(name)) }
+        if isPaused { document.append("paused", true) }
+        guard hasQueries else { return document }
+        for key in ["batch", "thinkTimeMs"] { document[key] = nil }
+        return document.setting("queries", .array(queries.map { .string($0.name) }))
     }
 }
 

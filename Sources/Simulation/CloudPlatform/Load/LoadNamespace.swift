@@ -16,16 +16,20 @@ extension Platform {
             "start", .starts(.load, "the load"), [.options(LoadSpecification.options)], "Starts a load.",
             #"{ namespace: "shard_test.test_coll", batch: 100000, thinkTime: "1s" }"#,
             caption: "Load is running. Time moves when you wait."
-        ) { platform, call, _ in
-            let specification = try LoadSpecification(try call.options(0))
-            guard platform.hasCluster else { throw CommandError.noCluster }
-            let index = try platform.start(specification, owner: .learner, host: .reference)
-            return ["ok": 1, "id": .int32(Int32(index + 1))]
+        ) { platform, call, cluster in try platform.startLoad(try call.options(0), &cluster) },
+        change("stop", "the load", [.any("id").optional], "Stops a load, by id or name, or all.") {
+            try $0.stopLoad($1)
         },
-        .writes("stop", .changes(.load, "the load"), [.any("id").optional], "Stops a load, or all.") {
-            platform, call, _ in
-            try platform.stopLoad(call)
+        change("pause", "the load", [.any("name").optional], "Pauses a load, one of its queries, or all loads.") {
+            try $0.setPaused(true, $1)
         },
+        change("resume", "the load", [.any("name").optional], "Resumes a load, one of its queries, or everything.") {
+            try $0.setPaused(false, $1)
+        },
+        change(
+            "rate", "the rate", [.string("query"), .number("rate")], "Sets a query's executions per second.",
+            #""My orders", 500"#
+        ) { try $0.setQueryRate($1) },
     ]
 
     private static let counting: [PlatformMethod] = [
@@ -56,10 +60,24 @@ extension Platform {
             let joined = try platform.joinTime(call, cluster)
             return .number(Int64(joined.map { platform.loads.durations.count(from: .min, to: $0) } ?? 0))
         },
+        .reads("queries", [], "Shows each query's rate, latency, plan and work.") { platform, _, cluster in
+            .array(platform.queriesSnapshot(in: cluster).queries.map { .document($0.document) })
+        },
         .reads("status", [], "Shows all loads.") { platform, _, _ in
             .document(platform.loadStatus)
         },
     ]
+
+    private static func change(
+        _ name: String, _ part: String, _ parameters: [Parameter], _ summary: String, _ example: String = "",
+        body: @escaping @Sendable (inout Platform, Arguments) throws -> Void
+    ) -> PlatformMethod {
+        .writes(name, .changes(.load, part), parameters, summary, example) { platform, call, cluster in
+            try body(&platform, call)
+            platform.updateQueries(&cluster)
+            return ["ok": 1]
+        }
+    }
 
     private static func property(
         _ name: String, _ summary: String, _ value: @escaping @Sendable (LoadRegistry) -> BSONValue

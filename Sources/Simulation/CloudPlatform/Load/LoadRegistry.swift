@@ -16,17 +16,11 @@ struct LoadRegistry: Sendable {
     /// Each batch's document count, recorded when it completes.
     var inserted = Series()
     private(set) var failures: [Failure] = []
+    /// The number of failed batches.
+    private(set) var failed: Int64 = 0
     /// Each shard's work queue, in the order of first use.
     var queues: [ShardQueue] = []
-
-    struct ShardQueue: Sendable, Hashable {
-        let shard: String
-        var queue = ServerQueue()
-        /// The total work done at the last sample.
-        var sampled: Micros = 0
-        /// The documents inserted since the last sample.
-        var inserts: Int64 = 0
-    }
+    var queries = QueryState()
     /// The next document number, unique across all loads.
     var nextNumber: Int64 = 0
 
@@ -37,18 +31,21 @@ struct LoadRegistry: Sendable {
     var running: Bool { loads.contains(where: \.running) }
     var batches: Int64 { loads.reduce(0) { $0 + $1.finished } }
     var documents: Int64 { loads.reduce(0) { $0 + $1.documents } }
-    var failed: Int64 { failures.reduce(0) { $0 + $1.count } }
+    var liveQueries: [LoadQuery] { loads.filter(\.isLive).flatMap(\.queries) }
 
     /// When the first load started; nil if none has.
     var began: Micros? { loads.first?.began }
 
-    mutating func fail(code: Int32, message: String, at time: Micros) {
+    /// Records the failure of a batch, or of a number of queries.
+    mutating func fail(code: Int32, message: String, at time: Micros, queries: Int64? = nil) {
+        let count = queries ?? 1
+        if queries == nil { failed += 1 }
         if let index = failures.firstIndex(where: { $0.code == code && $0.message == message }) {
-            failures[index].count += 1
+            failures[index].count += count
         } else if failures.count < Self.failureLimit {
-            failures.append(Failure(first: time, code: code, message: message, count: 1))
+            failures.append(Failure(first: time, code: code, message: message, count: count))
         } else {
-            failures[failures.count - 1].count += 1
+            failures[failures.count - 1].count += count
         }
     }
 

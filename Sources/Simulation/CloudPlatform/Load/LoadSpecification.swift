@@ -59,10 +59,11 @@ package struct LoadSpecification: Sendable, Hashable {
 
 extension LoadSpecification {
     static let options = [
-        MethodOption("namespace", .text, "The collection that it inserts into, such as \"shop.orders\"."),
+        MethodOption("namespace", .text, "The collection that it uses, such as \"shop.orders\"."),
         MethodOption("batch", .integer(1...1_000_000), "Operations in a batch.", default: "100000"),
         MethodOption("thinkTime", .span(0 ... .max), "A client's pause after each batch.", default: "\"1s\""),
-        MethodOption("clients", .integer(1...1_000), "How many clients send batches.", default: "1"),
+        MethodOption(
+            "clients", .integer(1...1_000), "How many clients it has; 100 by default with queries.", default: "1"),
         MethodOption("keys", .document(KeyDistribution.options), "How the shard keys are drawn."),
         MethodOption("reads", .number(0...1), "The share of operations that read by shard key.", default: "0"),
         MethodOption(
@@ -72,6 +73,8 @@ extension LoadSpecification {
             "batches", .integer(1...100_000_000), "Stops after this many batches, counted across all clients."),
         MethodOption(
             "writeConcern", .names("a write concern such as { w: 1 }"), "Defaults to the cluster's write concern."),
+        MethodOption("name", .text, "Its name for load.pause, load.resume and load.stop, and in currentOp."),
+        MethodOption("queries", .documents(LoadQuery.options), "Queries to run instead of batches."),
     ]
 
     /// - Throws: BadValue (2), TypeMismatch (14) or InvalidNamespace (73), naming the option.
@@ -84,7 +87,7 @@ extension LoadSpecification {
             namespace: namespace,
             batch: try options.integer("batch") ?? 100_000,
             thinkTime: try options.span("thinkTime") ?? .seconds(1),
-            clients: Int(try options.integer("clients") ?? 1),
+            clients: Int(try options.integer("clients") ?? (options.value("queries") == nil ? 1 : 100)),
             keys: try KeyDistribution(try options.options("keys")),
             reads: try options.number("reads") ?? 0,
             documentBytes: try options.integer("documentBytes")

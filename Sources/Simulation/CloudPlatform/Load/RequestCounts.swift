@@ -2,7 +2,7 @@ import DatabaseModel
 import ElasticModel
 import TrafficModel
 
-/// Completed requests of traffic, pools, databases, probes, inserter.py and the elastic manager's load.
+/// Completed requests of queries, traffic, pools, databases, probes, inserter.py and the elastic manager's load.
 package struct RequestCounts: Sendable, Hashable {
     package var answered: Int64 = 0
     package var failed: Int64 = 0
@@ -18,6 +18,10 @@ extension Platform {
         for client in traffic.clients where !client.isCall {
             counts.answered += client.answered
             counts.failed += client.failed
+        }
+        for query in loads.loads.flatMap(\.queries) {
+            counts.answered += query.answered
+            counts.failed += query.failed
         }
         for run in pools.runs {
             counts.answered += Int64(run.ended.count) - run.failed

@@ -10,20 +10,30 @@ extension Platform {
     /// A driver's serverSelectionTimeoutMS.
     private static let serverSelection: Micros = .seconds(30)
 
-    /// Starts a load and returns its index. Its clients start at slightly different times, as real processes do.
+    /// Starts a load and returns its index.
     mutating func start(_ specification: LoadSpecification, owner: Load.Owner, host: LoadHost) throws(CommandError)
         -> Int
     {
+        try start(Load(id: loads.loads.count + 1, specification, owner: owner, host: host, at: now))
+        return loads.loads.count - 1
+    }
+
+    mutating func start(_ load: Load) throws(CommandError) {
         guard loads.loads.count < LoadRegistry.loadLimit else {
             throw .badValue("A sandbox can start at most \(LoadRegistry.loadLimit) loads.")
         }
-        let index = loads.loads.count
-        loads.loads.append(Load(id: index + 1, specification, owner: owner, host: host, at: now))
-        for client in 0..<specification.clients {
+        loads.loads.append(load)
+        startClients(of: loads.loads.count - 1)
+    }
+
+    /// Starts the clients that are stopped, at slightly different times, as real processes do.
+    mutating func startClients(of index: Int) {
+        let specification = loads.loads[index].specification
+        for (client, state) in loads.loads[index].clients.enumerated() where state == .stopped {
+            loads.loads[index].clients[client] = .thinking
             let delay = client == 0 ? 0 : generator.int(in: 0...max(1, specification.thinkTime))
             queue.schedule(.batchDue(load: index, client: client), at: now + delay)
         }
-        return index
     }
 
     /// Mutates the load in place, to avoid copying its array of clients for each batch.
@@ -45,11 +55,11 @@ extension Platform {
             queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryDelay)
             return
         }
-        let (specification, host) = (loads.loads[index].specification, loads.loads[index].host)
+        let specification = loads.loads[index].specification
         do {
             var write = LoadWrite(cluster.writeConcern(ofClient: specification.writeConcern), at: now)
             let (duration, shares) = try insert(
-                left.map(specification.again) ?? specification, from: host, &write, cluster: &cluster)
+                left.map(specification.again) ?? specification, load: index, &write, cluster: &cluster)
             loads.loads[index].lastShares = shares
             loads.loads[index].clients[client] = .sending(since: since, documents: specification.inserts, write: write)
             queue.schedule(.batchDone(load: index, client: client), at: now + duration)
@@ -120,7 +130,7 @@ extension Platform {
     /// Inserts the batch, or its remaining documents, and returns the latency. That excludes the wait for the write
     /// concern, which `write` tracks.
     private mutating func insert(
-        _ specification: LoadSpecification, from host: LoadHost, _ write: inout LoadWrite, cluster: inout Cluster
+        _ specification: LoadSpecification, load index: Int, _ write: inout LoadWrite, cluster: inout Cluster
     ) throws(CommandError) -> (duration: Micros, shares: BatchShares) {
         guard hasCluster else {
             throw .hostUnreachable("No cluster answers. Create one with atlas.createCluster and wait until it is IDLE.")
@@ -136,17 +146,19 @@ extension Platform {
         let parts = specification.keys.batches(
             count: specification.inserts, firstNumber: loads.nextNumber, padBytes: specification.padBytes)
         var shares = BatchShares()
+        shares.readFractions = readFractions(ofLoad: index, in: cluster)
         for part in parts {
             guard let result = try insert(part, of: specification, write.concern, cluster: &cluster) else { continue }
             write.add(result)
             for share in result.perShard { shares.add(share.count, to: cluster.shards[share.shard.slot].name) }
         }
         loads.nextNumber += specification.inserts
+        countReads(of: specification, shares, on: present, &cluster)
         let concern = write.concern
         var primariesAnswer = true
         cluster.forEachPresentShard { primariesAnswer = primariesAnswer && $0.replicaSet.primaryAcknowledges(concern) }
         let duration = latency(
-            of: specification, write.concern, from: host, shares: shares, shards: present,
+            of: specification, write.concern, load: index, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)
         return (duration, shares)
     }

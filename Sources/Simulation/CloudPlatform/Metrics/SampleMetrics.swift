@@ -10,6 +10,7 @@ extension Platform {
     mutating func sample(_ cluster: Cluster) {
         queue.schedule(.sample, at: now + MetricStore.interval)
         if hasCluster { sampleShards(cluster) }
+        sampleQueries()
         samplePools()
         elastic.sampleNodes(into: &metrics)
         databases.sample(into: &metrics)
@@ -43,7 +44,7 @@ package enum MetricRegistry {
         + ElasticStore.storeMetrics + Metric.trafficMetrics + Metric.callMetrics
         + ElasticStore.scalerMeter.metrics + PoolRunSample.meter.metrics + ProbeSample.meter.metrics
         + ElasticStore.rebalancerMeter.metrics
-        + RentalLedger.meter.metrics
+        + RentalLedger.meter.metrics + LoadQuery.meter.metrics
 
     /// Used only for lookups, never iterated.
     private static let byName: [String: Metric] = Dictionary(

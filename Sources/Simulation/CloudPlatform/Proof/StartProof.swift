@@ -96,7 +96,7 @@ extension Platform {
     /// The script ends with an error.
     mutating func end(_ index: Int, _ error: String) {
         log(index, error)
-        if case .inserting(let load) = scripts[index].phase { loads.loads[load].running = false }
+        if case .inserting(let load) = scripts[index].phase { loads.loads[load].end() }
         scripts[index].phase = .ended(code: 1)
     }
 }

@@ -40,7 +40,7 @@ extension Platform {
 
     /// Nil if no load has ever inserted into the collection.
     package func insertLoadSnapshot(of name: Namespace) -> InsertLoadSnapshot? {
-        let own = loads.loads.filter { $0.specification.namespace == name }
+        let own = loads.loads.filter { $0.specification.namespace == name && !$0.hasQueries }
         guard !own.isEmpty else { return nil }
         var snapshot = InsertLoadSnapshot(failedBatches: loads.failed)
         let running = own.filter(\.running)

@@ -25,7 +25,7 @@ extension Platform {
         snapshot.clients += scripts.map { replicaClient($0, primary: primary) }
         // Scripts keep no times, so the log tells how fast they write.
         if !scripts.isEmpty { snapshot.answeredPerSecond = Double(cluster.recentOplogEntries(on: shard)) }
-        if let load = loads.loads.last(where: { $0.running && uses($0.specification.namespace) }) {
+        if let load = loads.loads.last(where: { $0.running && !$0.hasQueries && uses($0.specification.namespace) }) {
             snapshot.clients.append(replicaClient(load, primary: primary))
         }
         snapshot.hardware = replicaHardware(of: snapshot.group, ShardReading(cluster[shard], in: cluster))

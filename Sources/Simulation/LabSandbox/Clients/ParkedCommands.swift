@@ -76,13 +76,13 @@ extension Sandbox {
         return nil
     }
 
-    /// Answers at once, unless the latency comes from a fault, a distance or a fail point.
+    /// Answers at once, unless the latency comes from a fault, a distance, a fail point or a load of queries.
     mutating func deliver(
         _ reply: BSONDocument, after latency: Micros, to client: ClientID, from node: NodeAddress
     ) -> ClientAnswer? {
         let failure: Cluster.ConnectionFailure? = cluster.takeFailure(of: client)
         let sent: BSONDocument? = failure == .closed ? nil : reply
-        guard latency > 0, failure != nil || cluster.isSlowed else {
+        guard latency > 0, failure != nil || cluster.isSlowed || platform.runsQueries else {
             return ClientAnswer(client: client, reply: sent, latency: latency)
         }
         parked.append(ParkedCommand(client: client, node: node, state: .held(sent, until: now + latency)))

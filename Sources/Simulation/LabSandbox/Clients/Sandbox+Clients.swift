@@ -43,12 +43,16 @@ extension Sandbox {
             return nil
         }
         if let refusal = refusal(of: command.document) { return ClientAnswer(client: client, reply: refusal.reply) }
+        platform.describeLoads(to: &cluster, for: command.document, waits: true)
         let (outcome, isExhausted) = metered { sandbox in
             sandbox.cluster.begin(command.document, database: command.database, on: command.node, as: client)
         }
         switch outcome {
         case .reply(let reply, let latency):
-            let sent: BSONDocument = isExhausted ? CommandError.workLimitExceeded.reply : reply
+            var sent: BSONDocument = isExhausted ? CommandError.workLimitExceeded.reply : reply
+            if cluster.loadActivity.clients > 0, command.document.firstKey == "serverStatus" {
+                sent = withConnections(sent)
+            }
             return deliver(sent, after: latency, to: client, from: command.node)
         case .waiting(let operation):
             parked.append(ParkedCommand(client: client, node: command.node, state: .running(operation)))

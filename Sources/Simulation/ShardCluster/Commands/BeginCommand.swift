@@ -12,6 +12,7 @@ extension Cluster {
     ) -> CommandOutcome {
         note(command)
         lastContactedMember = nil
+        if !otherContactedMembers.isEmpty { otherContactedMembers = [] }
         let request = CommandRequest(
             calledAs: command.firstKey ?? "", document: command, database: database, node: node ?? defaultNode,
             client: client)
@@ -52,7 +53,10 @@ extension Cluster {
             sample(request)
             if request.client != .trusted { noteQuery(request) }
             let before = limit.map { _ in self }
-            let outcome = usesFastPath(request) ? try perform(definition, request) : attempt(request, definition)
+            let wait = loadActivity.waits.isEmpty ? 0 : waitBehindLoads(request)
+            let outcome =
+                usesFastPath(request)
+                ? try perform(definition, request).delayed(by: wait) : attempt(request, definition, after: wait)
             guard case .reply(_, let latency) = outcome, let limit, let before, latency > limit else { return outcome }
             self = before
             return .reply(CommandError.maxTimeMSExpired("operation exceeded time limit").reply, latency: limit)
@@ -65,8 +69,10 @@ extension Cluster {
     }
 
     /// Runs a command that may have to wait for members of replica sets.
-    mutating func attempt(_ request: CommandRequest, _ definition: CommandDefinition) -> CommandOutcome {
-        switch attempt(request, definition, began: now) {
+    mutating func attempt(_ request: CommandRequest, _ definition: CommandDefinition, after wait: Micros = 0)
+        -> CommandOutcome
+    {
+        switch attempt(request, definition, began: now + wait) {
         case .done(let reply, let latency): return .reply(reply, latency: latency)
         case .elsewhere(let operation): return .waiting(operation)
         case .waiting(let waiting):

@@ -74,4 +74,9 @@ package struct CommandRequest: Sendable {
 package enum CommandOutcome: Sendable {
     case reply(BSONDocument, latency: Micros)
     case waiting(OperationID)
+
+    func delayed(by wait: Micros) -> CommandOutcome {
+        guard wait > 0, case .reply(let reply, let latency) = self else { return self }
+        return .reply(reply, latency: latency + wait)
+    }
 }

@@ -82,7 +82,7 @@ extension Cluster {
     }
 
     /// The shards that a command targets. An invalid command targets none, so that it runs and fails.
-    private func shards(of target: DocumentTarget, _ request: CommandRequest, in table: RoutingTable) -> [ShardID] {
+    func shards(of target: DocumentTarget, _ request: CommandRequest, in table: RoutingTable) -> [ShardID] {
         // Every collation other than simple targets the same shards.
         let isCollated = target.hasCollation(in: request.document)
         let collation = isCollated ? Collation.english : defaultCollation(of: table.namespace)

@@ -127,6 +127,9 @@ extension Cluster {
             let operation = isRouted ? routed(found, from: shard) : found
             if try matcher.matches(operation) { shown.append(.document(operation)) }
         }
+        for operation in loadOperations(seenFrom: request.node) where try matcher.matches(operation) {
+            shown.append(.document(operation))
+        }
         var reply: BSONDocument = ["inprog": .array(shown)]
         if processes.locks(at: host(of: request.node)) > 0 {
             reply.append("fsyncLock", true)

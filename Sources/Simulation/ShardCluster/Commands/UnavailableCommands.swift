@@ -12,7 +12,10 @@ enum UnavailableCommands {
         if isForAdmin {
             do throws(CommandError) { try request.requireAdmin() } catch { return error }
         }
-        return .commandNotSupported("\(request.calledAs) is not available in this cluster")
+        let advice =
+            ["profile", "top"].contains(request.calledAs)
+            ? ". To find slow queries, use db.currentOp() or load.queries()." : ""
+        return .commandNotSupported("\(request.calledAs) is not available in this cluster\(advice)")
     }
 
     static func errorOfExplain(for request: CommandRequest) -> CommandError {

@@ -44,6 +44,7 @@ extension Cluster {
             return retry(request, after: obstacle, began: began)
         }
         lastContactedMember = met.written.first.map { NodeID.member(.shard($0.shard), $0.member) } ?? met.reader
+        otherContactedMembers = met.otherReaders
         switch outcome {
         case .waiting(let operation): return .elsewhere(operation)
         case .reply(let reply, let latency): return acknowledge(reply, latency, met, request, began: began)

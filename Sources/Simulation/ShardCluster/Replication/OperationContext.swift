@@ -16,6 +16,7 @@ struct OperationContext: Sendable {
     /// The primaries of a linearizable read, which must confirm that they are still primary before the reply.
     private(set) var confirming: [Written] = []
     private(set) var reader: NodeID?
+    private(set) var otherReaders: [NodeID] = []
     /// The cluster time of a read with read concern snapshot.
     private(set) var readTime: BSONTimestamp?
     /// Why the command cannot complete now.
@@ -74,7 +75,10 @@ struct OperationContext: Sendable {
 
     mutating func reads(at time: BSONTimestamp) { if readTime == nil { readTime = time } }
 
-    mutating func reads(from node: NodeID) { if reader == nil { reader = node } }
+    mutating func reads(from node: NodeID) {
+        if reader == nil { reader = node }
+        if reader != node, !otherReaders.contains(node) { otherReaders.append(node) }
+    }
 
     mutating func addRoundTrip(_ roundTrip: Micros) {
         extraRoundTrip = max(extraRoundTrip, roundTrip - RegionLatency.withinRegion)

@@ -7,7 +7,7 @@ import ShardCluster
 import SimKernel
 import TrafficModel
 
-/// Random traffic, scaling, rebalancing, pools, a database and faults on one platform, with its invariants checked after
+/// Random traffic, scaling, rebalancing, pools, queries, a database and faults on one platform, with its invariants checked after
 /// every step.
 ///
 /// A seed decides everything: services, balancers, clients, scalers and nodes, and what happens to them when. All calls
@@ -45,6 +45,8 @@ package struct ElasticSwarm {
     /// A separate generator for calls between services.
     var callChance: Generator
     var calls: [String] = []
+    /// A separate generator for queries.
+    var queryChance: Generator
 
     /// The names of a service, its balancer and its servers.
     struct Service: Sendable {
@@ -58,12 +60,14 @@ package struct ElasticSwarm {
     package static func run(seed: UInt64, injectedBugs: Set<InjectedElasticBug> = []) -> ElasticReport {
         var swarm = ElasticSwarm(seed: seed, injectedBugs: injectedBugs)
         swarm.prepare()
+        swarm.makeQueries()
         let end = swarm.platform.now + span
         while swarm.platform.now < end, swarm.report.violations.isEmpty {
             swarm.act()
             swarm.joinBySeed()
             swarm.actOnCalls()
             swarm.actOnPools()
+            swarm.actOnQueries()
             swarm.actOnDatabase()
             swarm.pass(.milliseconds(swarm.generator.int(in: 200...6_000)))
         }
@@ -75,9 +79,10 @@ package struct ElasticSwarm {
         generator = Generator(seed: seed)
         chance = Generator(seed: ~seed)
         callChance = Generator(seed: seed ^ 0xCA11 << 32)
+        queryChance = Generator(seed: seed ^ 0xF1D << 32)
         let hasPools = chance.below(2) == 0
         hasDatabase = chance.below(2) == 0
-        cluster = Cluster(Topology(shards: hasPools ? ["shard-01"] : []), generator: generator.split())
+        cluster = Cluster(Topology(shards: hasPools ? ["shard-01", "shard-02"] : []), generator: generator.split())
         platform = Platform(
             PlatformConfiguration(tier: .standard, region: .standard, replicas: 3, routers: 1, hasCluster: hasPools),
             generator: generator.split())

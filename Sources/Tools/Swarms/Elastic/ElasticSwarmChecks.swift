@@ -48,6 +48,7 @@ extension ElasticSwarm {
         }
         settleCalls()
         settleDatabase()
+        settleQueries()
         let steps = Int(Self.settling / .minutes(1))
         for _ in 0..<steps where report.violations.isEmpty { pass(.minutes(1)) }
         // Over a slow link, moving all partitions may take hours, and no node is removed before that.

@@ -16,7 +16,7 @@ extension Connection {
     func addingProcessStats(to reply: BSONDocument, of command: WireCommand) -> BSONDocument {
         let facts: BSONDocument
         switch command.document.firstKey {
-        case "serverStatus": facts = serverStatus
+        case "serverStatus": facts = serverStatus(simulated: reply["connections"]?.document)
         case "whatsmyuri":
             guard let peer = context?.remoteAddress, let host = peer.ipAddress, let port = peer.port else {
                 return reply
@@ -36,7 +36,9 @@ extension Connection {
         return result
     }
 
-    private var serverStatus: BSONDocument {
+    /// - Parameter simulated: The connections inside the sandbox, which include the caller's.
+    private func serverStatus(simulated: BSONDocument?) -> BSONDocument {
+        let others = { (field: String) in (simulated?[field]?.int64 ?? 1) - 1 }
         let own: [Connection] = registry.connections.values.filter { $0.node === node }
         let active: Int = own.count { if case .idle = $0.state { $0 === self } else { true } }
         let traffic: Traffic = registry.traffic
@@ -44,9 +46,10 @@ extension Connection {
         return [
             "pid": .int64(Int64(getpid())),
             "connections": [
-                "current": .integer(own.count),
+                "current": .integer(Int64(own.count) + others("current")),
                 "available": .integer(ListenerLimits.connections - registry.connections.count),
-                "totalCreated": .integer(traffic.connections), "active": .integer(active),
+                "totalCreated": .integer(traffic.connections + others("totalCreated")),
+                "active": .integer(Int64(active) + others("active")),
             ],
             "network": [
                 "bytesIn": .int64(traffic.bytesIn), "bytesOut": .int64(traffic.bytesOut),

@@ -37,6 +37,22 @@ class Moment(NamedTuple):
     query: str = "scene=hashing"
 
 
+QUERIES = " ".join(
+    """
+    load.stop();
+    wait("10s");
+    sh.shardCollection("app.orders", { customer: "hashed" });
+    orders = db.getSiblingDB("app").orders;
+    orders.insertMany(Array.from({ length: 8000 }, (_, i) => ({ customer: i % 500, placed: i, status: i % 4 })));
+    orders.createIndexes([{ customer: 1, placed: -1 }, { status: 1 }]);
+    load.start({ namespace: "app.orders", queries: [
+      { name: "My orders", rate: 4000, filter: { customer: "$$doc.customer" }, sort: { placed: -1 }, limit: 10 },
+      { name: "Show an order", rate: 1500, filter: { _id: "$$doc._id" } },
+      { name: "Oldest unpaid", rate: 900, filter: { status: 0 }, sort: { placed: 1 }, limit: 20 },
+    ] })
+    """.split()
+)
+
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
     "capacity": Moment(
@@ -47,6 +63,7 @@ SCENES = {
         None,
         command="rebalancer.compare({ nodes: 8 }); rebalancer.compare({ nodes: 8, leaves: 2 })",
     ),
+    "queries": Moment(None, command=QUERIES, query="scene=queries"),
     "replicas": Moment("elastic/consensus", 1),
     "balancers": Moment("patterns/load-balancing", 2),
     "services": Moment(

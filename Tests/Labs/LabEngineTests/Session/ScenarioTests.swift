@@ -62,6 +62,24 @@ struct ScenarioTests {
             ], blocks: setup)
     }
 
+    @Test func aStepCanAllowChangesOfOneQuery() throws {
+        let setup = """
+            ```shell setup
+            load.start({ name: "shop", namespace: "a.b", queries: [{ name: "Big report", rate: 1 }, { name: "Cart", rate: 9 }] })
+            ```
+            """
+        try expect(
+            [
+                #"load.pause("Big report")"#: [],
+                #"load.pause("Cart")"#: ["load.pause(Cart)"],
+                #"load.rate("Big report", 0)"#: ["load.rate(Big report)"],
+                #"load.stop("shop")"#: ["load.stop(shop)"],
+                "load.stop(1)": ["load.stop"],
+                "load.pause()": ["load.pause"],
+                #"load.start({ namespace: "a.b", queries: [{ name: "Own", rate: 1 }] }); load.rate("Own", 2)"#: [],
+            ], keys: "allow: [load.pause(Big report)]", blocks: setup)
+    }
+
     @Test func theSystemAndAddedLoadOrFaultsAreFree() throws {
         try expect([
             #"traffic.scale("web", 3); traffic.configure("web", { queue: 50 })"#: [],

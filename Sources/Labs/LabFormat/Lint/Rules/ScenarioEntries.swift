@@ -78,7 +78,7 @@ enum ScenarioEntries: LabRule {
         var names: Set<String> = []
         for code in lab.setup.map(\.fragment.filled) + lab.steps.flatMap(\.code) {
             let pieces: [Substring] = code.split { "\"'`".contains($0) }
-            names.formUnion(pieces.filter { $0.allSatisfy { !$0.isWhitespace && $0 != "(" } }.map(String.init))
+            names.formUnion(pieces.filter { $0.allSatisfy { !$0.isNewline && $0 != "(" } }.map(String.init))
         }
         for control in lab.steps.flatMap({ $0.controls?.controls ?? [] }) {
             names.formUnion(control.options.map(\.value))

@@ -67,7 +67,7 @@ extension SandboxPointer {
         let partitions = partitionMoves - start.partitionMoves
         if partitions > 0 { parts.append(plural(Double(partitions), "partition moved", "partitions moved")) }
         var incidents = incidents(since: start)
-        if batches == 0, failed == 0, fact("load.running")?.truthy == true {
+        if batches == 0, failed == 0, sendsBatches {
             incidents.insert("the load is running, but no batch finished", at: 0)
         }
         if moves.isEmpty, !cluster.migrations.active.isEmpty {

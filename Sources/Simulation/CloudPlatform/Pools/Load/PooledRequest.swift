@@ -53,6 +53,8 @@ struct PooledRequest: Sendable {
     var ready: Micros = 0
     /// The index of the `MemberStation` that is processing it, if any.
     var station: Int?
+    /// The stations of the other shards that a read asks.
+    var otherStations: [Int] = []
     /// The member that served it, in the state that it was in.
     var servedBy: PoolRun.Server?
 }

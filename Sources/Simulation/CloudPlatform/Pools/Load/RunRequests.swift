@@ -144,10 +144,17 @@ extension Platform {
         let mean =
             (pools.requests[request].isWrite ? specification.writeWork.cpu : specification.readWork.cpu)
             ?? ServiceModel.operationSeconds(isWrite: pools.requests[request].isWrite)
-        schedule(
-            stepOf: request,
-            at: pools.stations[station].compute(
-                generator.exponential(mean: mean), contention: specification.contention, at: now))
+        var end = pools.stations[station].compute(
+            generator.exponential(mean: mean), contention: specification.contention, at: now)
+        for node in cluster.otherContactedMembers where rules.routesReadsByKey && !pools.requests[request].isWrite {
+            let other = self.station(of: node, cluster)
+            pools.requests[request].otherStations.append(other)
+            end = max(
+                end,
+                pools.stations[other].compute(
+                    generator.exponential(mean: mean), contention: specification.contention, at: now))
+        }
+        schedule(stepOf: request, at: end)
     }
 
     private static func member(_ node: NodeID) -> NodeID? {
@@ -159,9 +166,9 @@ extension Platform {
         let specification = pools.runs[pools.requests[request].run].specification
         let mean = pools.requests[request].isWrite ? specification.writeWork.disk : specification.readWork.disk
         var end = now
-        if mean > 0 {
+        for station in mean > 0 ? [station] + pools.requests[request].otherStations : [] {
             let factor = cluster.network.diskFactor(pools.stations[station].node)
-            end = pools.stations[station].read(generator.exponential(mean: mean) * factor, at: now)
+            end = max(end, pools.stations[station].read(generator.exponential(mean: mean) * factor, at: now))
         }
         // A long scan shares the disk with other operations, so it blocks only its own connection.
         if pools.requests[request].isSlow { end += .seconds(specification.slowWorkSeconds) }
@@ -213,6 +220,7 @@ extension Platform {
     mutating func leaveStation(_ request: Int) {
         guard let station = pools.requests[request].station else { return }
         pools.stations[station].leave()
+        while let other = pools.requests[request].otherStations.popLast() { pools.stations[other].leave() }
         pools.requests[request].station = nil
     }
 

@@ -45,7 +45,7 @@ extension Cluster {
         changeUse(ofIndex: index, of: name, on: shard) { $0 = fresh }
     }
 
-    private mutating func changeUse(
+    mutating func changeUse(
         ofIndex index: String, of name: Namespace, on shard: ShardID, _ change: (inout IndexUse) -> Void
     ) {
         let isKnown = indexUses.update(name) { uses in

@@ -4,8 +4,12 @@ import SimKernel
 /// The `opcounters` of serverStatus, for each process since its start.
 struct OperationCounters: Sendable {
     /// The cases have the names of the counters.
-    enum Kind: Int, CaseIterable, Sendable {
+    enum Kind: Int, Sendable {
         case insert, query, update, delete, getmore, command
+        /// The keys and documents that the reads of loads have examined.
+        case scanned, scannedObjects
+
+        static let operations: [Kind] = [.insert, .query, .update, .delete, .getmore, .command]
     }
 
     private struct Counts: Sendable {
@@ -25,9 +29,9 @@ struct OperationCounters: Sendable {
         rows[process.row][process.column] = counts
     }
 
-    func document(of process: Process) -> BSONDocument {
+    func document(of process: Process, _ kinds: [Kind] = Kind.operations) -> BSONDocument {
         let values = counts(of: process).values
-        return BSONDocument(Kind.allCases.map { (String(describing: $0), .int64(values[$0.rawValue])) })
+        return BSONDocument(kinds.map { (String(describing: $0), .int64(values[$0.rawValue])) })
     }
 
     private func counts(of process: Process) -> Counts {
@@ -54,7 +58,7 @@ extension Cluster {
             case .insert: request.document.elementCount(of: "documents")
             case .update: request.document.elementCount(of: "updates")
             case .delete: request.document.elementCount(of: "deletes")
-            case .query, .getmore, .command: 1
+            default: 1
             }
         operationCounters.add(count, kind, to: process)
     }

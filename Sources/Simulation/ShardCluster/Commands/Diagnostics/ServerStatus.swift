@@ -27,6 +27,11 @@ extension Cluster {
         if let process = countingProcess(at: request.node) {
             reply.append("opcounters", .document(operationCounters.document(of: process)))
             if !request.isOnRouter { reply.append("repl", .document(replicationStatus(of: request.node))) }
+            if !request.isOnRouter, rules.showsLoads {
+                let examined = operationCounters.document(of: process, [.scanned, .scannedObjects])
+                reply.append("globalLock", .document(loadQueues(at: request.node)))
+                reply.append("metrics", ["queryExecutor": .document(examined)])
+            }
         }
         if !request.isOnRouter { reply.append("storageEngine", ["name": "wiredTiger"]) }
         reply.append("transactions", .document(transactionStatistics(request)))

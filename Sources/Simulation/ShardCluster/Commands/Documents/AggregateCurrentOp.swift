@@ -42,7 +42,8 @@ extension Cluster {
             let stage = try CurrentOpStage(operand)
             try Self.requireAdmin(request, name, isCollectionless: true)
             if !stage.localOps { contact(activeShards) }
-            begun = operations(stage, seenFrom: request.node)
+            let isLocal = stage.localOps && request.isOnRouter
+            begun = operations(stage, seenFrom: request.node) + (isLocal ? [] : loadOperations(seenFrom: request.node))
         case .dataDistribution?:
             guard operand.document?.isEmpty == true else {
                 throw .location(
@@ -130,7 +131,7 @@ extension Cluster {
         return document
     }
 
-    private func isOn(_ shard: ShardID, _ node: NodeAddress) -> Bool {
+    func isOn(_ shard: ShardID, _ node: NodeAddress) -> Bool {
         switch node {
         case .primary(shard): true
         case .member(shard, let member): self[shard].replicaSet.primary == member

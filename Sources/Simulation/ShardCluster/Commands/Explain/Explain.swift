@@ -70,7 +70,7 @@ extension Cluster {
 
     /// The shard key by which a read filters out orphans; nil if the filter fixes the whole key, since it then reaches
     /// only the owning shard.
-    private func filteredKey(of name: Namespace, for matcher: Matcher) -> ShardKeyPattern? {
+    func filteredKey(of name: Namespace, for matcher: Matcher) -> ShardKeyPattern? {
         guard let entry = catalog.collections[name], !entry.unsplittable else { return nil }
         return entry.pattern.key(fixedBy: matcher) == nil ? entry.pattern : nil
     }

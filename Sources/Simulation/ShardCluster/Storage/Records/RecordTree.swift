@@ -8,6 +8,8 @@ package struct RecordTree: Sendable {
     /// Levels of blocks above the leaves.
     private var height = 0
     package private(set) var count = 0
+    /// How often a document has been added, replaced or removed.
+    private(set) var writes = 0
     private var lastID: Int64 = 0
 
     package init() {}
@@ -66,6 +68,7 @@ package struct RecordTree: Sendable {
     }
 
     private mutating func set(_ id: Int64, _ document: BSONDocument?) {
+        writes &+= 1
         while id >> Int64(RecordBlock.bits * (height + 1)) != 0 {
             let above = RecordNode(.allocate(isLeaf: false))
             above.block.setChild(root, at: 0)

@@ -1,6 +1,7 @@
 /// The client of the wire benchmark. It starts both clusters on loopback, does the same work on each, and prints JSON.
 enum WireScript {
-    static let source: String = #"""
+    /// Starting servers and connecting to them, which other scripts need too.
+    static let servers: String = #"""
         import concurrent.futures, contextlib, json, re, shutil, signal, socket, statistics, subprocess, sys, tempfile, time
         import pymongo
 
@@ -25,6 +26,14 @@ enum WireScript {
                     return probe.connect_ex(("127.0.0.1", port)) == 0
             wait_until(listens)
             return stack.enter_context(pymongo.MongoClient("127.0.0.1", port, directConnection=True))
+
+        def build(client):
+            info = client.server_info()
+            return f"MongoDB {info['version']}" + (", debug build" if info.get("debug") else "")
+        """#
+
+    static let source: String = #"""
+        \#(servers)
 
         def start_sandbox(stack, processes):
             call = [sys.argv[1], "sandbox", "--port", "0", "--shards", "2", "--json"]
@@ -106,10 +115,6 @@ enum WireScript {
                     if run == runs - 1:
                         size = sum(map(memory, processes))
                         return {"start": statistics.median(times), "memory": size, "rates": rates(client)}, afterwards(client)
-
-        def build(client):
-            info = client.server_info()
-            return f"MongoDB {info['version']}" + (", debug build" if info.get("debug") else "")
 
         figures = {"pymongo": pymongo.version}
         figures["sandbox"], figures["restore"] = measure(start_sandbox, 9, restore)

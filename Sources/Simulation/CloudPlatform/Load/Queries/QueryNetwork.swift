@@ -1,0 +1,173 @@
+import QueryLanguage
+import ShardCluster
+import SimKernel
+
+/// A shard as the queries find it.
+struct QueryStation: Sendable {
+    var name = ""
+    var cores = 1
+    var slowdown = 1.0
+    /// Seconds.
+    var roundTrip = 0.0
+    var backlog = 0.0
+    /// Shares of its capacity.
+    var batches = 0.0
+    var resharding = 0.0
+    /// Why it cannot be asked.
+    var error: CommandError?
+
+    func service(_ work: QueryProfile.Work) -> Double { work.seconds * slowdown }
+}
+
+/// A shard under given rates of queries.
+struct QueryPressure: Sendable {
+    /// The share of its capacity that queries take.
+    var share = 0.0
+    /// The probability that all cores are busy, and the mean wait for one in that case.
+    var waitChance = 0.0
+    var waitIfBusy = 0.0
+    /// The backlog that is expected after one step.
+    var backlog = 0.0
+
+    var coreWait: Double { waitChance * waitIfBusy }
+    var wait: Double { coreWait + backlog }
+}
+
+/// Finds how many of their queries the loads can send in the next step, and how long these take.
+///
+/// A load sends the same fraction of each of its queries: the largest for which, by Little's law, no more are in flight
+/// than it has clients. Using the backlog at the end of the step keeps the rates from oscillating.
+struct QueryNetwork {
+    static let step: Micros = .seconds(1)
+    /// The formula for the wait has a pole at 1. Beyond this utilisation, only the backlog grows.
+    private static let maxUtilisation = 0.95
+
+    /// The executions of a query that ask the same shards.
+    private struct Stream {
+        let load: Int
+        let query: Int
+        let rate: Double
+        let visits: [(slot: Int, service: Double)]
+        let error: CommandError?
+    }
+
+    private let stations: [QueryStation]
+    private let clients: [Double]
+    private var streams: [Stream] = []
+    private var fractions: [Double]
+    private(set) var pressures: [QueryPressure] = []
+
+    /// - Parameter stations: By shard slot.
+    init(_ loads: [Load], on stations: [QueryStation]) {
+        self.stations = stations
+        clients = loads.map { Double($0.specification.clients) }
+        fractions = loads.map { _ in 1 }
+        for (load, entry) in loads.enumerated() {
+            for (index, query) in entry.queries.enumerated() where query.offeredRate > 0 {
+                if let error = query.error {
+                    streams.append(Stream(load: load, query: index, rate: query.rate, visits: [], error: error))
+                }
+                for route in query.profile.routes {
+                    let error = route.shards.compactMap { stations[$0.slot].error }.first
+                    let visits = route.shards.map { ($0.slot, stations[$0.slot].service(query.profile.work[$0.slot])) }
+                    streams.append(
+                        Stream(
+                            load: load, query: index, rate: query.rate * route.share,
+                            visits: error == nil ? visits : [], error: error))
+                }
+            }
+        }
+        guard !fits(fractions) else { return }
+        // Loads that share a shard slow down together, each according to its clients. Then each takes what is left.
+        for _ in 0..<(loads.count > 1 ? 3 : 0) {
+            let weights = zip(clients, demand).map { $0 / max($1, 1e-3) }
+            let smallest = weights.min() ?? 1
+            maximise { scale in weights.map { min(1, scale * $0 / smallest) } }
+        }
+        for load in loads.indices {
+            var trial = fractions
+            maximise { fraction in
+                trial[load] = fraction
+                return trial
+            }
+        }
+    }
+
+    func flow(ofQuery query: Int, load: Int) -> LoadQuery.Flow {
+        var flow = LoadQuery.Flow(rates: stations.map { _ in 0 })
+        var tails: [(seconds: Double, rate: Double)] = []
+        for stream in streams where stream.load == load && stream.query == query {
+            let rate = stream.rate * fractions[load]
+            flow.offered += stream.rate
+            guard stream.error == nil else {
+                flow.failed += rate
+                flow.error = stream.error
+                continue
+            }
+            guard rate > 0 else { continue }
+            flow.answered += rate
+            flow.mean += (latency(of: stream) { $0.wait } - flow.mean) * rate / flow.answered
+            for visit in stream.visits { flow.rates[visit.slot] += rate }
+            // Waits for a core are exponential, and each shard that is asked is another chance of a long one.
+            let odds = Double(stream.visits.count) / 0.05
+            let tail = latency(of: stream) { $0.backlog + $0.waitIfBusy * Arithmetic.log(max(1, $0.waitChance * odds)) }
+            tails.append((tail, rate))
+        }
+        var slower = 0.0
+        for tail in tails.sorted(by: { $0.seconds > $1.seconds }) where slower <= 0.05 * flow.answered {
+            flow.p95 = tail.seconds
+            slower += tail.rate
+        }
+        return flow
+    }
+
+    private func latency(of stream: Stream, wait: (QueryPressure) -> Double) -> Double {
+        stream.visits.reduce(CommandCosts.roundTrip.inSeconds) {
+            max($0, stations[$1.slot].roundTrip + $1.service + wait(pressures[$1.slot]))
+        }
+    }
+
+    /// The clients that each load would need for its full rates at the current latencies.
+    private var demand: [Double] {
+        var demand = clients.map { _ in 0.0 }
+        for stream in streams { demand[stream.load] += stream.rate * latency(of: stream) { $0.wait } }
+        return demand
+    }
+
+    /// Adopts the fractions for the largest argument from 0 to 1 that fits, by bisection.
+    private mutating func maximise(_ fractions: (Double) -> [Double]) {
+        guard !fits(fractions(1)) else { return }
+        var (low, high) = (0.0, 1.0)
+        while high - low > max(high * 1e-6, 1e-15) {
+            let middle = (low + high) / 2
+            if fits(fractions(middle)) { low = middle } else { high = middle }
+        }
+        _ = fits(fractions(low))
+    }
+
+    /// Adopts the fractions, and returns whether every load has enough clients for them.
+    private mutating func fits(_ trial: [Double]) -> Bool {
+        fractions = trial
+        var moments = stations.map { _ in (first: 0.0, second: 0.0) }
+        for stream in streams {
+            for (slot, service) in stream.visits {
+                let busy = stream.rate * trial[stream.load] * service
+                moments[slot].first += busy
+                moments[slot].second += busy * service
+            }
+        }
+        WorkMeter.spend(1 + streams.count * stations.count / 64)
+        pressures = zip(stations, moments).map { station, moment in
+            let cores = Double(station.cores)
+            let total = moment.first / cores + station.batches + station.resharding
+            let offered = min(total, Self.maxUtilisation) * cores
+            // Lee and Longton's approximation for M/G/c: the M/M/c wait with the mean residual service time.
+            let residual = moment.first > 0 ? moment.second / moment.first / 2 : 0
+            return QueryPressure(
+                share: moment.first / cores, waitChance: Queueing.erlangC(servers: station.cores, offeredLoad: offered),
+                waitIfBusy: residual / (cores - offered),
+                backlog: max(0, station.backlog + (total - 1) * Self.step.inSeconds))
+        }
+        return demand.enumerated().allSatisfy { $1 * trial[$0] <= clients[$0] }
+    }
+}

@@ -1,0 +1,56 @@
+import QueryLanguage
+import ShardCluster
+import SimKernel
+
+extension QueryProfile.Work {
+    /// The processor time of one execution. The costs are fitted to MongoDB 8.0; `bench run query-prices` compares them.
+    var seconds: Double {
+        let examining = 1.0 * keys + 0.7 * documents
+        return (220 + examining + 0.1 * sorted + 1.0 * returned) / 1e6
+    }
+}
+
+extension Load {
+    /// Prices are kept until this share of the data has changed.
+    private static let toleratedChange = 0.1
+
+    /// Prices the queries of a new load.
+    ///
+    /// - Throws: The error of the first query that cannot run.
+    mutating func price(in cluster: Cluster) throws(CommandError) {
+        var profiler = try QueryProfiler(of: specification.namespace, in: cluster)
+        for index in queries.indices {
+            do throws(CommandError) {
+                queries[index].profile = try profiler.profile(queries[index].template)
+                try profiler.requireValues(for: queries[index].template)
+            } catch {
+                throw error.inside("load.start cannot run \"\(queries[index].name)\"")
+            }
+        }
+        priced = ProfileBasis(of: specification.namespace, in: cluster)
+        routed = priced
+    }
+
+    /// Prices the queries again if the collection has changed. One that can no longer run fails until the next change.
+    mutating func renewPrices(in cluster: Cluster, reroutesNewest: Bool) {
+        let basis = ProfileBasis(of: specification.namespace, in: cluster)
+        let isStale = priced.map(basis.change) ?? 1 >= Self.toleratedChange
+        guard isStale || reroutesNewest && routed.map(basis.change) != 0 else { return }
+        var profiler: QueryProfiler?
+        for (index, query) in queries.enumerated() where isStale || query.template.newest != nil && query.error == nil {
+            do throws(CommandError) {
+                var shared =
+                    if let profiler { profiler } else { try QueryProfiler(of: specification.namespace, in: cluster) }
+                defer { profiler = shared }
+                queries[index].profile = try shared.profile(query.template, keeping: isStale ? nil : query.profile)
+                queries[index].error = nil
+            } catch {
+                (queries[index].profile, queries[index].error) = (QueryProfile(), error)
+            }
+        }
+        routed = basis
+        if isStale { priced = basis }
+        // The work limit belongs to the input, so the next one tries again.
+        if WorkMeter.isExhausted { priced = nil }
+    }
+}

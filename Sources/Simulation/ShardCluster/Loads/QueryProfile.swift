@@ -1,0 +1,87 @@
+package import BSON
+
+/// Which shards a query asks and what it does there, averaged over a sample of its values.
+package struct QueryProfile: Sendable {
+    /// The executions that ask the same shards.
+    package struct Route: Sendable {
+        package let shards: [ShardID]
+        package var share = 0.0
+        package var filters: [BSONDocument] = []
+    }
+
+    package struct Plan: Sendable, Hashable {
+        /// The server's `planSummary`.
+        package var summary = "EOF"
+        package var indexes: [String] = []
+        package var sortsInMemory = false
+    }
+
+    /// The mean work of one execution on a shard.
+    package struct Work: Sendable {
+        /// The plan of each sampled execution.
+        package var plans: [Plan] = []
+        package var keys = 0.0
+        package var documents = 0.0
+        package var sorted = 0.0
+        package var returned = 0.0
+
+        mutating func add(_ plan: Plan, keys: Int = 0, documents: Int = 0, sorted: Int = 0, returned: Int = 0) {
+            plans.append(plan)
+            let count = Double(plans.count)
+            self.keys += (Double(keys) - self.keys) / count
+            self.documents += (Double(documents) - self.documents) / count
+            self.sorted += (Double(sorted) - self.sorted) / count
+            self.returned += (Double(returned) - self.returned) / count
+        }
+    }
+
+    package var routes: [Route] = []
+    /// By shard slot.
+    package var work: [Work] = []
+    /// The documents that the client receives.
+    package var returned = 0.0
+    /// The most frequent plan.
+    package var plan = Plan()
+
+    package init() {}
+
+    /// The mean of a figure per execution, summed over the shards that it asks.
+    package func total(_ figure: (Work) -> Double) -> Double {
+        routes.reduce(0) { sum, route in sum + route.share * route.shards.reduce(0) { $0 + figure(work[$1.slot]) } }
+    }
+
+    func covers(_ shards: [ShardID]) -> Bool { shards.allSatisfy { !work[$0.slot].plans.isEmpty } }
+}
+
+/// The state of a collection that its queries' profiles depend on.
+package struct ProfileBasis: Sendable {
+    private struct Layout: Equatable {
+        let shard: ShardID
+        let uuid: [UInt8]?
+        let indexes: [IndexSpec]?
+    }
+
+    private let table: RoutingTable?
+    private var layouts: [Layout] = []
+    private var sizes: [(documents: Int, writes: Int)] = []
+
+    package init(of name: Namespace, in cluster: Cluster) {
+        table = cluster.routingTable(of: name)
+        for shard in cluster.shards(holding: name) {
+            let stored = cluster.shards[shard.slot].collections[name]
+            layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.indexes))
+            sizes.append((stored?.count ?? 0, stored?.records.writes ?? 0))
+        }
+    }
+
+    /// The share of the documents that have been written since then; 1 if indexes or routing have changed.
+    package func change(since earlier: ProfileBasis) -> Double {
+        guard table === earlier.table, layouts == earlier.layouts else { return 1 }
+        var (changed, total) = (0, 0)
+        for (new, old) in zip(sizes, earlier.sizes) {
+            changed += max(abs(new.documents - old.documents), abs(new.writes - old.writes))
+            total += old.documents
+        }
+        return Double(changed) / Double(max(total, 1))
+    }
+}

@@ -1,0 +1,190 @@
+import BSON
+package import QueryLanguage
+import SimKernel
+
+/// Runs samples of queries on one collection through the router and the planner, without changing the cluster.
+package struct QueryProfiler {
+    package static let maxDocuments = 200_000
+    /// With fewer values, chance would make some shards look hot.
+    private static let routedValues = 400
+    /// The upper bound applies until the runs have examined `cheapWork` keys and documents.
+    private static let plannedValues = 4...24
+    private static let cheapWork = 4_000
+
+    private typealias Execution = (filter: BSONDocument, shards: [ShardID])
+
+    private let cluster: Cluster
+    private let name: Namespace
+    private let source: ReadSource
+    /// All documents in the order of `shuffled`, once a query has needed them.
+    private var documents: [BSONDocument]?
+
+    /// - Throws: BadValue (2) beyond `maxDocuments`, CommandNotSupportedOnView (166).
+    package init(of name: Namespace, in cluster: Cluster) throws(CommandError) {
+        try cluster.requireNoView(name)
+        let parts = cluster.donors(of: name, keepingOrphans: true).map {
+            ReadSource.Part(shard: $0.shard, stored: $0.stored, hidden: cluster.hiddenRanges(of: name, on: $0.shard))
+        }
+        guard parts.reduce(0, { $0 + cluster.ownedDocuments(of: name, on: $1.shard) }) <= Self.maxDocuments else {
+            throw .badValue("\(name) is too large: a load can query at most \(Self.maxDocuments) documents.")
+        }
+        (self.cluster, self.name) = (cluster, name)
+        source = ReadSource(parts: parts, pattern: cluster.routingTable(of: name)?.pattern)
+    }
+
+    /// - Throws: BadValue (2) if there are documents, but none has the fields that the filter refers to.
+    package mutating func requireValues(for template: QueryTemplate) throws(CommandError) {
+        guard !template.paths.isEmpty, try !all().isEmpty, try !all().contains(where: template.hasValues) else {
+            return
+        }
+        let fields = template.paths.map { $0.joined(separator: ".") }.joined(separator: " and ")
+        throw .badValue("No document of \(name) has a usable value for \(fields).")
+    }
+
+    /// - Parameter earlier: A profile whose work is kept if it covers all shards that are asked now.
+    /// - Throws: The errors of find.
+    package mutating func profile(_ template: QueryTemplate, keeping earlier: QueryProfile? = nil)
+        throws(CommandError) -> QueryProfile
+    {
+        let filters = try filters(for: template)
+        let constants = try query(template, filters[0]).constants
+        var executions: [Execution] = []
+        var routes: [QueryProfile.Route] = []
+        for filter in filters {
+            let shards = cluster.shards(holding: name, matching: try Matcher(filter, constants: constants))
+            executions.append((filter, shards))
+            let place = routes.firstIndex { $0.shards == shards } ?? routes.count
+            if place == routes.count { routes.append(QueryProfile.Route(shards: shards)) }
+            routes[place].filters.append(filter)
+            routes[place].share = Double(routes[place].filters.count) / Double(filters.count)
+        }
+        WorkMeter.spend(5 * filters.count)
+        var profile: QueryProfile
+        if let earlier, routes.allSatisfy({ earlier.covers($0.shards) }) {
+            profile = earlier
+        } else {
+            profile = try run(executions, of: template)
+        }
+        profile.routes = routes
+        return profile
+    }
+
+    // MARK: Planning
+
+    private func query(_ template: QueryTemplate, _ filter: BSONDocument) throws(CommandError) -> FindQuery {
+        let request = CommandRequest(
+            calledAs: "find", document: template.command(filter), database: name.database, node: cluster.defaultNode)
+        return try cluster.findQuery(try Cluster.findArguments(request), on: name)
+    }
+
+    /// Runs the first few executions, and at least one on each shard that is asked.
+    private func run(_ executions: [Execution], of template: QueryTemplate) throws(CommandError) -> QueryProfile {
+        var profile = QueryProfile()
+        profile.work = Array(repeating: QueryProfile.Work(), count: cluster.shards.count)
+        var (runs, examined, hasEnough) = (0, 0, false)
+        for (filter, shards) in executions where !hasEnough || !profile.covers(shards) {
+            let query = try query(template, filter)
+            var (returned, scansAll) = (0, true)
+            for shard in shards {
+                guard let part = source.parts.first(where: { $0.shard == shard }) else {
+                    profile.work[shard.slot].add(QueryProfile.Plan())
+                    continue
+                }
+                let stage = try ShardPlanner(
+                    query: query, write: nil, command: template.command(filter), part: part, source: source,
+                    filteredKey: cluster.filteredKey(of: name, for: query.matcher)
+                ).plans().winner
+                let figures = try PlanRun(stage, on: part, of: source, StepBudget()).figures
+                let plan = QueryProfile.Plan(
+                    summary: stage.summary, indexes: stage.indexNames, sortsInMemory: stage.contains("SORT"))
+                profile.work[shard.slot].add(
+                    plan, keys: figures.totalKeys, documents: figures.totalDocuments,
+                    sorted: stage.sortedRows(figures), returned: figures.returned)
+                returned += figures.returned
+                examined += figures.totalKeys + figures.totalDocuments
+                scansAll = scansAll && plan.indexes.isEmpty && (query.limit == nil || plan.sortsInMemory)
+            }
+            runs += 1
+            profile.returned += (Double(min(returned, query.limit ?? .max)) - profile.returned) / Double(runs)
+            // A complete scan examines the same documents for every value.
+            let needed = scansAll ? 1 : Self.plannedValues.lowerBound
+            hasEnough = runs >= (examined < Self.cheapWork ? Self.plannedValues.upperBound : needed)
+        }
+        let plans = profile.work.flatMap(\.plans)
+        let counts = Dictionary(plans.map { ($0, 1) }, uniquingKeysWith: +)
+        profile.plan = plans.max { counts[$0, default: 0] < counts[$1, default: 0] } ?? profile.plan
+        return profile
+    }
+
+    // MARK: Sampling
+
+    /// At least one filter.
+    private mutating func filters(for template: QueryTemplate) throws(CommandError) -> [BSONDocument] {
+        guard !template.paths.isEmpty else { return [template.filter] }
+        let candidates = if let count = template.newest { try newest(count, for: template) } else { try all() }
+        var filters: [BSONDocument] = []
+        for document in candidates where template.hasValues(in: document) {
+            filters.append(template.filled { document.value(at: $0) ?? .null })
+            if filters.count == Self.routedValues { break }
+        }
+        guard filters.isEmpty else { return filters }
+        // Without documents, any value will do that the filter's operators accept.
+        let values: [BSONValue] = [1, "", .array([])]
+        filters = values.map { value in template.filled { _ in value } }
+        return [filters.first { (try? query(template, $0)) != nil } ?? filters[0]]
+    }
+
+    private mutating func all() throws(CommandError) -> [BSONDocument] {
+        if let documents { return documents }
+        let found = Self.shuffled(try read(.collectionScan, perShard: .max) { _ in true })
+        documents = found
+        return found
+    }
+
+    private func newest(_ count: Int, for template: QueryTemplate) throws(CommandError) -> [BSONDocument] {
+        let found = try read(
+            .index(IndexSpec.id.name, ranges: [.all], reverse: true), perShard: count, where: template.hasValues)
+        return Self.shuffled(Array(found.sorted { $1.id < $0.id }.prefix(count)))
+    }
+
+    private func read(_ access: StoredCollection.Access, perShard: Int, where isWanted: (BSONDocument) -> Bool)
+        throws(CommandError) -> [(id: KeyString, document: BSONDocument)]
+    {
+        var found: [(id: KeyString, document: BSONDocument)] = []
+        let budget = StepBudget()
+        for part in source.parts {
+            let before = found.count
+            try part.stored.forEach(access) { (record, document) throws(CommandError) in
+                try budget.take(examining: document)
+                guard isWanted(document), !source.isOrphan(document, in: part) else { return true }
+                if record == nil { try budget.hold(document) }
+                found.append((KeyString(document["_id"] ?? .null), document))
+                return found.count - before < perShard
+            }
+        }
+        return found
+    }
+
+    /// Sorts by a hash of `_id`, so that a sample depends neither on the shard key nor on a period in the data.
+    private static func shuffled(_ found: [(id: KeyString, document: BSONDocument)]) -> [BSONDocument] {
+        let hashes = found.map { entry in
+            var hash = TraceHash()
+            hash.combine(bytes: entry.id.bytes)
+            return hash.value
+        }
+        return found.indices.sorted { hashes[$0] < hashes[$1] }.map { found[$0].document }
+    }
+}
+
+extension Cluster {
+    /// The current table, which a router may not have yet.
+    package func routingTable(of name: Namespace) -> RoutingTable? { catalog.collections.read(name) { $0.table } }
+
+    /// The shards that an up-to-date router asks; none if the database does not exist.
+    package func shards(holding name: Namespace, matching matcher: Matcher? = nil) -> [ShardID] {
+        guard let table = routingTable(of: name) else {
+            return catalog.database(name.database).map { [$0.primary] } ?? []
+        }
+        return matcher.map { table.shards(matching: $0, rules: rules) } ?? table.chunks.shards
+    }
+}

@@ -1,0 +1,66 @@
+import BSON
+import LabSandbox
+import Scenes
+import Testing
+
+@Suite struct QueriesSceneTests {
+    private func shop(shards: Int = 3, documents: Int = 1_200) throws -> Playground {
+        var playground = Playground(SandboxConfiguration(shards: shards, tier: "M30"))
+        try playground.run(
+            """
+            sh.shardCollection("shop.orders", { customer: "hashed" })
+            db.orders.insertMany(Array.from({ length: \(documents) }, (_, i) =>
+              ({ _id: i, customer: i % 300, parcel: i, placed: i, status: i % 2 ? "paid" : "unpaid" })))
+            db.orders.createIndexes([{ parcel: 1 }, { status: 1 }])
+            load.start({ namespace: "shop.orders", queries: [
+              { name: "My orders", rate: 4000, filter: { customer: "$$doc.customer" } },
+              { name: "Track a parcel", rate: 1500, filter: { parcel: "$$doc.parcel" }, newest: 200 },
+              { name: "Oldest unpaid", rate: 1200, filter: { status: "unpaid" }, sort: { placed: 1 }, limit: 20 },
+            ] })
+            """)
+        return playground
+    }
+
+    @Test func showsWhatAnIndexChanges() throws {
+        var playground = try shop()
+        let before = playground.scene(QueriesScene.self)
+        try expectGolden(before, "queries")
+        #expect(
+            RenderedScene(before, options: RenderOptions(layout: .narrow)).texts.map(\.text).filter { $0.contains("…") }
+                == [])
+        for command in RenderedScene(before).parts.flatMap(\.commands) { try playground.run(command.code) }
+        try playground.run("db.orders.createIndex({ status: 1, placed: 1 })")
+        #expect(
+            playground.scene(QueriesScene.self).events(since: before).map(\.sentence) == [
+                "Oldest unpaid now uses status_1_placed_1, and examines 60 to return 20."
+            ])
+    }
+
+    @Test func aLongBatchFillsItsShard() throws {
+        var playground = try shop(documents: 40)
+        try playground.run(#"load.start({ namespace: "shop.log" }); wait("2s")"#)
+        #expect(playground.scene(QueriesScene.self).headlines.first?.text == "Busiest shard: 100 %")
+    }
+
+    @Test(arguments: [(1, 1), (3, 2), (6, 1), (20, 13)])
+    func fitsAnyNumberOfShardsAndQueries(shards: Int, more: Int) throws {
+        var playground = try shop(shards: shards, documents: 40)
+        try playground.run(
+            """
+            load.start({ namespace: "shop.orders", queries: Array.from({ length: \(more) }, (_, i) =>
+              ({ name: "<b>A report with a very long name, number " + i, rate: 1e6 })) })
+            """)
+        let scene = playground.scene(QueriesScene.self)
+        playground.expectUsable(scene)
+        #expect(scene.caption.hasPrefix("Only "))
+        #expect(!RenderedScene(scene).file.contains("<b>"))
+        for limit in [0.0, 40, 100] {
+            var options = RenderOptions()
+            options.goals = [
+                SceneGoal(
+                    figure: "99 %", label: "CPU", limitText: "at most 40 %", limit: limit, isMet: false, measure: "cpu")
+            ]
+            #expect(layoutProblems(of: scene, options: options) == [])
+        }
+    }
+}
