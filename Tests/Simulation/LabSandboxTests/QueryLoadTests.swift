@@ -154,7 +154,7 @@ private func expect(
         #expect(try copy.figure("docsExamined") == 600)
         try copy.run(Shop.index)
         try copy.wait(20)
-        #expect(copy.sandbox.stateHash() == shop.sandbox.stateHash())
+        #expect(copy.sandbox.contentsHash() == shop.sandbox.contentsHash())
     }
 
     @Test func loadsShareASaturatedShardByTheirClients() throws {
