@@ -5,7 +5,10 @@ package struct ClusterRules: Sendable, Hashable {
     /// The behaviour number under which the current input was recorded.
     private let behaviour: Int
 
-    package init(behaviour: Int = .max) { self.behaviour = behaviour }
+    package init(behaviour: Int = .max) {
+        self.behaviour = behaviour
+        computesBulkReads = behaviour >= 16
+    }
 
     // MARK: Behaviour 10
 
@@ -149,4 +152,9 @@ package struct ClusterRules: Sendable, Hashable {
     var computesBulkReads: Bool { behaviour >= 16 }
     /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
     package var showsLoads: Bool { behaviour >= 16 }
+    /// It is stored, so that tests can compare both ways on the same plans.
+    var computesBulkReads: Bool
+    /// Whether a query runs on the plan that explain names. Otherwise it chooses an index by rule, and explain has fewer
+    /// candidates: no SORT_MERGE, no OR beside other conditions, and no sort by a bounded multikey index.
+    var runsExplainedPlan: Bool { behaviour >= 16 }
 }

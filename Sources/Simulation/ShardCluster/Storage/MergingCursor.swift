@@ -42,6 +42,12 @@ struct MergingCursor {
         }
     }
 
+    /// The key of the next entry.
+    var key: IndexKey? {
+        guard let item = nextGenerated, comesFirst(item) else { return nextStored?.key }
+        return indexing?.indexKey(key: item.key, number: item.number)
+    }
+
     private func comesFirst(_ item: BulkStream.Item) -> Bool {
         guard let key = nextStored?.key, let indexing else { return true }
         return (indexing.indexKey(key: item.key, number: item.number) < key) != isReverse

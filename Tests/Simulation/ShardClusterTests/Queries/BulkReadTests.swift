@@ -5,7 +5,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// Compares reads that are computed from the rule of generated documents with the scan that behaviour 15 makes.
+/// Compares reads that are computed from the rule of generated documents with the scans of the same plans.
 @Suite struct BulkReadTests {
     private static let name = Namespace("test", "c")
 
@@ -75,11 +75,11 @@ import Testing
     }
 
     /// The reply with the command's latency, and the work that it took.
-    private func run(_ command: BSONDocument, on cluster: Cluster, behaviour: Int = .max) -> (
+    private func run(_ command: BSONDocument, on cluster: Cluster, computes: Bool = true) -> (
         reply: BSONDocument, work: Int
     ) {
         var cluster = cluster
-        cluster.rules = ClusterRules(behaviour: behaviour)
+        cluster.rules.computesBulkReads = computes
         let meter = WorkMeter(limit: 20_000_000)
         meter.freeBytes = 1 << 30
         let isAdmin = command.firstValue?.string == Self.name.text
@@ -89,8 +89,8 @@ import Testing
         return (reply, 20_000_000 - meter.left)
     }
 
-    private func documents(_ command: BSONDocument, on cluster: Cluster, behaviour: Int = .max) throws -> [BSONValue] {
-        try #require(run(command, on: cluster, behaviour: behaviour).reply.value(at: ["cursor", "firstBatch"])?.array)
+    private func documents(_ command: BSONDocument, on cluster: Cluster, computes: Bool = true) throws -> [BSONValue] {
+        try #require(run(command, on: cluster, computes: computes).reply.value(at: ["cursor", "firstBatch"])?.array)
     }
 
     private static func aggregate(_ stages: BSONValue...) -> BSONDocument {
@@ -123,7 +123,7 @@ import Testing
             for command in explained + others + explains {
                 let reply = run(command, on: cluster).reply
                 #expect(reply["errmsg"] == nil, "\(command)")
-                #expect(reply == run(command, on: cluster, behaviour: 15).reply, "\(command)")
+                #expect(reply == run(command, on: cluster, computes: false).reply, "\(command)")
             }
         }
     }
@@ -155,7 +155,7 @@ import Testing
     @Test(arguments: UInt64(1)...2) func samplesAreDistinctMatchesAndEvenlySpread(seed: UInt64) throws {
         var cluster = try Self.cluster(seed: seed)
         let match: BSONValue = ["$match": ["key": ["$nin": [3, 11]], "typo": .null]]
-        let matches = try documents(Self.aggregate(match), on: cluster, behaviour: 15)
+        let matches = try documents(Self.aggregate(match), on: cluster, computes: false)
         let size = matches.count / 2
         let command = Self.aggregate(match, ["$sample": ["size": .integer(size)]])
         var counts: [BSONValue: Int] = [:]
@@ -168,7 +168,8 @@ import Testing
         #expect(Set(counts.keys) == Set(matches))
         // The mean is 50, and the standard deviation 5.
         #expect(counts.values.allSatisfy { (28...72).contains($0) })
-        #expect(run(command, on: cluster).reply["latency"] == run(command, on: cluster, behaviour: 15).reply["latency"])
+        #expect(
+            run(command, on: cluster).reply["latency"] == run(command, on: cluster, computes: false).reply["latency"])
     }
 
     private func loaded(_ count: Int64, bytes: Int32 = 100) throws -> Cluster {

@@ -35,6 +35,51 @@ import Testing
         }
     }
 
+    @Test(arguments: 1...60 as ClosedRange<UInt64>) func everyCandidateFindsAllMatchesInOrder(_ seed: UInt64) throws {
+        var random = RandomQueries(seed: seed)
+        let indexes = random.indexes()
+        var collection = try StoredCollection(namespace: "t.c", uuid: [1], indexes: indexes, hash: HashedKey.hash)
+        for number in 0..<40 { _ = try? collection.insert(random.document(id: number)) }
+        let documents = try found(.collectionScan, in: collection)
+        for round in 0..<60 {
+            var filter = round % 3 == 0 ? [random.path(): ["$in": [1, 2, .null]]] : random.filter()
+            if round % 2 == 0 {
+                filter["$or"] = [.document(random.filter(depth: 0)), .document(random.filter(depth: 1))]
+            }
+            let order: BSONDocument = [random.path(): random.number(below: 2) == 0 ? 1 : -1]
+            let (matcher, sort) = (try Matcher(filter), try SortPattern(order))
+            // A path with a position is ambiguous in some documents.
+            guard let expected = try? sort.sorted(documents.filter(matcher.matches)) else { continue }
+            for plan in try PlanEnumerator(collection, FindQuery(firstOf: matcher, sort: order, hint: nil)).plans() {
+                var (results, statistics) = ([BSONDocument](), ReadStatistics())
+                try plan.visit(collection, &statistics) { _, document throws(CommandError) in
+                    if try plan.admits(document, matcher) { results.append(document) }
+                    return true
+                }
+                let comment: Comment =
+                    "\(filter.serverText) by \(order.serverText) with \(indexes.map(\.key.serverText))"
+                let ids = [results, expected].map { $0.compactMap { $0["_id"]?.int64 }.sorted() }
+                #expect(ids[0] == ids[1], comment)
+                let keys = try [results, expected].map { try $0.map { try sort.key($0) } }
+                if plan.isSorted { #expect(keys[0] == keys[1], comment) }
+            }
+        }
+    }
+
+    @Test(arguments: [false, true]) func splitsAKeyIntoItsFields(descending: Bool) {
+        let values: [BSONValue] = [
+            .minKey, .undefined, .null, 0, .int64(.max - 1), "", "a\0\0b", ["": [0, [:]], "b": "x"], [[], [false]],
+            .binary(BSONBinary(bytes: Array(repeating: 0, count: 300))), .objectID(ObjectID(high: 1, low: 0)), false,
+            .date(0), .timestamp(BSONTimestamp(raw: 0)), .regex(BSONRegex(pattern: "a", options: "")), .javascript("f"),
+            .maxKey,
+        ]
+        for value in values {
+            let fields = [KeyString(value, descending: descending), KeyString(value)]
+            let key = IndexKey(bytes: fields.flatMap(\.bytes))
+            #expect(key.fields(descending: [descending, false]) == fields, "\(value.serverText)")
+        }
+    }
+
     /// Regression cases in which an index caused missed matches.
     @Test(
         arguments: [

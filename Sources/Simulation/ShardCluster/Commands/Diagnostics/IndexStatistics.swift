@@ -19,17 +19,19 @@ extension Cluster {
     {
         let field = query.sort == nil && query.hint == nil ? query.matcher.equalities?.only?.0 : nil
         for (place, part) in source.parts.enumerated() {
-            if plans.isEmpty, let field, let index = part.stored.completeIndex(ascending: field) {
+            if plans.isEmpty, part.plan == nil, let field, let index = part.stored.completeIndex(ascending: field) {
                 noteUse(ofIndex: index, of: name, on: part.shard)
                 continue
             }
             let plan =
                 place < plans.count
                 ? plans[place]
-                : try? AccessPlan(part.stored, query.matcher, sort: query.sort, hint: query.hint, limits: query.limits)
+                : try? part.access(query.matcher, sort: query.sort, hint: query.hint, limits: query.limits)
             switch plan?.route {
             case .index(let scan): noteUse(ofIndex: scan.index.name, of: name, on: part.shard)
             case .union(let scans): for scan in scans { noteUse(ofIndex: scan.index.name, of: name, on: part.shard) }
+            case .branches:
+                for scan in plan?.branchScans ?? [] { noteUse(ofIndex: scan.index.name, of: name, on: part.shard) }
             case .scan, nil: break
             }
         }

@@ -129,10 +129,11 @@ extension Cluster {
         _ request: CommandRequest
     ) throws(CommandError) -> ([BSONDocument], Micros) {
         let matcher = try Matcher(pipeline.leadingFilter, constants: constants)
-        let source = try source(of: name, for: matcher, request)
+        var source = try source(of: name, for: matcher, request)
         let budget = StepBudget()
         let environment = self.environment(name.database, constants, budget, request)
         let query = pipeline.query(matcher, hint: hint)
+        source = try planned(source, of: name, for: query, read: request, .aggregate)
         recordIndexUse(of: name, source, query)
         return try source.running(query, .aggregate) { () throws(CommandError) in
             try Self.results(of: pipeline.afterLeadingFilter, on: source, query, environment)

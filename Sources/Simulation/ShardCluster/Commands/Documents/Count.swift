@@ -14,11 +14,14 @@ extension Cluster {
         let skip = try Self.bound(arguments, "skip") ?? 0
         // A negative limit counts as a positive one.
         let limit = try arguments.integer("limit").map { Int(clamping: $0.magnitude) }.flatMap { $0 == 0 ? nil : $0 }
-        let source = try source(of: name, for: matcher, request)
+        var source = try source(of: name, for: matcher, request)
         let hint = Self.hint(arguments)
+        var query = try FindQuery(firstOf: matcher, sort: nil, hint: hint)
+        query.answer = .count(skip: skip, limit: limit ?? .max)
+        source = try planned(source, of: name, for: query, read: request)
         let isWhole = source.documents == nil && hint == nil && matcher.isAlwaysTrue
         let counted = isWhole ? source.storedCount : try source.count(matcher, hint: hint, StepBudget())
-        if !isWhole { recordIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint)) }
+        if !isWhole { recordIndexUse(of: name, source, query) }
         let shown = min(max(0, counted.count - skip), limit ?? .max)
         var reply = BSONDocument()
         if request.isOnRouter, !catalog.views.contains(name) {
@@ -71,7 +74,11 @@ extension ReadSource {
         }
         try requireAffordable(FindQuery(firstOf: matcher, sort: nil, hint: hint), need: .counts(of: []), budget)
         for part in parts {
-            let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)
+            var plan = try part.access(matcher, hint: hint)
+            // The order does not matter here, and a single scan can count generated documents without creating them.
+            if case .branches = plan.route, part.stored.bulkCount > 0 {
+                plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)
+            }
             var count = 0
             let examined = try visit(
                 part, plan, matcher, need: .counts(of: []), isCovered: plan.scan != nil && plan.isExact

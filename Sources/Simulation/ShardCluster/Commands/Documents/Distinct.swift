@@ -15,8 +15,10 @@ extension Cluster {
         var source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
         query.hint = Self.hint(arguments)
-        recordIndexUse(of: name, source, query)
+        query.answer = .distinct(path)
         if rules.distinctSeesOrphans { source = try source.showingOrphans(toDistinct: path, query) }
+        source = try planned(source, of: name, for: query, read: request, .distinct)
+        recordIndexUse(of: name, source, query)
         var seen: Set<KeyString> = []
         var values: [BSONValue] = []
         var bytes = 0
@@ -96,7 +98,7 @@ extension ReadSource {
         }
         var continues = true
         for part in parts where continues {
-            let plan = try AccessPlan(part.stored, query.matcher, sort: nil, hint: query.hint)
+            let plan = try part.access(query.matcher, hint: query.hint)
             var returned = 0
             var examined = try visit(part, plan, query.matcher, need: need) {
                 (record, document, count) throws(CommandError) in

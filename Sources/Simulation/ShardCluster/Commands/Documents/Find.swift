@@ -13,17 +13,19 @@ extension Cluster {
         }
         let size = try Self.batchSize(arguments)
         let isSingle = try arguments.bool("singleBatch") ?? false
-        let source = try source(of: name, for: query.matcher, request)
+        var source = try source(of: name, for: query.matcher, request)
         // A random filter is read to the end at once, because a second read would choose other documents.
         let isRandom = query.matcher.root.isRandom
         let count = isRandom ? OpenCursor.maxPerRequest : size ?? CrudLimits.firstBatch
         let budget = StepBudget()
         let result: ReadResult
-        if let found = source.lookUp(query, first: count) {
+        if let found = source.lookUp(query, first: count, rules) {
             result = found
         } else {
             let isRouted = if case .router = request.node { topology.sharded } else { false }
-            result = try source.running(query, .find(name, isRouted: isRouted)) { () throws(CommandError) in
+            let context = ExecutorContext.find(name, isRouted: isRouted)
+            source = try planned(source, of: name, for: query, read: request, context)
+            result = try source.running(query, context) { () throws(CommandError) in
                 try source.read(query, first: count, budget)
             }
         }

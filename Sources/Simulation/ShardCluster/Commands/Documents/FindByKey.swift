@@ -20,8 +20,10 @@ extension Cluster {
         guard routers[router].staleConfigErrors == refusals else { return nil }
         if hiddenRanges(of: name, on: shard) != nil { return nil }
         let maximum = min(lookup.limit, CrudLimits.firstBatch) + 1
+        let plans = rules.runsExplainedPlan
         let found = shards[shard.slot].collections.read(name) { stored in
-            stored.documents(with: key, in: lookup.field, maximum: maximum)
+            plans && stored.hasSeveralIndexes(on: lookup.field)
+                ? nil : stored.documents(with: key, in: lookup.field, maximum: maximum)
         }
         guard case .some(.some(let documents)) = found, documents.count <= CrudLimits.firstBatch,
             !needsSeveralBatches(documents)

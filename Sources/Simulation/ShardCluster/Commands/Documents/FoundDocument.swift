@@ -28,6 +28,7 @@ extension Cluster {
             try requireDiskSpace(on: found.shard)
             return found
         }
+        let source = try planned(source, of: name, for: query, read: nil)
         recordIndexUse(of: name, source, query)
         var one = query
         (one.limit, one.skip, one.projection) = (1, 0, nil)
@@ -77,16 +78,19 @@ extension Cluster {
     mutating func findAll(
         _ name: Namespace, _ matcher: Matcher, hint: BSONValue?, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> [FoundDocument] {
-        let source = try source(of: name, for: matcher, request)
-        let budget = StepBudget()
         let query = try FindQuery(firstOf: matcher, sort: nil, hint: hint)
+        var source = try source(of: name, for: matcher, request)
+        source = try planned(source, of: name, for: query, read: nil)
+        let budget = StepBudget()
         recordIndexUse(of: name, source, query)
         try source.requireAffordable(query, need: .counts(of: []), budget)
         var found: [FoundDocument] = []
         for part in source.parts {
-            let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)
+            let plan = try part.access(matcher, hint: hint)
             var stored = part.stored
             if stored.bulkCount > 0 {
+                // A plan with branches has no single range of keys.
+                let plan = plan.scan == nil ? try AccessPlan(stored, matcher, sort: nil, hint: hint) : plan
                 saveUndoCopy(of: name, on: part.shard)
                 stored = try change(name, on: part.shard) { stored throws(CommandError) in
                     if let scan = source.bulkScan(part, plan, matcher, output: .matching) {

@@ -39,7 +39,7 @@ extension Cluster {
         var shards = try source.parts.map { (part) throws(CommandError) in
             let planner = ShardPlanner(
                 query: query, write: write, command: request.document, part: part, source: source,
-                filteredKey: filteredKey)
+                filteredKey: filteredKey, rules: rules)
             let (winner, rejected) = try planner.plans()
             return ShardExplanation(
                 shard: part.shard, stored: part.stored, winner: winner, rejected: rejected,

@@ -5,9 +5,14 @@ import SimKernel
 /// Walks an index as the server's IndexBoundsChecker does: from a key outside the bounds it seeks to the next key that
 /// may be inside. Each key that it lands on counts as examined.
 struct KeyWalk {
+    /// The result of one work unit.
+    enum Step {
+        case found(RecordID?, BSONDocument)
+        case skipped
+        case end
+    }
+
     private struct Field {
-        let path: [String]
-        let isHashed: Bool
         let isDescending: Bool
         /// The encoded intervals, in the order of the scan.
         let ranges: [KeyRange]
@@ -21,58 +26,90 @@ struct KeyWalk {
         case done
     }
 
+    private(set) var keys = 0
+    private(set) var returned = 0
+    private(set) var works = 0
     private let scan: IndexScan
+    private let stored: StoredCollection
+    private let budget: StepBudget
     private let fields: [Field]
+    private let distinctFields: Int?
+    /// Set if the bounds are a single range, whose keys need no check.
+    private var range: KeyRange?
+    private var cursor: MergingCursor?
+    /// Where the next step seeks to.
+    private var target: KeyString?
+    /// The records that a multikey index has returned.
+    private var seen: Set<Int64> = []
 
-    /// Nil if a document does not determine its key.
-    init?(_ scan: IndexScan) {
-        guard !scan.isMultikey, scan.index.collation.isSimple else { return nil }
-        self.scan = scan
+    /// - Parameter distinctFields: After each match, skips the keys with the same values in this many fields.
+    init(_ scan: IndexScan, in stored: StoredCollection, _ budget: StepBudget, distinctFields: Int? = nil) {
+        (self.scan, self.stored, self.budget, self.distinctFields) = (scan, stored, budget, distinctFields)
         fields = zip(scan.index.key, scan.intervals).map { field, intervals in
             let isDescending = (field.value.double ?? 1) < 0
             let ranges = intervals.map { $0.keyRange(descending: isDescending) }
             return Field(
-                path: FieldPath(field.key).parts, isHashed: field.value.string == "hashed", isDescending: isDescending,
+                isDescending: isDescending,
                 ranges: isDescending == scan.isReverse ? ranges : ranges.reversed(),
                 intervals: isDescending == scan.isReverse ? intervals : intervals.reversed().map(\.reversed))
         }
+        guard fields.allSatisfy({ !$0.ranges.isEmpty }) else { return }
+        target = start(after: [], interval: 0)
+        let points = fields.dropLast().prefix { $0.intervals.isOnePoint }
+        guard distinctFields == nil, fields[points.count].ranges.count == 1,
+            scan.intervals.dropFirst(points.count + 1).allSatisfy({ $0 == [.all] })
+        else { return }
+        let (prefix, last) = (points.flatMap { $0.ranges[0].low.bytes }, fields[points.count].ranges[0])
+        range = KeyRange(
+            low: KeyString(bytes: prefix + last.low.bytes), high: KeyString(bytes: prefix + last.high.bytes))
     }
 
-    /// Calls `body` for each examined key until it returns false: with its document, or nil if it is outside the
-    /// bounds. Returns false if `body` did, and nil if the last key ended the scan.
-    ///
-    /// - Parameter distinctFields: After each match, skips the keys with the same values in this many fields.
-    func visit(
-        _ stored: StoredCollection, distinctFields: Int?, _ budget: StepBudget,
-        _ body: (BSONDocument?) throws(CommandError) -> Bool
-    ) throws(CommandError) -> Bool? {
-        guard fields.allSatisfy({ !$0.ranges.isEmpty }) else { return true }
-        var next: KeyString? = start(after: [], interval: 0)
-        var outcome: Bool? = true
-        while let position = next.take() {
-            try budget.take(1 + stored.bulk.runs.count)
-            let rest = scan.isReverse ? KeyRange(low: .lowest, high: position) : KeyRange(low: position, high: .highest)
-            try stored.forEach(.index(scan.index.name, ranges: [rest], reverse: scan.isReverse)) {
-                (_, document) throws(CommandError) in
-                let key = key(of: document)
-                var isInside = false
-                switch check(key) {
-                case .inside: (isInside, next) = (true, distinctFields.map { end(of: key[..<$0]) })
-                case .seek(let target): next = target
-                case .done: outcome = nil
-                }
-                if try !body(isInside ? document : nil) { (outcome, next) = (false, nil) }
-                return outcome == true && next == nil
+    /// Examines one key. Must not be called after the end.
+    @inline(never)
+    mutating func next() throws(CommandError) -> Step {
+        works += 1
+        if let position = target.take() { try seek(position) }
+        let key = range == nil ? cursor?.key?.fields(descending: fields.map(\.isDescending)) : nil
+        var untracked: Set<Int64>?
+        guard let (record, document) = cursor?.next(seen: &untracked, keys: &keys) else { return .end }
+        if let key {
+            switch check(key) {
+            case .inside: if let distinctFields { target = end(of: key[..<distinctFields]) }
+            case .done: return .end
+            case .seek(let position):
+                target = position
+                return .skipped
             }
         }
-        return outcome
+        if scan.isMultikey, let record, !seen.insert(record.raw).inserted { return .skipped }
+        try budget.take(examining: document)
+        guard try scan.keyFilter?.matches(document) != false else { return .skipped }
+        returned += 1
+        return .found(record, document)
     }
 
-    private func key(of document: BSONDocument) -> [KeyString] {
-        fields.map { field in
-            let value = document.value(at: field.path) ?? .null
-            return KeyString(field.isHashed ? .int64(HashedKey.hash(value)) : value, descending: field.isDescending)
+    /// Passes the documents of all steps to `body`. Returns false if `body` did.
+    @discardableResult
+    static func forEach(
+        _ next: () throws(CommandError) -> Step, _ body: (RecordID?, BSONDocument) throws(CommandError) -> Bool
+    ) throws(CommandError) -> Bool {
+        while true {
+            switch try next() {
+            case .found(let record, let document): guard try body(record, document) else { return false }
+            case .skipped: continue
+            case .end: return true
+            }
         }
+    }
+
+    private mutating func seek(_ position: KeyString) throws(CommandError) {
+        try budget.take()
+        // A new cursor has to look into each run of generated documents, so one that is already there is kept.
+        if let key = cursor?.key, (key < IndexKey(position)) == scan.isReverse { return }
+        try budget.take(stored.bulk.runs.count)
+        let rest = scan.isReverse ? KeyRange(low: .lowest, high: position) : KeyRange(low: position, high: .highest)
+        let index = stored.storedIndexes[try stored.position(ofIndex: scan.index.name)]
+        cursor = try MergingCursor(stored, index, range ?? rest, reverse: scan.isReverse)
     }
 
     private func check(_ key: [KeyString]) -> Verdict {

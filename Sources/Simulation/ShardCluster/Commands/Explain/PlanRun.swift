@@ -101,6 +101,7 @@ final class PlanRun {
                     try seen.insert(KeyString(document["_id"] ?? .null)).inserted ? emit(document) : true
                 }
             }
+        case .branches(let scan): try walk(scan, own, emit)
         case .fetch(let matcher):
             try read { (document) throws(CommandError) in
                 own.documents += weight
@@ -143,19 +144,32 @@ final class PlanRun {
         }
     }
 
+    private func drain(_ next: () throws(CommandError) -> KeyWalk.Step, _ emit: Receiver) throws(CommandError) {
+        try KeyWalk.forEach(
+            { () throws(CommandError) in work() ? try next() : .end },
+            { (_, document) throws(CommandError) in try emit(document) })
+    }
+
+    private func walk(_ scan: BranchScan, _ own: StageStatistics, _ emit: Receiver) throws(CommandError) {
+        var all = BranchWalk(scan, in: part.stored, budget)
+        try drain({ () throws(CommandError) in try all.next() }, emit)
+        for (place, branch) in own.inputs.enumerated() {
+            // A branch is an IXSCAN, or a FETCH above one.
+            let (walk, leaf) = (all.walks[place], branch.inputs.first ?? branch)
+            (leaf.keys, leaf.returned, leaf.works) = (walk.keys, walk.returned, walk.works)
+            guard leaf !== branch else { continue }
+            (branch.documents, branch.returned, branch.works) = (walk.returned, all.matched[place], walk.works)
+        }
+    }
+
     private func walk(
         _ scan: IndexScan, distinctFields: Int?, _ own: StageStatistics, _ emit: Receiver
     ) throws(CommandError) {
-        if distinctFields != nil || scan.needsSeeks, let walk = KeyWalk(scan) {
-            let outcome = try walk.visit(part.stored, distinctFields: distinctFields, budget) {
-                (document) throws(CommandError) in
-                guard work() else { return false }
-                own.keys += 1
-                guard let document else { return true }
-                try budget.take(examining: document)
-                return try scan.keyFilter?.matches(document) == false ? true : emit(document)
-            }
-            if outcome == true { work() }
+        let seeks = (distinctFields != nil || scan.needsSeeks) && !scan.isMultikey && scan.index.collation.isSimple
+        if seeks || scan.checksEachKey {
+            var walk = KeyWalk(scan, in: part.stored, budget, distinctFields: distinctFields)
+            try drain({ () throws(CommandError) in try walk.next() }, emit)
+            own.keys += walk.keys
             return
         }
         var statistics = ReadStatistics()

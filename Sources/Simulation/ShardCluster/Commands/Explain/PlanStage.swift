@@ -13,6 +13,7 @@ struct PlanStage {
         /// Finds and fetches one document in a single stage.
         case lookUp(IndexScan, fetches: Bool, dropsOrphans: Bool)
         case union
+        case branches(BranchScan)
         case fetch(Matcher?)
         case dropOrphans
         case sort(limit: Int?)
@@ -84,7 +85,7 @@ struct PlanStage {
             var express = BSONDocument([keys, ("docsExamined", .integer(figures.totalDocuments))])
             express.append(fieldsOf: write.figures(figures, isExpress: true))
             return express
-        case .nothing, .union, .sort, .skip, .limit, .pass: return [:]
+        case .nothing, .union, .branches, .sort, .skip, .limit, .pass: return [:]
         }
     }
 }

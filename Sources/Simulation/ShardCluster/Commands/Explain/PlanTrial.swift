@@ -6,44 +6,73 @@ import QueryLanguage
 struct PlanTrial {
     private static let maxWorks = 10_000
 
-    let winner: PlanStage
-    let rejected: [PlanStage]
+    /// The position of the winner.
+    let best: Int
 
-    init(_ plans: [PlanStage], limit: Int?, on part: ReadSource.Part, of source: ReadSource) throws(CommandError) {
+    init(_ plans: [PlanStage], of planner: ShardPlanner) throws(CommandError) {
         guard plans.count > 1 else {
-            (winner, rejected) = (plans.first ?? .empty, [])
+            best = 0
             return
         }
-        let (budget, results) = (StepBudget(), min(limit ?? .max, CrudLimits.firstBatch))
-        var works = Self.maxWorks
-        for plan in plans {
-            works = try PlanRun(plan, on: part, of: source, budget, maxWorks: works, maxResults: results).works
+        let (budget, results) = (StepBudget(), min(planner.query.limit ?? .max, CrudLimits.firstBatch))
+        func run(_ plan: PlanStage, works: Int) throws(CommandError) -> PlanRun {
+            try PlanRun(plan, on: planner.part, of: planner.source, budget, maxWorks: works, maxResults: results)
         }
-        var scores: [Score] = []
-        for plan in plans {
-            let run = try PlanRun(plan, on: part, of: source, budget, maxWorks: works, maxResults: results)
-            scores.append(Score(plan, run))
+        // The rounds grow, so that a slow plan never runs much longer than the fastest.
+        var runs: [PlanRun] = []
+        var works = 0
+        for round in [16, 128, 1_024, Self.maxWorks] where !runs.contains(where: \.isFinished) {
+            (works, runs) = (round, [])
+            for plan in plans {
+                runs.append(try run(plan, works: works))
+                works = runs[runs.count - 1].works
+            }
         }
-        let best = scores.indices.reduce(0) { scores[$1].beats(scores[$0]) ? $1 : $0 }
-        winner = plans[best]
-        rejected = plans.indices.filter { $0 != best }.map { plans[$0] }
+        for place in plans.indices where runs[place].works > works { runs[place] = try run(plans[place], works: works) }
+        let tied = Self.highest(of: Array(plans.indices)) { place in
+            let returned = runs[place].figures.returned
+            let isAtEnd = runs[place].isFinished && returned < CrudLimits.firstBatch
+            return [isAtEnd ? 1 : 0, returned, ["FETCH", "SORT"].count { !plans[place].contains($0) }]
+        }
+        let haveSameStages = tied.allSatisfy { plans[$0].stageNames == plans[tied[0]].stageNames }
+        let winners = Self.highest(of: tied) { place in
+            let (scans, documents) = (plans[place].scans, -runs[place].figures.totalDocuments)
+            if planner.rules.runsExplainedPlan {
+                return (haveSameStages ? scans.flatMap(\.tightness) : []) + [documents]
+            }
+            let (bounds, fields) = (scans.first?.bounds, scans.first?.index.key.count ?? 0)
+            let isByID = scans.first?.index.name == IndexSpec.id.name && bounds?.pointFields == 1
+            return [documents, isByID ? 1 : 0, bounds?.rangedFields ?? 0, bounds?.pointFields ?? 0, -fields]
+        }
+        best = winners[0]
     }
 
-    /// The criteria, in order of importance.
-    private struct Score {
-        private let values: [Int]
+    /// The places with the highest score, whose criteria are in order of importance.
+    private static func highest(of places: [Int], by score: (Int) -> [Int]) -> [Int] {
+        guard places.count > 1 else { return places }
+        let scores = places.map(score)
+        let highest = scores.max { $0.lexicographicallyPrecedes($1) }
+        return zip(places, scores).filter { $0.1 == highest }.map(\.0)
+    }
+}
 
-        init(_ plan: PlanStage, _ run: PlanRun) {
-            let isAtEnd = run.isFinished && run.figures.returned < CrudLimits.firstBatch
-            let savedStages = ["FETCH", "SORT"].count { !plan.contains($0) }
-            let bounds = plan.scans.first?.bounds
-            let isByID = plan.scans.first?.index.name == IndexSpec.id.name && bounds?.pointFields == 1
-            values = [
-                isAtEnd ? 1 : 0, run.figures.returned, savedStages, -run.figures.totalDocuments, isByID ? 1 : 0,
-                bounds?.rangedFields ?? 0, bounds?.pointFields ?? 0, -(plan.scans.first?.index.key.count ?? 0),
-            ]
+extension PlanStage {
+    fileprivate var stageNames: [String] { [name] + inputs.flatMap(\.stageNames) }
+}
+
+extension IndexScan {
+    /// The numbers of leading fields with one value, with lists of values, with two ends and with any bounds. After
+    /// those, a shorter key is better.
+    fileprivate var tightness: [Int] {
+        let bounded = intervals.prefix { $0 != [.all] }
+        let closed = bounded.prefix { intervals in
+            [intervals.first?.low, intervals.last?.high].allSatisfy { (end: BSONValue?) in
+                end != .minKey && end != .maxKey && end?.double?.isInfinite != true
+            }
         }
-
-        func beats(_ other: Score) -> Bool { other.values.lexicographicallyPrecedes(values) }
+        return [
+            bounded.prefix(while: \.isOnePoint).count, bounded.prefix(while: \.arePoints).count, closed.count,
+            bounded.count, -index.key.count,
+        ]
     }
 }

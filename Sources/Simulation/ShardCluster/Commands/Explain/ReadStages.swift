@@ -12,14 +12,27 @@ extension ShardPlanner {
         func holds(_ fields: [String]) -> Bool { unfetched.allSatisfy { fields.allSatisfy($0.heldFields.contains) } }
 
         mutating func fetch(filter: Matcher? = nil) {
-            guard !unfetched.isEmpty else { return }
+            guard !unfetched.isEmpty || filter != nil else { return }
             stage.wrap("FETCH", .fetch(filter), filter.map { ["filter": .document($0.parsedQuery)] } ?? [:])
             unfetched = []
         }
     }
 
     func stages(_ plan: AccessPlan) -> PlanStage {
-        stages(above: plan.scan.map { Self.access($0, query.matcher) } ?? collectionScan, isSorted: plan.isSorted)
+        guard case .branches(let scan) = plan.route else {
+            let draft = plan.scan.map { Self.access($0, query.matcher) } ?? collectionScan
+            return stages(above: draft, isSorted: plan.isSorted)
+        }
+        let branches = scan.branches.map { branch in
+            var draft = Draft(stage: .indexScan(branch.scan), unfetched: [branch.scan])
+            if let filter = branch.filter { draft.fetch(filter: filter) }
+            return draft
+        }
+        var stage = PlanStage(scan.order == nil ? "OR" : "SORT_MERGE", .branches(scan), inputs: branches.map(\.stage))
+        if let order = scan.order { stage.details = ["sortPattern": Self.pattern(of: order)] }
+        var draft = Draft(stage: stage, unfetched: branches.flatMap(\.unfetched))
+        if !plan.isExact { draft.fetch(filter: query.matcher) }
+        return stages(above: draft, isSorted: plan.isSorted)
     }
 
     func stages(ofBranches scans: [(scan: IndexScan, matcher: Matcher)]) -> PlanStage {
@@ -71,10 +84,13 @@ extension ShardPlanner {
         return draft
     }
 
+    private static func pattern(of sort: SortPattern) -> BSONValue {
+        .document(BSONDocument(sort.fields.map { ($0.path.text, .int32($0.isDescending ? -1 : 1)) }))
+    }
+
     private func add(_ sort: SortPattern, to draft: inout Draft) {
-        let pattern = BSONDocument(sort.fields.map { ($0.path.text, .int32($0.isDescending ? -1 : 1)) })
         let limit = query.limit.map { $0 > .max - query.skip ? .max : $0 + query.skip }
-        var details: BSONDocument = ["sortPattern": .document(pattern), "memLimit": 104_857_600]
+        var details: BSONDocument = ["sortPattern": Self.pattern(of: sort), "memLimit": 104_857_600]
         if let limit { details.append("limitAmount", .integer(limit)) }
         details.append("type", draft.unfetched.isEmpty ? "simple" : "default")
         draft.stage.wrap("SORT", .sort(limit: limit), details)
@@ -84,7 +100,9 @@ extension ShardPlanner {
         if query.projection?.inclusions.map(draft.holds) != true { draft.fetch() }
         guard let projection = query.projection else { return }
         let isCovered = draft.unfetched.count == 1
-        let kind = !projection.isSimple || draft.unfetched.count > 1 ? "DEFAULT" : isCovered ? "COVERED" : "SIMPLE"
+        let hasBranches =
+            draft.unfetched.count > 1 || rules.runsExplainedPlan && isCovered && draft.stage.scans.count > 1
+        let kind = !projection.isSimple || hasBranches ? "DEFAULT" : isCovered ? "COVERED" : "SIMPLE"
         draft.stage.wrap("PROJECTION_" + kind, .pass, ["transformBy": .document(query.projected)])
     }
 
@@ -100,7 +118,8 @@ extension ShardPlanner {
 extension IndexScan {
     /// Whether the keys decide the filter, which may be an `$or` of conditions on the first field.
     func decides(_ matcher: Matcher) -> Bool {
-        guard case .any(let branches) = matcher.root, bounds != nil, let field = index.key.firstKey else {
+        guard !checksEachKey, case .any(let branches) = matcher.root, bounds != nil, let field = index.key.firstKey
+        else {
             return isExact
         }
         return heldFields.contains(field) && branches.allSatisfy { $0.isBoundsOnly(on: [field]) }

@@ -44,7 +44,8 @@ extension IndexScan {
     /// The intervals of each field, in ascending order.
     var intervals: [[ValueInterval]] {
         (0..<index.key.count).map { place in
-            bounds.flatMap { place < $0.fields.count ? $0.fields[place] : nil }?.intervals ?? [.all]
+            if place < prefix.count { return [prefix[place]] }
+            return bounds.flatMap { place < $0.fields.count ? $0.fields[place] : nil }?.intervals ?? [.all]
         }
     }
 
@@ -56,7 +57,8 @@ extension IndexScan {
 
     /// The fields whose values the keys hold.
     var heldFields: [String] {
-        isMultikey || !index.collation.isSimple ? [] : index.key.filter { $0.value.double != nil }.map(\.key)
+        guard index.collation.isSimple, checksEachKey || !isMultikey else { return [] }
+        return zip(index.key, arrays).filter { $0.value.double != nil && $1 == 0 }.map { $0.0.key }
     }
 
     /// The index, in the server's field order.

@@ -1,15 +1,16 @@
 import BSON
 import QueryLanguage
 
-/// Finds the plan that explain shows for one shard.
+/// Finds the plan of a query on one shard.
 struct ShardPlanner {
-    let query: FindQuery
+    var query: FindQuery
     let write: ExplainedWrite?
     let command: BSONDocument
     let part: ReadSource.Part
     let source: ReadSource
     /// The shard key, if the plan has to drop orphans.
     let filteredKey: ShardKeyPattern?
+    var rules = ClusterRules()
 
     func plans() throws(CommandError) -> (winner: PlanStage, rejected: [PlanStage]) {
         if let plan = try expressPlan() { return (plan, []) }
@@ -18,12 +19,12 @@ struct ShardPlanner {
             return (PlanStage("RECORD_STORE_FAST_COUNT", .count(skip: skip, limit: limit)), [])
         }
         if query.matcher.root.isAlwaysFalse { return (completed(.empty), []) }
-        let candidates = try candidates()
-        let trial = try PlanTrial(candidates, limit: query.limit, on: part, of: source)
-        var winner = trial.winner
-        guard plansBranches else { return (completed(winner), trial.rejected.map(completed)) }
-        winner.wrap("SUBPLAN", .pass)
-        return (completed(winner), [])
+        guard rules.runsExplainedPlan else { return try legacyPlans() }
+        let enumerator = PlanEnumerator(part.stored, query)
+        let plans = try ranked(enumerator.plans()).map(stages).map {
+            completed(enumerator.subqueries == nil ? $0 : PlanStage("SUBPLAN", .pass, inputs: [$0]))
+        }
+        return (plans[0], Array(plans.dropFirst()))
     }
 
     /// Wraps the plan in the stage of a count or a write, if the command has one.
@@ -50,6 +51,18 @@ struct ShardPlanner {
         return try AccessPlan.candidates(part.stored, query.matcher, hint: query.hint).map {
             (place) throws(CommandError) in try accessPlan(hint: .string(part.stored.storedIndexes[place].spec.name))
         }
+    }
+}
+
+/// The plans that explain shows in a replay without `runsExplainedPlan`.
+extension ShardPlanner {
+    private func legacyPlans() throws(CommandError) -> (winner: PlanStage, rejected: [PlanStage]) {
+        var others = try candidates()
+        let best = try PlanTrial(others, of: self).best
+        var winner = others.remove(at: best)
+        guard plansBranches else { return (completed(winner), others.map(completed)) }
+        winner.wrap("SUBPLAN", .pass)
+        return (completed(winner), [])
     }
 
     /// The candidate plans: one for each index that the filter bounds and, unless one of those provides the sort order,

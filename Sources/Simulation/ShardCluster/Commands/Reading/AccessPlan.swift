@@ -2,15 +2,12 @@ import BSON
 import QueryLanguage
 
 /// The plan by which one shard finds the documents of a query.
-///
-/// It uses the index with the most leading fields fixed to single values, then with the most bounded fields, then one
-/// that provides the sort order, then the oldest. An index without bounds is used for its order only. An `$or` whose
-/// branches all have an index scans those.
 struct AccessPlan: Sendable {
     enum Route: Sendable {
         case scan
         case index(IndexScan)
         case union([IndexScan])
+        indirect case branches(BranchScan)
     }
 
     let route: Route
@@ -19,6 +16,14 @@ struct AccessPlan: Sendable {
     /// Whether every document found matches, so that the filter need not be applied.
     let isExact: Bool
 
+    init(_ route: Route, isSorted: Bool, isExact: Bool) {
+        (self.route, self.isSorted, self.isExact) = (route, isSorted, isExact)
+    }
+
+    /// Chooses by rule, without a trial: the index with the most leading fields fixed to single values, then with the
+    /// most bounded fields, then one that provides the sort order, then the oldest. An index without bounds is used for
+    /// its order only. An `$or` whose branches all have an index scans those.
+    ///
     /// - Throws: BadValue (2) for a hint that names no index, and what the limits themselves throw.
     init(
         _ stored: StoredCollection, _ matcher: Matcher, sort: SortPattern?, hint: BSONValue?,
@@ -44,13 +49,20 @@ struct AccessPlan: Sendable {
         switch route {
         case .scan: isExact = matcher.isAlwaysTrue
         case .index(let scan): isExact = scan.isExact
-        case .union: isExact = false
+        case .union, .branches: isExact = false
         }
     }
 
     /// The index scan, if there is exactly one.
     var scan: IndexScan? {
         if case .index(let scan) = route { scan } else { nil }
+    }
+
+    /// One scan of each index that the branches read.
+    var branchScans: [IndexScan] {
+        guard case .branches(let scan) = route else { return [] }
+        var names: Set<String> = []
+        return scan.branches.map(\.scan).filter { names.insert($0.index.name).inserted }
     }
 
     /// Whether a document found by this plan matches.
@@ -81,6 +93,17 @@ struct AccessPlan: Sendable {
             _ = try scan.visit(stored, &statistics) { (record, document) throws(CommandError) in
                 fetched += 1
                 return try body(record, document)
+            }
+        case .branches(let scan):
+            var all = BranchWalk(scan, in: stored, StepBudget())
+            try KeyWalk.forEach({ () throws(CommandError) in try all.next() }) {
+                (record, document) throws(CommandError) in
+                fetched += 1
+                return try body(record, document)
+            }
+            for (walk, matched) in zip(all.walks, all.matched) {
+                statistics.keysExamined += walk.keys
+                fetched += walk.returned - matched
             }
         case .union(let scans):
             var seen: Set<KeyString> = []

@@ -16,16 +16,27 @@ final class IndexScan: Sendable {
     let keyFilter: Matcher?
     /// Restricts the scan to this key range, in addition to the bounds.
     private let limits: KeyRange?
+    /// Whether all bounds are checked on each key, so that they can decide a filter on a multikey index too.
+    let checksEachKey: Bool
+    /// For a branch of SORT_MERGE, one of the values that the bounds allow in each leading field.
+    let prefix: [ValueInterval]
 
-    init(_ stored: StoredIndex, _ bounds: KeyBounds?, _ matcher: Matcher, isReverse: Bool) {
+    /// - Parameter isDecided: Whether the bounds decide the filter; nil for a scan that is chosen by rule.
+    init(
+        _ stored: StoredIndex, _ bounds: KeyBounds?, _ matcher: Matcher, isReverse: Bool, isDecided: Bool? = nil,
+        prefix: [ValueInterval] = []
+    ) {
+        checksEachKey = isDecided != nil
+        self.prefix = prefix
         definition = stored.definition
         arrays = stored.arrays
         self.bounds = bounds
         self.isReverse = isReverse
         let keyed = matcher.keyed(by: stored.spec.collation)
         let isExactInBounds =
-            bounds == nil
-            ? matcher.isAlwaysTrue : !stored.isMultikey && Self.decides(keyed, bounds, stored.definition.shape)
+            isDecided
+            ?? (bounds == nil
+                ? matcher.isAlwaysTrue : !stored.isMultikey && Self.decides(keyed, bounds, stored.definition.shape))
         let fields = isExactInBounds || stored.isMultikey ? [] : Self.bound(bounds, stored.definition.shape)
         keyFilter = !fields.isEmpty && keyed.root.isDecidedByKeys(on: fields) ? matcher : nil
         isExact = isExactInBounds || keyFilter != nil
@@ -39,6 +50,8 @@ final class IndexScan: Sendable {
         isReverse = scan.isReverse
         isExact = scan.isExact
         keyFilter = scan.keyFilter
+        checksEachKey = scan.checksEachKey
+        prefix = scan.prefix
         self.limits = limits
     }
 
@@ -113,6 +126,11 @@ final class IndexScan: Sendable {
         _ stored: StoredCollection, _ statistics: inout ReadStatistics,
         _ body: (RecordID?, BSONDocument) throws(CommandError) -> Bool
     ) throws(CommandError) -> Bool {
+        if checksEachKey, isMultikey, let bounds, bounds.rangedFields < bounds.boundFields {
+            var walk = KeyWalk(self, in: stored, StepBudget())
+            defer { statistics.keysExamined += walk.keys }
+            return try KeyWalk.forEach({ () throws(CommandError) in try walk.next() }, body)
+        }
         var seen: Set<Int64> = []
         var continues = true
         let filters = keyFilter != nil || checksRest

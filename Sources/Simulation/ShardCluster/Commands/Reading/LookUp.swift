@@ -6,7 +6,7 @@ extension ReadSource {
     /// requires that the first suitable index is ascending on that field alone, and that no shard has orphans.
     ///
     /// Nil for anything else.
-    func lookUp(_ query: FindQuery, first count: Int) -> ReadResult? {
+    func lookUp(_ query: FindQuery, first count: Int, _ rules: ClusterRules) -> ReadResult? {
         guard documents == nil, query.sort == nil, query.projection == nil, query.hint == nil, query.skip == 0,
             query.form == .document, query.limits == nil,
             let (field, value) = query.matcher.equalities?.only
@@ -19,6 +19,7 @@ extension ReadSource {
             defer { result.statistics.append(statistics) }
             guard result.documents.count < wanted else { continue }
             guard part.hidden == nil, part.stored.bulkCount == 0, part.stored.isFirst(ascending: field),
+                !rules.runsExplainedPlan || !part.stored.hasSeveralIndexes(on: field),
                 let found = part.stored.documents(with: key, in: field, maximum: wanted - result.documents.count)
             else { return nil }
             statistics.keysExamined = found.count
@@ -35,6 +36,14 @@ extension ReadSource {
 }
 
 extension StoredCollection {
+    /// Whether several indexes have only this field, so that the planner has to choose one for an equality.
+    func hasSeveralIndexes(on field: String) -> Bool {
+        storedIndexes.count > 2
+            && storedIndexes.count {
+                $0.definition.shape.fields.count == 1 && $0.definition.shape.fields[0].name == field
+            } > 1
+    }
+
     /// Whether the first index that begins with a field is visible and ascending on that field alone.
     fileprivate func isFirst(ascending field: String) -> Bool {
         for place in storedIndexes.indices where storedIndexes[place].definition.shape.fields[0].name == field {

@@ -65,8 +65,7 @@ private struct QueryRun {
     }
 
     mutating func take(_ part: ReadSource.Part, of source: ReadSource) throws(CommandError) {
-        let plan = try AccessPlan(
-            part.stored, query.matcher, sort: sort, hint: query.hint, limits: query.limits)
+        let plan = try part.access(query.matcher, sort: sort, hint: query.hint, limits: query.limits)
         result.plans.append(plan)
         var statistics = ReadStatistics()
         let before = found.count
@@ -155,7 +154,9 @@ extension FindQuery {
     fileprivate func form(of document: BSONDocument, _ record: RecordID?, _ plan: AccessPlan) -> BSONDocument? {
         switch form {
         case .document: return nil
-        case .key: return plan.scan?.key(of: document) ?? [:]
+        case .key:
+            let scans = plan.branchScans
+            return (scans.count == 1 ? scans[0] : plan.scan)?.key(of: document) ?? [:]
         case .withRecordID:
             var document = document
             document["$recordId"] = .int64(record?.raw ?? 0)
@@ -172,11 +173,12 @@ struct CoveredProjection: Sendable {
     /// Nil where documents must be fetched: for fields or conditions that the index does not hold, for arrays, and on a
     /// sharded collection whose shard key the index does not hold.
     init?(_ query: FindQuery, _ plan: AccessPlan, _ pattern: ShardKeyPattern?) {
-        guard let scan = plan.scan, scan.isExact, !scan.isMultikey, plan.isSorted, let wanted = Self.fields(query)
+        guard let scan = plan.scan, scan.isExact, !scan.isMultikey || scan.checksEachKey, plan.isSorted,
+            let wanted = Self.fields(query)
         else { return nil }
         // An index with a collation holds sort keys instead of strings.
         guard wanted.isEmpty || scan.index.collation.isSimple else { return nil }
-        let held = scan.index.key.filter { $0.value.double != nil }.map(\.key)
+        let held = scan.isMultikey ? scan.heldFields : scan.index.key.filter { $0.value.double != nil }.map(\.key)
         guard wanted.allSatisfy(held.contains) else { return nil }
         if let pattern, !pattern.fields.allSatisfy({ held.contains($0.name) }) { return nil }
         shown = held.filter(wanted.contains).map { FieldPath($0) }

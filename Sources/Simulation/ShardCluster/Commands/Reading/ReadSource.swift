@@ -13,18 +13,35 @@ struct ReadSource: Sendable {
         let hidden: [ShardKeyRange]?
         /// Whether it has generated documents, and reads may be computed from their rule.
         let computesBulk: Bool
+        /// The plan of the command's query, once the planner has chosen it.
+        let plan: AccessPlan?
 
-        init(shard: ShardID, stored: StoredCollection, hidden: [ShardKeyRange]?, computesBulk: Bool = false) {
+        init(
+            shard: ShardID, stored: StoredCollection, hidden: [ShardKeyRange]?, computesBulk: Bool = false,
+            plan: AccessPlan? = nil
+        ) {
             self.computesBulk = computesBulk && !stored.bulk.isEmpty
             self.shard = shard
             self.stored = stored
             self.hidden = hidden
+            self.plan = plan
+        }
+
+        func following(_ plan: AccessPlan) -> Part {
+            Part(shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulk, plan: plan)
+        }
+
+        /// The planner's choice, or else a plan by rule.
+        func access(
+            _ matcher: Matcher, sort: SortPattern? = nil, hint: BSONValue?, limits: IndexLimits? = nil
+        ) throws(CommandError) -> AccessPlan {
+            if let plan { plan } else { try AccessPlan(stored, matcher, sort: sort, hint: hint, limits: limits) }
         }
     }
 
     /// Generated documents of the config database.
     let documents: [BSONDocument]?
-    let parts: [Part]
+    var parts: [Part]
     let pattern: ShardKeyPattern?
     /// Whether a targeted shard was omitted because it is unavailable.
     var isPartial = false

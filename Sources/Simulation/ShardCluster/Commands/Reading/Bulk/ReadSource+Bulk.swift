@@ -4,8 +4,10 @@ import SimKernel
 
 extension ReadSource {
     func bulkScan(_ part: Part, _ plan: AccessPlan, _ matcher: Matcher, output: BulkScan.Output = .owned) -> BulkScan? {
-        if case .union = plan.route { return nil }
-        return BulkScan(part, of: self, matcher, plan.scan, output: output)
+        switch plan.route {
+        case .union, .branches: nil
+        case .scan, .index: BulkScan(part, of: self, matcher, plan.scan, output: output)
+        }
     }
 
     /// Like `AccessPlan.visit`, but may omit generated documents that do not match or are not needed.
@@ -40,7 +42,7 @@ extension ReadSource {
     ) throws(CommandError) -> DocumentTotals {
         var (matches, examined, padding) = (DocumentTotals(), 0, 0)
         for part in parts where part.computesBulk {
-            let plan = try AccessPlan(part.stored, query.matcher, sort: sort, hint: query.hint, limits: query.limits)
+            let plan = try part.access(query.matcher, sort: sort, hint: query.hint, limits: query.limits)
             if sort != nil, plan.isSorted { continue }
             var runs: [BulkRun] = []
             if let selection = bulkScan(part, plan, query.matcher)?.selection {
@@ -65,7 +67,7 @@ extension ReadSource {
     ) throws(CommandError) -> [ReadStatistics]? {
         var selections: [BulkSelection] = []
         for part in parts where part.computesBulk {
-            let plan = try AccessPlan(part.stored, query.matcher, sort: nil, hint: query.hint)
+            let plan = try part.access(query.matcher, hint: query.hint)
             guard let scan = bulkScan(part, plan, query.matcher) else { return nil }
             selections.append(scan.selection)
         }
