@@ -149,11 +149,10 @@ package struct ClusterRules: Sendable, Hashable {
     var readsLocalhostAuthBypass: Bool { behaviour >= 16 }
     /// Whether reads of generated documents are computed from their rule, or refused in advance if they are too large.
     /// Otherwise they create every document until they reach a limit, and `$sample` picks other documents.
-    var computesBulkReads: Bool { behaviour >= 16 }
-    /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
-    package var showsLoads: Bool { behaviour >= 16 }
     /// It is stored, so that tests can compare both ways on the same plans.
     var computesBulkReads: Bool
+    /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
+    package var showsLoads: Bool { behaviour >= 16 }
     /// Whether a query runs on the plan that explain names. Otherwise it chooses an index by rule, and explain has fewer
     /// candidates: no SORT_MERGE, no OR beside other conditions, and no sort by a bounded multikey index.
     var runsExplainedPlan: Bool { behaviour >= 16 }
