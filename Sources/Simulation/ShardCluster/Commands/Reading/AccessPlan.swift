@@ -96,8 +96,8 @@ struct AccessPlan: Sendable {
             }
         case .branches(let scan):
             var all = BranchWalk(scan, in: stored, StepBudget())
-            try KeyWalk.forEach({ () throws(CommandError) in try all.next() }) {
-                (record, document) throws(CommandError) in
+            func next() throws(CommandError) -> KeyWalk.Step { try all.next() }
+            try KeyWalk.forEach(next) { (record, document) throws(CommandError) in
                 fetched += 1
                 return try body(record, document)
             }
