@@ -46,11 +46,12 @@ def check_haproxy(setting: str, folder: Path) -> subprocess.CompletedProcess[str
 
 
 def check_nginx(setting: str, folder: Path) -> subprocess.CompletedProcess[str]:
-    """The labs show only directives of an `upstream` block."""
+    """Directives of the proxy module belong in `http`. The labs' other directives belong in `upstream`."""
+    http, upstream = (setting, "") if setting.startswith("proxy_") else ("", setting)
     paths = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     (folder / "nginx.conf").write_text(
         f"pid nginx.pid; events {{}} http {{ access_log off; {paths}\n"
-        f"upstream lab {{\n{setting}\nserver 127.0.0.1:8081; }} }}")
+        f"{http}\nupstream lab {{\n{upstream}\nserver 127.0.0.1:8081; }} }}")
     return run(require("nginx"), "-t", "-p", folder, "-c", "nginx.conf", "-e", "stderr")
 
 
