@@ -60,6 +60,32 @@ import Testing
         #expect(numbers.ids(["getMore": first.value(at: ["cursor", "id"]) ?? .null, "collection": "c"]) == [907, 5])
     }
 
+    @Test(arguments: [15, 16]) func anEmptyHintIsNoHint(_ behaviour: Int) {
+        let filter: BSONValue = ["b": 7]
+        let empty = BSONValue.document(BSONDocument())
+        let change: BSONValue = ["$set": ["x": 1]]
+        let commands: [BSONDocument] = [
+            ["find": "c", "filter": filter, "hint": empty],
+            ["count": "c", "query": filter, "hint": empty],
+            ["distinct": "c", "key": "n", "query": filter, "hint": empty],
+            ["aggregate": "c", "pipeline": [["$match": filter]], "cursor": empty, "hint": empty],
+            ["update": "c", "updates": [["q": filter, "u": change, "hint": empty]]],
+            ["update": "c", "updates": [["q": filter, "u": change, "multi": true, "hint": empty]]],
+            ["delete": "c", "deletes": [["q": filter, "limit": 1, "hint": empty]]],
+            ["delete": "c", "deletes": [["q": filter, "limit": 0, "hint": empty]]],
+            ["findAndModify": "c", "query": filter, "remove": true, "hint": empty],
+        ]
+        let filled = Numbers(["b"], behaviour: behaviour)
+        let expected: [String] = behaviour >= 16 ? ["b"] : []
+        for command in commands {
+            var numbers = filled
+            let isExplained = numbers.run(["explain": .document(command)])["ok"]?.double == 1
+            #expect(isExplained == (behaviour >= 16), "\(command)")
+            numbers.run(command)
+            #expect(numbers.uses() == expected, "\(command)")
+        }
+    }
+
     @Test func anEqualityUsesTheExplainedOneOfTwoSimilarIndexes() {
         var numbers = Numbers(["n"])
         numbers.run(["createIndexes": "c", "indexes": [["key": ["n": -1], "name": "unique", "unique": true]]])

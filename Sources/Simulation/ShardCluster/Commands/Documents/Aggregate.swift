@@ -57,7 +57,8 @@ extension Cluster {
         let view = resolved(name)
         let pipeline = try self.pipeline(view.stages + stages, constants)
         try Self.requireWritableConcern(pipeline.output, request)
-        let (results, latency) = try results(of: pipeline, on: view.source, Self.hint(arguments), constants, request)
+        let (results, latency) = try results(
+            of: pipeline, on: view.source, effectiveHint(arguments["hint"]), constants, request)
         return try deliver(
             results, after: latency, to: pipeline.output, namespace: name.text, constants, batchSize: size, request)
     }

@@ -15,7 +15,7 @@ extension Cluster {
         // A negative limit counts as a positive one.
         let limit = try arguments.integer("limit").map { Int(clamping: $0.magnitude) }.flatMap { $0 == 0 ? nil : $0 }
         var source = try source(of: name, for: matcher, request)
-        let hint = Self.hint(arguments)
+        let hint = effectiveHint(arguments["hint"])
         var query = try FindQuery(firstOf: matcher, sort: nil, hint: hint)
         query.answer = .count(skip: skip, limit: limit ?? .max)
         source = try planned(source, of: name, for: query, read: request)

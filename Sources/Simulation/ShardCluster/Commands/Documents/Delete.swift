@@ -75,10 +75,10 @@ extension Cluster {
         try requireWritable(name)
         var found: [FoundDocument] = []
         if limit == 0 {
-            found = try findAll(name, matcher, hint: statement["hint"], request, &batch)
+            found = try findAll(name, matcher, hint: effectiveHint(statement["hint"]), request, &batch)
         } else {
             var query = FindQuery(matcher)
-            query.hint = statement["hint"]
+            query.hint = effectiveHint(statement["hint"])
             found = try findForSingleWrite(name, query, isUpsert: false, request, &batch)
         }
         for document in found {

@@ -14,7 +14,7 @@ extension Cluster {
         let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants(arguments, on: name))
         var source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
-        query.hint = Self.hint(arguments)
+        query.hint = effectiveHint(arguments["hint"])
         query.answer = .distinct(path)
         if rules.distinctSeesOrphans { source = try source.showingOrphans(toDistinct: path, query) }
         source = try planned(source, of: name, for: query, read: request, .distinct)

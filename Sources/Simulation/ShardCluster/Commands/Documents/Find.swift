@@ -72,7 +72,7 @@ extension Cluster {
         }
         query.skip = try Self.bound(arguments, "skip") ?? 0
         query.limit = try Self.bound(arguments, "limit").flatMap { $0 == 0 ? nil : $0 }
-        query.hint = Self.hint(arguments)
+        query.hint = effectiveHint(arguments["hint"])
         query.limits = try IndexLimits(min: try arguments.document("min"), max: try arguments.document("max"))
         if try arguments.bool("returnKey") ?? false {
             query.form = .key
@@ -84,8 +84,9 @@ extension Cluster {
     }
 
     /// An empty document means no hint.
-    static func hint(_ arguments: CommandArguments) -> BSONValue? {
-        arguments["hint"].flatMap { $0.document?.isEmpty == true ? nil : $0 }
+    func effectiveHint(_ given: BSONValue?) -> BSONValue? {
+        if rules.ignoresEmptyHints, given?.document?.isEmpty == true { return Optional.none }
+        return given
     }
 
     /// - Throws: BadValue (2) for a negative number.

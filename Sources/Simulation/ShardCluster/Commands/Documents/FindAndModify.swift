@@ -20,7 +20,8 @@ extension Cluster {
         let constants = try constants(arguments, on: name)
         let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants)
         if isUpsert { try matcher.checkUpsert() }
-        let query = try FindQuery(firstOf: matcher, sort: try arguments.document("sort"), hint: arguments["hint"])
+        let query = try FindQuery(
+            firstOf: matcher, sort: try arguments.document("sort"), hint: effectiveHint(arguments["hint"]))
         var shown = Shown(matcher: matcher, constants: constants)
         if let fields = try arguments.document("fields"), !fields.isEmpty {
             shown.projection = try Projection(find: fields, variables: constants.variables.keys)

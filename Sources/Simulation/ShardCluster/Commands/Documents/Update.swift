@@ -65,9 +65,10 @@ extension Cluster {
         try requireKey(statement, of: name)
         var found: [FoundDocument] = []
         if statement.isMulti {
-            found = try findAll(name, statement.matcher, hint: statement.hint, request, &batch)
+            found = try findAll(name, statement.matcher, hint: effectiveHint(statement.hint), request, &batch)
         } else {
-            let query = try FindQuery(firstOf: statement.matcher, sort: statement.sort, hint: statement.hint)
+            let query = try FindQuery(
+                firstOf: statement.matcher, sort: statement.sort, hint: effectiveHint(statement.hint))
             found = try findForSingleWrite(name, query, isUpsert: statement.isUpsert, request, &batch)
         }
         let sharing = DocumentSharing.current

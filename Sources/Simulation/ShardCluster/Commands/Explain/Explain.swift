@@ -96,7 +96,7 @@ extension Cluster {
         case .filter(let field):
             var query = try FindQuery(
                 firstOf: try Matcher(document[field]?.document ?? [:], constants: constants),
-                sort: document["sort"]?.document, hint: document["hint"])
+                sort: document["sort"]?.document, hint: effectiveHint(document["hint"]))
             if request.name == "distinct" {
                 query.answer = .distinct(FieldPath(document["key"]?.string ?? ""))
             } else if request.name == "count" {
@@ -107,11 +107,12 @@ extension Cluster {
             return query
         case .pipeline:
             let pipeline = try self.pipeline(document["pipeline"]?.array ?? [], constants)
-            return pipeline.query(try Matcher(pipeline.leadingFilter, constants: constants), hint: document["hint"])
+            return pipeline.query(
+                try Matcher(pipeline.leadingFilter, constants: constants), hint: effectiveHint(document["hint"]))
         case .statements:
             return try FindQuery(
                 firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants),
-                sort: statement?["sort"]?.document, hint: statement?["hint"])
+                sort: statement?["sort"]?.document, hint: effectiveHint(statement?["hint"]))
         case .newDocuments, .operations, nil:
             throw .illegalOperation("Cannot explain cmd: \(request.calledAs)")
         }

@@ -12,7 +12,7 @@ extension Cluster {
             !name.collection.hasPrefix("system.")
         else { return }
         for part in source.parts where parameter(.notablescan, of: .shard(part.shard)).truthy {
-            let query = try FindQuery(firstOf: matcher, sort: nil, hint: request.document["hint"])
+            let query = try FindQuery(firstOf: matcher, sort: nil, hint: effectiveHint(request.document["hint"]))
             let plan =
                 try rules.runsExplainedPlan
                 ? PlanEnumerator(part.stored, query).plans()[0] : part.access(matcher, hint: query.hint)
