@@ -8,13 +8,15 @@ enum UnavailableCommands {
     /// - Returns: Unauthorized (13) on a database where the server refuses the command, CommandNotSupported (115) for one
     ///   that only the sandbox lacks, else CommandNotFound (59).
     static func error(for request: CommandRequest) -> CommandError {
-        guard let isForAdmin = isForAdmin(request) else { return request.noSuchCommand }
-        if isForAdmin {
-            do throws(CommandError) { try request.requireAdmin() } catch { return error }
-        }
         let advice =
             ["profile", "top"].contains(request.calledAs)
             ? ". To find slow queries, use db.currentOp() or load.queries()." : ""
+        guard let isForAdmin = isForAdmin(request) else {
+            return .commandNotFound(request.noSuchCommand.message + advice)
+        }
+        if isForAdmin {
+            do throws(CommandError) { try request.requireAdmin() } catch { return error }
+        }
         return .commandNotSupported("\(request.calledAs) is not available in this cluster\(advice)")
     }
 

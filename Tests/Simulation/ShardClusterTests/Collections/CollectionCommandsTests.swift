@@ -91,7 +91,9 @@ import Testing
         }
         #expect(refusal(["nothing": 1]).hasPrefix("59 "))
         #expect(refusal(["logRotate": 1], in: "t") == "13 logRotate may only be run against the admin database.")
-        #expect(refusal(["top": 1]) == "59 no such cmd: top", "routers do not have it")
+        #expect(
+            refusal(["top": 1]) == "59 no such cmd: top. To find slow queries, use db.currentOp() or load.queries().",
+            "routers do not have it")
         #expect(harness.run(["top": 1], on: .primary(ShardID(0)))["code"] == 115)
         #expect(refusal(["createSearchIndexes": "t", "indexes": []], in: "t").hasPrefix("31082 "))
     }
