@@ -300,7 +300,8 @@ private func expect(
             #expect(error?.message.contains(message) == true, "\(error?.message ?? message)")
         }
         #expect(throws: CommandError.self) { try shop.call("load.rate", "mine", -1) }
-        #expect(throws: CommandError.self) { try shop.call("load.pause", "nothing") }
+        let unknown = #expect(throws: CommandError.self) { try shop.call("load.pause", "nothing") }
+        #expect(unknown?.message.hasPrefix("load.pause: there is no load \"nothing\".") == true)
         #expect(shop.sandbox.contentsHash() == before)
     }
 

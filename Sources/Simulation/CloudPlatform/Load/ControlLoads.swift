@@ -94,7 +94,8 @@ extension Platform {
         guard let value = arguments.value(0) else { return Array(loads.loads.indices) }
         let index = loads.loads.lastIndex { Int64($0.id) == value.int64 || $0.name.map(BSONValue.string) == value }
         guard let index else {
-            throw .badValue("\(arguments.method): there is no load \(value). load.start returns a load's id.")
+            throw .badValue(
+                "\(arguments.method): there is no load \(value.serverText). load.start returns a load's id.")
         }
         return [index]
     }

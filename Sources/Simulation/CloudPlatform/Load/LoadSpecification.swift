@@ -81,7 +81,7 @@ extension LoadSpecification {
     init(_ options: Options) throws(CommandError) {
         let namespace = try Namespace(parsing: try options.required("namespace"))
         guard !["admin", "config", "local"].contains(namespace.database) else {
-            throw .badValue("load.start does not insert into \(namespace.database). Choose a database of your own.")
+            throw .badValue("load.start cannot use the database \(namespace.database). Choose one of your own.")
         }
         self.init(
             namespace: namespace,

@@ -18,7 +18,7 @@ extension Platform {
         }
         let name = command.firstKey
         if name == "currentOp" || name == "serverStatus" || name == "aggregate" && command.firstValue?.string == nil {
-            // Looking must not change what happens later, so this does not use the platform's generator.
+            // Diagnostics must not affect the simulation, so this does not use the platform's generator.
             var chance = Generator(seed: UInt64(truncatingIfNeeded: now))
             activity.operations = queriesInFlight(in: cluster, &chance) + batchesInFlight(in: cluster, &chance)
             for load in loads.loads where load.isLive {

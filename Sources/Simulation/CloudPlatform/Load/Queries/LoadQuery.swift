@@ -7,7 +7,7 @@ import SimKernel
 
 /// One of the queries that a load runs.
 struct LoadQuery: Sendable {
-    /// What the query gets until the next update.
+    /// The query's rates and latencies until the next update.
     struct Flow: Sendable {
         /// Executions per second.
         var offered = 0.0

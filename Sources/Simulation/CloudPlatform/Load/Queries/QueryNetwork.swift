@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A shard as the queries find it.
+/// A shard's capacity and other work at the start of a step.
 struct QueryStation: Sendable {
     var name = ""
     var cores = 1
@@ -13,7 +13,7 @@ struct QueryStation: Sendable {
     /// Shares of its capacity.
     var batches = 0.0
     var resharding = 0.0
-    /// Why it cannot be asked.
+    /// Set while the shard is unreachable.
     var error: CommandError?
 
     func service(_ work: QueryProfile.Work) -> Double { work.seconds * slowdown }
