@@ -277,6 +277,17 @@ private func expect(
         #expect(try shop.figure("docsExamined") == 50)
     }
 
+    @Test func failsWhileAViewReplacesTheCollection() throws {
+        var shop = try Shop(Shop.track)
+        try shop.run(["drop": "orders"])
+        try shop.run(["create": "orders", "viewOn": "other", "pipeline": []])
+        try shop.wait(2)
+        #expect(try shop.figure("throughput") == 0)
+        try shop.run(["drop": "orders"])
+        try shop.wait(2)
+        #expect(try shop.figure("throughput") == 2_000)
+    }
+
     @Test func refusesBadInputAndChangesNothing() throws {
         var shop = try Shop(Shop.mine)
         try shop.call("load.start", ["namespace": "shop.big", "batch": 200_001, "batches": 1])

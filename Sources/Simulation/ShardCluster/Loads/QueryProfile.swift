@@ -66,11 +66,13 @@ package struct ProfileBasis: Sendable {
     }
 
     private let table: RoutingTable?
+    private let isView: Bool
     private var layouts: [Layout] = []
     private var sizes: [(documents: Int, writes: Int)] = []
 
     package init(of name: Namespace, in cluster: Cluster) {
         table = cluster.routingTable(of: name)
+        isView = cluster.catalog.views.contains(name)
         for shard in cluster.shards(holding: name) {
             let stored = cluster.shards[shard.slot].collections[name]
             layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.indexes))
@@ -80,7 +82,7 @@ package struct ProfileBasis: Sendable {
 
     /// The share of the documents that have been written since then; 1 if indexes or routing have changed.
     package func change(since earlier: ProfileBasis) -> Double {
-        guard table === earlier.table, layouts == earlier.layouts else { return 1 }
+        guard table === earlier.table, isView == earlier.isView, layouts == earlier.layouts else { return 1 }
         var (changed, total) = (0, 0)
         for (new, old) in zip(sizes, earlier.sizes) {
             changed += max(abs(new.documents - old.documents), abs(new.writes - old.writes))
