@@ -10,6 +10,7 @@ extension KeySet {
         let standard = SandboxConfiguration()
         let shards: ValueKind = .either([.count(0...Limits.shards), .list(.mapping(shard), count: 1...Limits.shards)])
         let replicas: [String] = stride(from: 1, through: Limits.replicas, by: 2).map { String($0) }
+        let loadTests = ModelOptions.loadTestVersions.map { String($0) }
         let regions: [String] = Region.atlasNames.split(separator: ", ").map { String($0) }
         let keys: [YAMLKey] = [
             YAMLKey("shards", shards, "The number of shards, or a list of them; by default \(standard.shards)."),
@@ -24,7 +25,7 @@ extension KeySet {
                 "hosts", .list(.pattern("^[a-z0-9_.-]{1,40}$"), count: 1...Limits.hosts),
                 "Hosts without processes, by name or IPv4 address, on which the learner builds a cluster."),
             YAMLKey("filesystemCache", .flag, "Whether loads read from disk only what does not fit in memory."),
-            YAMLKey("loadTest", .count(ModelOptions.loadTestVersions), "The version of shard_test.py; by default 1."),
+            YAMLKey("loadTest", .choice(loadTests), "The version of shard_test.py; by default 1."),
         ]
         return KeySet("`sandbox`", keys)
     }
