@@ -36,7 +36,7 @@ extension CommandLineTests {
 
         @Test("Every released edition of a lab can still be graded")
         func released() throws {
-            let archive = "Sources/System/CEmbeddedLabs/released"
+            let archive = "Sources/Labs/CEmbeddedLabs/released"
             let versions = try FileManager.default.contentsOfDirectory(
                 atPath: Checkout.root.appending(path: archive).path)
             let kept = try (["labs"] + versions.map { "\(archive)/\($0)" }).map(self.editions)

@@ -202,7 +202,7 @@ extension CommandLineTests {
             arguments: ["scale-up/overview", "elastic/resource-scaling"])
         func releasedLabs(lab: String) throws {
             let shardlab = try Shardlab()
-            let released = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/released/0.1.0/\(lab).md")
+            let released = Checkout.root.appending(path: "Sources/Labs/CEmbeddedLabs/released/0.1.0/\(lab).md")
             // The enhancements of that release are not kept.
             let text = try String(contentsOf: released, encoding: .utf8).replacing(/\nenhancement: .*/, with: "")
             try shardlab.write(text, to: "labs/sample/copy.md")

@@ -1,6 +1,6 @@
 import Hashing
-import LabMarkup
 import NIOCore
+import PageAssets
 
 /// The style sheets, scripts and icon of the pages, as the server sends them.
 package enum PageFiles {

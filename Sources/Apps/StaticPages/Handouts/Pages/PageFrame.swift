@@ -4,6 +4,7 @@ import LabEngine
 import LabFormat
 import LabMarkup
 import LabViews
+import PageAssets
 
 /// The shared frame of a handout's pages: styles, a security policy and navigation.
 struct PageFrame {
