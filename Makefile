@@ -97,7 +97,7 @@ test-integration: setup-integration build-tests
 test-all: setup-all build-tests
 	@.ci/test all $(SELECTION)
 
-# Update the list of embedded files, after adding or removing a lab, an image or a released edition.
+# Update the list of embedded files, after adding or removing a lab, an image, a released edition or an asset.
 bundle:
 	@.ci/bundle
 

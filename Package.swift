@@ -211,7 +211,7 @@ let package = Package(
         apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "PageAssets", "Grading", "CZlib"] + web),
         apps.module("LabSites", ["LabServer", "Authoring"] + web, optimisation: .off),
         apps.module("StaticPages", ["Grading", "LabMarkup", "PageAssets"], optimisation: .off),
-        apps.module("PageAssets", ["Scenes", "CEmbeddedAssets"], optimisation: .off),
+        apps.module("PageAssets", ["Scenes", "SystemIO", "CEmbeddedAssets"], optimisation: .off),
         apps.cModule("CEmbeddedAssets", exclude: ["styles", "scripts", "icon.svg"]),
         apps.tests(
             "CommandLineTests", ["StaticPages", "StoreTestSupport", grdb],

@@ -1,200 +1,409 @@
+// Written by `make bundle`.
 #include "page_files.h"
 
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
-#define CSS "text/css; charset=utf-8"
-#define JS "text/javascript; charset=utf-8"
+static const unsigned char file_0[] = {
+#embed "icon.svg"
+};
 
-typedef const unsigned char text[];
+static const unsigned char file_1[] = {
+#embed "scripts/card-order.js"
+};
+
+static const unsigned char file_2[] = {
+#embed "scripts/cards.js"
+};
+
+static const unsigned char file_3[] = {
+#embed "scripts/class.js"
+};
+
+static const unsigned char file_4[] = {
+#embed "scripts/command-field.js"
+};
+
+static const unsigned char file_5[] = {
+#embed "scripts/countdown.js"
+};
+
+static const unsigned char file_6[] = {
+#embed "scripts/double-click.js"
+};
+
+static const unsigned char file_7[] = {
+#embed "scripts/drafts.js"
+};
+
+static const unsigned char file_8[] = {
+#embed "scripts/driver-port.js"
+};
+
+static const unsigned char file_9[] = {
+#embed "scripts/forms.js"
+};
+
+static const unsigned char file_10[] = {
+#embed "scripts/grading.js"
+};
+
+static const unsigned char file_11[] = {
+#embed "scripts/help.js"
+};
+
+static const unsigned char file_12[] = {
+#embed "scripts/images.js"
+};
+
+static const unsigned char file_13[] = {
+#embed "scripts/lab-picker.js"
+};
+
+static const unsigned char file_14[] = {
+#embed "scripts/lab.js"
+};
+
+static const unsigned char file_15[] = {
+#embed "scripts/live-sandbox.js"
+};
+
+static const unsigned char file_16[] = {
+#embed "scripts/live.js"
+};
+
+static const unsigned char file_17[] = {
+#embed "scripts/lti.js"
+};
+
+static const unsigned char file_18[] = {
+#embed "scripts/managing.js"
+};
+
+static const unsigned char file_19[] = {
+#embed "scripts/menu.js"
+};
+
+static const unsigned char file_20[] = {
+#embed "scripts/morph.js"
+};
+
+static const unsigned char file_21[] = {
+#embed "scripts/open-input.js"
+};
+
+static const unsigned char file_22[] = {
+#embed "scripts/page.js"
+};
+
+static const unsigned char file_23[] = {
+#embed "scripts/panes.js"
+};
+
+static const unsigned char file_24[] = {
+#embed "scripts/part-menus.js"
+};
+
+static const unsigned char file_25[] = {
+#embed "scripts/partial.js"
+};
+
+static const unsigned char file_26[] = {
+#embed "scripts/personal-link.js"
+};
+
+static const unsigned char file_27[] = {
+#embed "scripts/player.js"
+};
+
+static const unsigned char file_28[] = {
+#embed "scripts/preview.js"
+};
+
+static const unsigned char file_29[] = {
+#embed "scripts/prose.js"
+};
+
+static const unsigned char file_30[] = {
+#embed "scripts/replays.js"
+};
+
+static const unsigned char file_31[] = {
+#embed "scripts/review.js"
+};
+
+static const unsigned char file_32[] = {
+#embed "scripts/scene-layout.js"
+};
+
+static const unsigned char file_33[] = {
+#embed "scripts/server-queue.js"
+};
+
+static const unsigned char file_34[] = {
+#embed "scripts/shortcuts.js"
+};
+
+static const unsigned char file_35[] = {
+#embed "scripts/site.js"
+};
+
+static const unsigned char file_36[] = {
+#embed "scripts/spotlight.js"
+};
+
+static const unsigned char file_37[] = {
+#embed "scripts/stage.js"
+};
+
+static const unsigned char file_38[] = {
+#embed "scripts/status.js"
+};
+
+static const unsigned char file_39[] = {
+#embed "scripts/suggestions.js"
+};
+
+static const unsigned char file_40[] = {
+#embed "scripts/tasks.js"
+};
+
+static const unsigned char file_41[] = {
+#embed "scripts/tries.js"
+};
+
+static const unsigned char file_42[] = {
+#embed "scripts/tween.js"
+};
+
+static const unsigned char file_43[] = {
+#embed "scripts/written.js"
+};
+
+static const unsigned char file_44[] = {
+#embed "styles/account.css"
+};
+
+static const unsigned char file_45[] = {
+#embed "styles/assignments.css"
+};
+
+static const unsigned char file_46[] = {
+#embed "styles/base.css"
+};
+
+static const unsigned char file_47[] = {
+#embed "styles/board.css"
+};
+
+static const unsigned char file_48[] = {
+#embed "styles/cards.css"
+};
+
+static const unsigned char file_49[] = {
+#embed "styles/catalogue.css"
+};
+
+static const unsigned char file_50[] = {
+#embed "styles/charts.css"
+};
+
+static const unsigned char file_51[] = {
+#embed "styles/cheat-sheet.css"
+};
+
+static const unsigned char file_52[] = {
+#embed "styles/class.css"
+};
+
+static const unsigned char file_53[] = {
+#embed "styles/dashboard.css"
+};
+
+static const unsigned char file_54[] = {
+#embed "styles/exercises.css"
+};
+
+static const unsigned char file_55[] = {
+#embed "styles/grade.css"
+};
+
+static const unsigned char file_56[] = {
+#embed "styles/gradebook.css"
+};
+
+static const unsigned char file_57[] = {
+#embed "styles/handout-print.css"
+};
+
+static const unsigned char file_58[] = {
+#embed "styles/handout.css"
+};
+
+static const unsigned char file_59[] = {
+#embed "styles/header.css"
+};
+
+static const unsigned char file_60[] = {
+#embed "styles/help.css"
+};
+
+static const unsigned char file_61[] = {
+#embed "styles/images.css"
+};
+
+static const unsigned char file_62[] = {
+#embed "styles/lab-picker.css"
+};
+
+static const unsigned char file_63[] = {
+#embed "styles/layout.css"
+};
+
+static const unsigned char file_64[] = {
+#embed "styles/live-sandbox.css"
+};
+
+static const unsigned char file_65[] = {
+#embed "styles/managing.css"
+};
+
+static const unsigned char file_66[] = {
+#embed "styles/packs.css"
+};
+
+static const unsigned char file_67[] = {
+#embed "styles/phone.css"
+};
+
+static const unsigned char file_68[] = {
+#embed "styles/preview.css"
+};
+
+static const unsigned char file_69[] = {
+#embed "styles/prose.css"
+};
+
+static const unsigned char file_70[] = {
+#embed "styles/questions.css"
+};
+
+static const unsigned char file_71[] = {
+#embed "styles/review.css"
+};
+
+static const unsigned char file_72[] = {
+#embed "styles/sandbox.css"
+};
+
+static const unsigned char file_73[] = {
+#embed "styles/shell.css"
+};
+
+static const unsigned char file_74[] = {
+#embed "styles/stage.css"
+};
+
+static const unsigned char file_75[] = {
+#embed "styles/step.css"
+};
+
+static const unsigned char file_76[] = {
+#embed "styles/summary.css"
+};
+
+static const unsigned char file_77[] = {
+#embed "styles/tasks.css"
+};
+
+static const unsigned char file_78[] = {
+#embed "styles/tries.css"
+};
+
+static const unsigned char file_79[] = {
+#embed "styles/written.css"
+};
 
 static const struct page_file files[] = {
-    {"site.css", CSS, (text){
-        #embed "styles/base.css" suffix(,)
-        #embed "styles/header.css" suffix(,)
-        #embed "styles/layout.css" suffix(,)
-        #embed "styles/prose.css" suffix(,)
-        #embed "styles/images.css" suffix(,)
-        #embed "styles/step.css" suffix(,)
-        #embed "styles/cards.css" suffix(,)
-        #embed "styles/tasks.css" suffix(,)
-        #embed "styles/tries.css" suffix(,)
-        #embed "styles/written.css" suffix(,)
-        #embed "styles/shell.css" suffix(,)
-        #embed "styles/charts.css" suffix(,)
-        #embed "styles/stage.css" suffix(,)
-        #embed "styles/exercises.css" suffix(,)
-        #embed "styles/sandbox.css" suffix(,)
-        #embed "styles/catalogue.css" suffix(,)
-        #embed "styles/account.css" suffix(,)
-        #embed "styles/grade.css" suffix(,)
-        #embed "styles/help.css" suffix(,)
-        #embed "styles/phone.css" suffix(,)
-        #embed "styles/board.css" suffix(,)
-        #embed "styles/review.css" suffix(,)
-    0}},
-    {"class.css", CSS, (text){
-        #embed "styles/class.css" suffix(,)
-        #embed "styles/gradebook.css" suffix(,)
-        #embed "styles/managing.css" suffix(,)
-        #embed "styles/assignments.css" suffix(,)
-        #embed "styles/packs.css" suffix(,)
-        #embed "styles/dashboard.css" suffix(,)
-        #embed "styles/questions.css" suffix(,)
-    0}},
-    {"handout.css", CSS, (text){
-        #embed "styles/base.css" suffix(,)
-        #embed "styles/prose.css" suffix(,)
-        #embed "styles/images.css" suffix(,)
-        #embed "styles/charts.css" suffix(,)
-        #embed "styles/handout.css" suffix(,)
-        #embed "styles/summary.css" suffix(,)
-        #embed "styles/handout-print.css" suffix(,)
-    0}},
-    {"summary.css", CSS, (text){
-        #embed "styles/summary.css" suffix(,)
-        #embed "styles/cheat-sheet.css" suffix(,)
-    0}},
-    {"lab-picker.css", CSS, (text){
-        #embed "styles/lab-picker.css" suffix(, 0)
-    }},
-    {"live-sandbox.css", CSS, (text){
-        #embed "styles/live-sandbox.css" suffix(, 0)
-    }},
-    {"preview.css", CSS, (text){
-        #embed "styles/preview.css" suffix(, 0)
-    }},
-    {"icon.svg", "image/svg+xml", (text){
-        #embed "icon.svg" suffix(, 0)
-    }},
-    {"card-order.js", JS, (text){
-        #embed "scripts/card-order.js" suffix(, 0)
-    }},
-    {"cards.js", JS, (text){
-        #embed "scripts/cards.js" suffix(, 0)
-    }},
-    {"class.js", JS, (text){
-        #embed "scripts/class.js" suffix(, 0)
-    }},
-    {"command-field.js", JS, (text){
-        #embed "scripts/command-field.js" suffix(, 0)
-    }},
-    {"countdown.js", JS, (text){
-        #embed "scripts/countdown.js" suffix(, 0)
-    }},
-    {"drafts.js", JS, (text){
-        #embed "scripts/drafts.js" suffix(, 0)
-    }},
-    {"double-click.js", JS, (text){
-        #embed "scripts/double-click.js" suffix(, 0)
-    }},
-    {"driver-port.js", JS, (text){
-        #embed "scripts/driver-port.js" suffix(, 0)
-    }},
-    {"forms.js", JS, (text){
-        #embed "scripts/forms.js" suffix(, 0)
-    }},
-    {"grading.js", JS, (text){
-        #embed "scripts/grading.js" suffix(, 0)
-    }},
-    {"help.js", JS, (text){
-        #embed "scripts/help.js" suffix(, 0)
-    }},
-    {"images.js", JS, (text){
-        #embed "scripts/images.js" suffix(, 0)
-    }},
-    {"lab.js", JS, (text){
-        #embed "scripts/lab.js" suffix(, 0)
-    }},
-    {"lab-picker.js", JS, (text){
-        #embed "scripts/lab-picker.js" suffix(, 0)
-    }},
-    {"live.js", JS, (text){
-        #embed "scripts/live.js" suffix(, 0)
-    }},
-    {"live-sandbox.js", JS, (text){
-        #embed "scripts/live-sandbox.js" suffix(, 0)
-    }},
-    {"lti.js", JS, (text){
-        #embed "scripts/lti.js" suffix(, 0)
-    }},
-    {"managing.js", JS, (text){
-        #embed "scripts/managing.js" suffix(, 0)
-    }},
-    {"menu.js", JS, (text){
-        #embed "scripts/menu.js" suffix(, 0)
-    }},
-    {"morph.js", JS, (text){
-        #embed "scripts/morph.js" suffix(, 0)
-    }},
-    {"open-input.js", JS, (text){
-        #embed "scripts/open-input.js" suffix(, 0)
-    }},
-    {"page.js", JS, (text){
-        #embed "scripts/page.js" suffix(, 0)
-    }},
-    {"panes.js", JS, (text){
-        #embed "scripts/panes.js" suffix(, 0)
-    }},
-    {"part-menus.js", JS, (text){
-        #embed "scripts/part-menus.js" suffix(, 0)
-    }},
-    {"partial.js", JS, (text){
-        #embed "scripts/partial.js" suffix(, 0)
-    }},
-    {"personal-link.js", JS, (text){
-        #embed "scripts/personal-link.js" suffix(, 0)
-    }},
-    {"player.js", JS, (text){
-        #embed "scripts/player.js" suffix(, 0)
-    }},
-    {"preview.js", JS, (text){
-        #embed "scripts/preview.js" suffix(, 0)
-    }},
-    {"prose.js", JS, (text){
-        #embed "scripts/prose.js" suffix(, 0)
-    }},
-    {"review.js", JS, (text){
-        #embed "scripts/review.js" suffix(, 0)
-    }},
-    {"replays.js", JS, (text){
-        #embed "scripts/replays.js" suffix(, 0)
-    }},
-    {"scene-layout.js", JS, (text){
-        #embed "scripts/scene-layout.js" suffix(, 0)
-    }},
-    {"server-queue.js", JS, (text){
-        #embed "scripts/server-queue.js" suffix(, 0)
-    }},
-    {"shortcuts.js", JS, (text){
-        #embed "scripts/shortcuts.js" suffix(, 0)
-    }},
-    {"site.js", JS, (text){
-        #embed "scripts/site.js" suffix(, 0)
-    }},
-    {"spotlight.js", JS, (text){
-        #embed "scripts/spotlight.js" suffix(, 0)
-    }},
-    {"stage.js", JS, (text){
-        #embed "scripts/stage.js" suffix(, 0)
-    }},
-    {"status.js", JS, (text){
-        #embed "scripts/status.js" suffix(, 0)
-    }},
-    {"suggestions.js", JS, (text){
-        #embed "scripts/suggestions.js" suffix(, 0)
-    }},
-    {"tasks.js", JS, (text){
-        #embed "scripts/tasks.js" suffix(, 0)
-    }},
-    {"tries.js", JS, (text){
-        #embed "scripts/tries.js" suffix(, 0)
-    }},
-    {"tween.js", JS, (text){
-        #embed "scripts/tween.js" suffix(, 0)
-    }},
-    {"written.js", JS, (text){
-        #embed "scripts/written.js" suffix(, 0)
-    }},
+    {"icon.svg", file_0, sizeof file_0},
+    {"scripts/card-order.js", file_1, sizeof file_1},
+    {"scripts/cards.js", file_2, sizeof file_2},
+    {"scripts/class.js", file_3, sizeof file_3},
+    {"scripts/command-field.js", file_4, sizeof file_4},
+    {"scripts/countdown.js", file_5, sizeof file_5},
+    {"scripts/double-click.js", file_6, sizeof file_6},
+    {"scripts/drafts.js", file_7, sizeof file_7},
+    {"scripts/driver-port.js", file_8, sizeof file_8},
+    {"scripts/forms.js", file_9, sizeof file_9},
+    {"scripts/grading.js", file_10, sizeof file_10},
+    {"scripts/help.js", file_11, sizeof file_11},
+    {"scripts/images.js", file_12, sizeof file_12},
+    {"scripts/lab-picker.js", file_13, sizeof file_13},
+    {"scripts/lab.js", file_14, sizeof file_14},
+    {"scripts/live-sandbox.js", file_15, sizeof file_15},
+    {"scripts/live.js", file_16, sizeof file_16},
+    {"scripts/lti.js", file_17, sizeof file_17},
+    {"scripts/managing.js", file_18, sizeof file_18},
+    {"scripts/menu.js", file_19, sizeof file_19},
+    {"scripts/morph.js", file_20, sizeof file_20},
+    {"scripts/open-input.js", file_21, sizeof file_21},
+    {"scripts/page.js", file_22, sizeof file_22},
+    {"scripts/panes.js", file_23, sizeof file_23},
+    {"scripts/part-menus.js", file_24, sizeof file_24},
+    {"scripts/partial.js", file_25, sizeof file_25},
+    {"scripts/personal-link.js", file_26, sizeof file_26},
+    {"scripts/player.js", file_27, sizeof file_27},
+    {"scripts/preview.js", file_28, sizeof file_28},
+    {"scripts/prose.js", file_29, sizeof file_29},
+    {"scripts/replays.js", file_30, sizeof file_30},
+    {"scripts/review.js", file_31, sizeof file_31},
+    {"scripts/scene-layout.js", file_32, sizeof file_32},
+    {"scripts/server-queue.js", file_33, sizeof file_33},
+    {"scripts/shortcuts.js", file_34, sizeof file_34},
+    {"scripts/site.js", file_35, sizeof file_35},
+    {"scripts/spotlight.js", file_36, sizeof file_36},
+    {"scripts/stage.js", file_37, sizeof file_37},
+    {"scripts/status.js", file_38, sizeof file_38},
+    {"scripts/suggestions.js", file_39, sizeof file_39},
+    {"scripts/tasks.js", file_40, sizeof file_40},
+    {"scripts/tries.js", file_41, sizeof file_41},
+    {"scripts/tween.js", file_42, sizeof file_42},
+    {"scripts/written.js", file_43, sizeof file_43},
+    {"styles/account.css", file_44, sizeof file_44},
+    {"styles/assignments.css", file_45, sizeof file_45},
+    {"styles/base.css", file_46, sizeof file_46},
+    {"styles/board.css", file_47, sizeof file_47},
+    {"styles/cards.css", file_48, sizeof file_48},
+    {"styles/catalogue.css", file_49, sizeof file_49},
+    {"styles/charts.css", file_50, sizeof file_50},
+    {"styles/cheat-sheet.css", file_51, sizeof file_51},
+    {"styles/class.css", file_52, sizeof file_52},
+    {"styles/dashboard.css", file_53, sizeof file_53},
+    {"styles/exercises.css", file_54, sizeof file_54},
+    {"styles/grade.css", file_55, sizeof file_55},
+    {"styles/gradebook.css", file_56, sizeof file_56},
+    {"styles/handout-print.css", file_57, sizeof file_57},
+    {"styles/handout.css", file_58, sizeof file_58},
+    {"styles/header.css", file_59, sizeof file_59},
+    {"styles/help.css", file_60, sizeof file_60},
+    {"styles/images.css", file_61, sizeof file_61},
+    {"styles/lab-picker.css", file_62, sizeof file_62},
+    {"styles/layout.css", file_63, sizeof file_63},
+    {"styles/live-sandbox.css", file_64, sizeof file_64},
+    {"styles/managing.css", file_65, sizeof file_65},
+    {"styles/packs.css", file_66, sizeof file_66},
+    {"styles/phone.css", file_67, sizeof file_67},
+    {"styles/preview.css", file_68, sizeof file_68},
+    {"styles/prose.css", file_69, sizeof file_69},
+    {"styles/questions.css", file_70, sizeof file_70},
+    {"styles/review.css", file_71, sizeof file_71},
+    {"styles/sandbox.css", file_72, sizeof file_72},
+    {"styles/shell.css", file_73, sizeof file_73},
+    {"styles/stage.css", file_74, sizeof file_74},
+    {"styles/step.css", file_75, sizeof file_75},
+    {"styles/summary.css", file_76, sizeof file_76},
+    {"styles/tasks.css", file_77, sizeof file_77},
+    {"styles/tries.css", file_78, sizeof file_78},
+    {"styles/written.css", file_79, sizeof file_79},
 };
 
 size_t page_file_count(void) { return sizeof files / sizeof files[0]; }

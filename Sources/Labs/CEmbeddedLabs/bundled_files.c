@@ -1,4 +1,4 @@
-// Written by `make bundle`: the files of the folder labs, and the editions of earlier releases in this folder.
+// Written by `make bundle`.
 #include "bundled_files.h"
 
 #pragma clang diagnostic ignored "-Wc23-extensions"

@@ -145,7 +145,8 @@ struct LabPageTests {
     @Test("Modules are cached only under the current version")
     func files() async throws {
         let site = try Site()
-        #expect(try await site.get(PageFiles.address("lab.js")).headers[.cacheControl]?.contains("immutable") == true)
+        let caching = try await site.get(PageFiles.address("lab.js")).headers[.cacheControl]
+        #expect(caching?.contains("immutable") == PageFiles.isCached)
         for path in ["/files/old/lab.js", "/files/site.css"] {
             #expect(try await site.get(path).headers[.cacheControl] == "no-cache")
         }

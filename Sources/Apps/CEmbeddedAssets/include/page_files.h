@@ -2,10 +2,10 @@
 
 /// A file that pages load, built into the program.
 struct page_file {
-    const char *name;
-    const char *type;
-    /// UTF-8, null-terminated.
+    /// Relative to this module's folder.
+    const char *path;
     const unsigned char *bytes;
+    size_t length;
 };
 
 size_t page_file_count(void);

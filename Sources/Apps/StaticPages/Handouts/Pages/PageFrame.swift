@@ -112,7 +112,7 @@ enum HandoutStyle {
     /// An inline icon. Without one, browsers request /favicon.ico.
     static let icon = "data:image/svg+xml;base64," + Data(text(of: "icon.svg").utf8).base64EncodedString()
 
-    private static func text(of name: String) -> String { PageFile.all[name]?.text ?? "" }
+    private static func text(of name: String) -> String { PageFile(named: name)?.text ?? "" }
 
     /// Browsers cannot repeat a text of the document in the margins of printed pages, so each part gets a named page.
     ///
