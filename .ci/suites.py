@@ -70,6 +70,7 @@ def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
 def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
     folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
+    folders.append("/lessons/test_on_call.py")
     return [*swift_and_labs(), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 

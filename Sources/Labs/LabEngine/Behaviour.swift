@@ -53,6 +53,7 @@ struct InputRules: Sendable {
         rules.listsOnlyShardedCollections = behaviour >= 15
         rules.bindsArguments = behaviour >= 15
         rules.collatesLocaleCompare = behaviour >= 15
+        rules.scalesLikeMongosh = behaviour >= 16
         return rules
     }
 
@@ -75,6 +76,7 @@ struct InputRules: Sendable {
         rules.faultsReachServers = behaviour >= 15
         rules.traffic.detachesMessages = behaviour >= 16
         rules.traffic.hashesCalls = behaviour >= 16
+        rules.traffic.startsErrorsAtZero = behaviour >= 16
         rules.hasEnableShardingRole = behaviour >= 16
         rules.routesReadsByKey = behaviour >= 16
         rules.cluster = ClusterRules(behaviour: behaviour)

@@ -10,20 +10,31 @@ struct ShardReading {
     var chunks: Int64 = 0
     let collections: Int
     let migrating: Bool
+    let resharding: Bool
+    /// The files of collections and indexes.
+    private let fileBytes: Int64
     /// The primary's tier.
     let tier: Tier
 
-    init(_ shard: borrowing Shard, in cluster: borrowing Cluster) {
+    /// - Parameter member: Whose disk is read; by default the primary's.
+    init(_ shard: borrowing Shard, member: Int? = nil, in cluster: borrowing Cluster) {
         name = shard.name
         collections = shard.collections.count
         tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
         migrating = cluster.migrations.involving(shard.id) != nil
         var documents: Int64 = 0
         var bytes: Int64 = 0
+        let copied = cluster.reshardingBytes(on: shard.id)
+        resharding = copied != nil
+        let keepsFileSizes = cluster.topology.keepsFileSizes
+        let acting = shard.acting
+        var overhead = copied ?? 0
         shard.collections.forEachValue { collection in
             documents += Int64(collection.count)
             bytes += collection.dataBytes
+            if keepsFileSizes { overhead += collection.totalIndexBytes + collection.freeBytes(on: member ?? acting) }
         }
+        fileBytes = bytes + (keepsFileSizes ? overhead : documents * Self.indexBytes)
         self.documents = documents
         self.bytes = bytes
         var chunks: Int64 = 0
@@ -36,12 +47,22 @@ struct ShardReading {
     private static let indexBytes: Int64 = 36
 
     /// Data, indexes and the server's own files, in GB.
-    var diskUsedGB: Double {
-        Self.baseGB + Double(bytes + documents * Self.indexBytes) / Volume.bytesPerGB
-    }
+    var diskUsedGB: Double { Self.baseGB + Double(fileBytes) / Volume.bytesPerGB }
 
     /// The journal, initial oplog and diagnostic data of an empty member.
     private static let baseGB = 0.35
+}
+
+extension Platform {
+    func describeDisks(to cluster: inout Cluster) {
+        for shard in cluster.shards {
+            let total = Double(hardware[shard.name].diskGB) * Volume.bytesPerGB
+            for member in shard.replicaSet.members.indices {
+                let used = ShardReading(shard, member: member, in: cluster).diskUsedGB * Volume.bytesPerGB
+                cluster.diskReadings[.member(shard.id, member)] = (Int64(used), Int64(total))
+            }
+        }
+    }
 }
 
 extension Cluster {

@@ -62,7 +62,8 @@ package struct Sandbox: Sendable {
                 shards: configuration.shardNames, replicas: configuration.replicas, routers: configuration.routers,
                 tier: tier.name, region: region.atlasName, memberRegions: configuration.regions ?? [],
                 shardRegions: configuration.shardRegions, sharded: sharded,
-                authorization: configuration.authorization, hosts: configuration.hosts),
+                authorization: configuration.authorization, hosts: configuration.hosts,
+                keepsFileSizes: configuration.models.keepsFileSizes),
             generator: generator.split(), at: start)
         platform = Platform(
             PlatformConfiguration(

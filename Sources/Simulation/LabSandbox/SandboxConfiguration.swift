@@ -52,7 +52,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "loadTest",
+        "keepFileSizes", "loadTest",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -75,6 +75,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "names": names = try Self.names(value)
             case "hosts": hosts = try Self.hosts(value)
             case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
+            case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)
             default:
                 throw .badValue("sandbox has no \"\(key)\". Valid keys: \(Self.keys.joined(separator: ", ")).")

@@ -56,6 +56,8 @@ package struct Cluster: Sendable {
     var processes = ProcessSettings()
     var operationCounters = OperationCounters()
     package var loadActivity = LoadActivity()
+    /// The members' disks. The platform owns them, and sets this before a dbStats.
+    package var diskReadings: [NodeAddress: (usedBytes: Int64, totalBytes: Int64)] = [:]
     var indexUses = NamespaceMap<[IndexUse]>()
     /// When commands that wait for the config servers are retried.
     var nextConfigPoll: Micros = 0

@@ -155,6 +155,16 @@ package struct ClusterRules: Sendable, Hashable {
     var computesBulkReads: Bool
     /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
     package var showsLoads: Bool { behaviour >= 16 }
+    /// Whether a member reports only its own shard's sizes, statistics include disks and free space, and `compact` exists.
+    var reportsSizesLikeServer: Bool { behaviour >= 16 }
+    /// Whether a load's batch flushes the journal, and a slow disk on a primary delays writes that need the journal.
+    var waitsForPrimaryJournal: Bool { behaviour >= 16 }
+    /// Whether a tier change stops waiting for a member that cannot catch up.
+    var updatesDespiteLag: Bool { behaviour >= 16 }
+    /// Whether resharding also slows batches while no queries run.
+    package var reshardingSlowsBatches: Bool { behaviour >= 16 }
+    /// Whether loads have the key distribution "random".
+    package var hasRandomKeys: Bool { behaviour >= 16 }
     /// Whether a query runs on the plan that explain names. Otherwise it chooses an index by rule, and explain has fewer
     /// candidates: no SORT_MERGE, no OR beside other conditions, and no sort by a bounded multikey index.
     var runsExplainedPlan: Bool { behaviour >= 16 }

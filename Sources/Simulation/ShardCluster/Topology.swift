@@ -22,6 +22,8 @@ package struct Topology: Sendable, Hashable {
     package var authorization: Bool
     /// Hosts on which the learner starts the processes; empty for a cluster that is already running.
     package var hosts: [String]
+    /// Whether a collection's file keeps its largest size. Otherwise it is always as large as its data.
+    package var keepsFileSizes: Bool
 
     /// The maximum number of shards in a cluster, as in Atlas.
     package static let shardLimit = 50
@@ -29,7 +31,7 @@ package struct Topology: Sendable, Hashable {
     package init(
         shards: [String], replicas: Int = 3, routers: Int = 1, configServers: Int = 3, tier: String = "M40",
         region: String = "EU_WEST_2", memberRegions: [String] = [], shardRegions: [String: String] = [:],
-        sharded: Bool = true, authorization: Bool = false, hosts: [String] = []
+        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = false
     ) {
         self.shards = shards
         self.replicas = replicas
@@ -42,5 +44,6 @@ package struct Topology: Sendable, Hashable {
         self.sharded = sharded
         self.authorization = authorization
         self.hosts = hosts
+        self.keepsFileSizes = keepsFileSizes
     }
 }

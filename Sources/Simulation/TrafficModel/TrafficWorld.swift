@@ -162,6 +162,8 @@ package struct TrafficRules: Sendable, Hashable {
     package var detachesMessages = true
     /// Whether hashing balancers route a call by its caller or user. Otherwise it gets a random server.
     package var hashesCalls = true
+    /// Whether a series of `traffic_errors` begins with 0.
+    package var startsErrorsAtZero = true
 
     package init() {}
 }

@@ -36,6 +36,12 @@ import Testing
     }
 
     /// With exponent 1 the first of n keys has a share of 1/H(n); H(100000) = 12.0901.
+    @Test func singleRandomKeysCoverTheInterval() {
+        let random = KeyDistribution.random(KeyInterval(field: "key", low: 1, high: 10))
+        let batches = (Int64(0)..<200).flatMap { random.batches(count: 1, firstNumber: $0, padBytes: 0) }
+        #expect(Set(batches.map(\.low)) == Set(1...10))
+    }
+
     @Test func zipfFavoursTheFirst() {
         let batches = KeyDistribution.zipf(keys, exponent: 1).batches(count: 1_000_000, firstNumber: 0, padBytes: 0)
         let first = keys(of: batches).count { $0 == 0 }

@@ -24,6 +24,8 @@ package struct ShellRules: Sendable, Hashable {
     package var bindsArguments = true
     /// Whether `localeCompare` sorts as in English. Otherwise it compares code points, so that "B" comes before "a".
     package var collatesLocaleCompare = true
+    /// Whether a collection's `stats(scale)` keeps fractions, and a database's accepts `freeStorage`.
+    package var scalesLikeMongosh = true
 
     package init(rejectsUnknownOptions: Bool = false, undoesAtStepLimit: Bool = true) {
         self.rejectsUnknownOptions = rejectsUnknownOptions

@@ -47,7 +47,10 @@ extension Platform {
         let set = WorkingSet(documents: shard.documents, dataBytes: shard.bytes, reads: reads > 0)
         let cacheBytes = totalCacheBytes(of: shard.tier)
         let reading = set.pageReads(operations: inserts + reads, cacheBytes: cacheBytes) / Double(volume.iops)
-        return (processing + reading) * (shard.migrating ? ServiceModel.migrationSlowdown : 1)
+        let seconds = (processing + reading) * (shard.migrating ? ServiceModel.migrationSlowdown : 1)
+        // While queries run, the work of resharding is already in the shard's queue.
+        guard shard.resharding, !runsQueries, rules.cluster.reshardingSlowsBatches else { return seconds }
+        return seconds / (1 - ServiceModel.reshardingShare)
     }
 }
 

@@ -6,6 +6,8 @@ import SimKernel
 package enum KeyDistribution: Sendable, Hashable {
     /// Every key of the interval is equally likely.
     case uniform(KeyInterval)
+    /// Like `uniform`, but each batch begins at another key, so that small batches do not repeat the same keys.
+    case random(KeyInterval)
     /// The key of rank r has a frequency proportional to 1/r^exponent, approximated by bands that double in width.
     case zipf(KeyInterval, exponent: Double)
     /// Consecutive keys from the interval's lower end, like a counter or a timestamp.
@@ -33,7 +35,8 @@ package struct KeyInterval: Sendable, Hashable {
 extension KeyDistribution {
     var field: String {
         switch self {
-        case .uniform(let keys), .zipf(let keys, _), .growing(let keys), .hot(let keys, _, _): keys.field
+        case .uniform(let keys), .random(let keys), .zipf(let keys, _), .growing(let keys), .hot(let keys, _, _):
+            keys.field
         }
     }
 
@@ -44,6 +47,10 @@ extension KeyDistribution {
         switch self {
         case .uniform(let keys):
             parts.add(field: keys.field, low: keys.low, width: keys.width, count: count)
+        case .random(let keys):
+            var chance = Generator(seed: UInt64(truncatingIfNeeded: firstNumber))
+            let offset = Int64(chance.below(UInt64(max(1, keys.width / count))))
+            parts.add(field: keys.field, low: keys.low + offset, width: keys.width - offset, count: count)
         case .growing(let keys):
             parts.add(field: keys.field, low: keys.low &+ firstNumber % keys.width, width: count, count: count)
         case .hot(let keys, let share, let width):

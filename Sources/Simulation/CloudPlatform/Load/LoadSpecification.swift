@@ -105,7 +105,7 @@ extension KeyDistribution {
 
     static let options = [
         MethodOption(
-            "distribution", .choice(["uniform", "zipf", "growing", "hot"]), "How often each key is drawn.",
+            "distribution", .choice(["uniform", "zipf", "growing", "hot", "random"]), "How often each key is drawn.",
             default: "\"uniform\""),
         MethodOption("field", .text, "The field that holds the key.", default: "\"key\""),
         MethodOption("low", .integer(-bound...bound), "The smallest key.", default: "0"),
@@ -130,6 +130,7 @@ extension KeyDistribution {
         let name = try options.string("distribution") ?? "uniform"
         switch name {
         case "uniform": self = .uniform(interval)
+        case "random": self = .random(interval)
         case "zipf": self = .zipf(interval, exponent: try options.number("exponent") ?? 1)
         case "growing": self = .growing(interval)
         case "hot":
@@ -138,7 +139,8 @@ extension KeyDistribution {
                 width: try options.integer("width") ?? max(1, interval.width / 100))
         default:
             throw .badValue(
-                "load.start keys: there is no distribution \"\(name)\". Expected one of: uniform, zipf, growing, hot.")
+                "load.start keys: there is no distribution \"\(name)\". "
+                    + "Expected one of: uniform, zipf, growing, hot, random.")
         }
     }
 }

@@ -6,17 +6,18 @@ extension Platform {
     /// Beyond this many queries in flight, a sample of them is reported.
     static let maxReportedQueries = 5_000
 
-    /// Tells the cluster as much about the loads as a client's command needs.
+    /// Tells the cluster as much about the loads and disks as a client's command needs.
     ///
     /// - Parameter waits: Whether the command waits for the shards' backlog.
     package func describeLoads(to cluster: inout Cluster, for command: BSONDocument, waits: Bool) {
+        let name = command.firstKey
+        if name == "dbStats" || name == "dbstats" { describeDisks(to: &cluster) }
         guard !loads.loads.isEmpty, rules.cluster.showsLoads else { return }
         var activity = LoadActivity()
         for station in loads.queries.stations where waits {
             let entry = loads.queues.first { $0.shard == station.name }
             activity.waits.append(entry.map { $0.queue.backlog(at: now) + $0.coreWait } ?? 0)
         }
-        let name = command.firstKey
         if name == "currentOp" || name == "serverStatus" || name == "aggregate" && command.firstValue?.string == nil {
             // Diagnostics must not affect the simulation, so this does not use the platform's generator.
             var chance = Generator(seed: UInt64(truncatingIfNeeded: now))
@@ -61,12 +62,23 @@ extension Platform {
         return operations
     }
 
+    /// Includes the batches that wait for their write concern.
     /// A batch is shown as a find for the share of its time that its reads take.
     private func batchesInFlight(in cluster: Cluster, _ chance: inout Generator) -> [LoadActivity.Operation] {
         var operations: [LoadActivity.Operation] = []
+        var waiting: [ShardID: [ShardQueue.Batch]] = [:]
+        for (index, load) in loads.loads.enumerated() {
+            for case .sending(let since, _, let write) in load.clients {
+                let batch = ShardQueue.Batch(load: index, arrival: since, start: since, end: .max)
+                for shard in write.waitingShards(in: cluster) { waiting[shard, default: []].append(batch) }
+            }
+        }
         for entry in loads.queues {
             guard let shard = cluster.shardID(named: entry.shard) else { continue }
-            for batch in entry.batches where batch.end > now {
+            let queued = entry.batches.filter { $0.end > now }
+            // The queue is served in order, so the batches that have left it are older.
+            let written = waiting[shard, default: []].filter { $0.arrival < queued.first?.arrival ?? .max }
+            for batch in written + queued {
                 let specification = loads.loads[batch.load].specification
                 let name = specification.namespace
                 let reading = Double(specification.batch - specification.inserts) * ServiceModel.readCost

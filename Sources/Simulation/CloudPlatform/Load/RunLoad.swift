@@ -86,10 +86,11 @@ extension Platform {
     }
 
     /// Whether the batch has met its write concern. If not, the client keeps waiting, resends lost documents, or fails.
-    private mutating func isAcknowledged(load index: Int, client: Int, cluster: Cluster) -> Bool {
+    private mutating func isAcknowledged(load index: Int, client: Int, cluster: inout Cluster) -> Bool {
         guard case .sending(let since, let documents, var write) = loads.loads[index].clients[client] else {
             return true
         }
+        write.flushJournals(in: &cluster)
         switch write.poll(in: cluster) {
         case .acknowledged: return true
         case .pending:
@@ -106,7 +107,7 @@ extension Platform {
     }
 
     mutating func finishBatch(load index: Int, client: Int, cluster: inout Cluster) {
-        guard isAcknowledged(load: index, client: client, cluster: cluster),
+        guard isAcknowledged(load: index, client: client, cluster: &cluster),
             case .sending(let since, let documents, _) = loads.loads[index].clients[client]
         else { return }
         let duration = now - since
@@ -160,7 +161,7 @@ extension Platform {
         let duration = latency(
             of: specification, write.concern, load: index, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)
-        return (duration, shares)
+        return (duration + write.journalDelay(in: cluster), shares)
     }
 
     /// A batch that fails on a duplicate key has used up its document numbers, because the documents before it were

@@ -72,6 +72,10 @@ package struct MetricStore: Sendable {
         return entries.count - 1
     }
 
+    package func hasSeries(_ metric: Metric, _ label: String?) -> Bool {
+        places[Key(name: metric.name, label: label)] != nil
+    }
+
     /// A metric's series, one per label value, in the order of their first samples.
     package func series(named name: String) -> [LabelledSeries] {
         (indicesByName[name] ?? []).map { entries[$0] }

@@ -40,6 +40,10 @@ extension CommandTable {
             traits: [.reportsState, .refusesWriteConcern],
             help: "size of a collection or a range of keys"
         ) { try $0.dataSize($1) },
+        CommandDefinition(
+            "compact", requires: .onCollection(["compact"]), traits: .refusesWriteConcern,
+            help: "release a collection's unused disk space on one member"
+        ) { try $0.compact($1) },
     ]
 }
 
@@ -102,7 +106,16 @@ extension Cluster {
             return .reply(success(log), latency: CommandCosts.catalogRead)
         }
         contact(owners(of: name))
+        if !request.isOnRouter, rules.reportsSizesLikeServer {
+            let own = measuredShards(request).first.flatMap { statistics(of: name, on: $0, request, scale: scale) }
+            let missing: BSONDocument = [
+                "ns": .string(name.text), "size": 0, "count": 0, "numOrphanDocs": 0, "storageSize": 0, "totalSize": 0,
+                "nindexes": 0, "totalIndexSize": 0, "indexSizes": [:], "scaleFactor": .integer(scale),
+            ]
+            return .reply(success(own ?? missing), latency: CommandCosts.catalogRead)
+        }
         var perShard = BSONDocument()
+        var free: Int64 = 0
         var documents: Int64 = 0
         var bytes: Int64 = 0
         var orphans: Int64 = 0
@@ -110,18 +123,18 @@ extension Cluster {
         var indexSizes = BSONDocument(specs.map { ($0.name, .int64(0)) })
         var indexBytes: Int64 = 0
         for id in activeShards {
-            guard let stored = self[id].collections[name] else { continue }
-            let orphaned = Int64(stored.count - ownedDocuments(of: name, on: id))
+            guard let stored = self[id].collections[name], let own = statistics(of: name, on: id, request, scale: scale)
+            else { continue }
             documents += Int64(stored.count)
             bytes += stored.dataBytes
-            orphans += orphaned
+            free += freeBytes(in: stored, on: self[id].acting)
+            orphans += own["numOrphanDocs"]?.int64 ?? 0
             indexBytes += stored.totalIndexBytes
             for spec in stored.indexes {
                 let sum = (indexSizes[spec.name]?.int64 ?? 0) + stored.indexBytes(spec.name)
                 indexSizes[spec.name] = .int64(sum)
             }
-            perShard.append(
-                self[id].name, .document(statistics(of: name, stored, orphans: orphaned, scale: scale)))
+            perShard.append(self[id].name, .document(own))
         }
         var reply: BSONDocument = ["sharded": .bool(isSharded(name)), "ns": .string(name.text)]
         if !isSharded(name), let primary = catalog.database(name.database)?.primary {
@@ -131,9 +144,9 @@ extension Cluster {
         if !specs.isEmpty { reply.append("capped", .bool(capped != nil)) }
         reply.append("count", rules.narrowed(documents))
         reply.append("size", rules.narrowed(bytes / scale))
-        reply.append("storageSize", rules.narrowed(bytes / scale))
+        reply.append("storageSize", rules.narrowed((bytes + free) / scale))
         reply.append("totalIndexSize", rules.narrowed(indexBytes / scale))
-        reply.append("totalSize", rules.narrowed((bytes + indexBytes) / scale))
+        reply.append("totalSize", rules.narrowed((bytes + free + indexBytes) / scale))
         reply.append(
             "indexSizes",
             .document(BSONDocument(indexSizes.map { ($0.key, rules.narrowed(($0.value.int64 ?? 0) / scale)) })))
@@ -169,20 +182,26 @@ extension Cluster {
         ]
     }
 
-    func statistics(
-        of name: Namespace, _ stored: StoredCollection, orphans: Int64, scale: Int64
-    ) -> BSONDocument {
+    /// Nil if the shard does not store the collection.
+    func statistics(of name: Namespace, on shard: ShardID, _ request: CommandRequest, scale: Int64) -> BSONDocument? {
+        guard let stored = self[shard].collections[name] else { return nil }
+        let orphans = Int64(stored.count - ownedDocuments(of: name, on: shard))
+        let free = freeBytes(in: stored, on: reportingMember(of: shard, at: request.node))
+        let storage = stored.dataBytes + free
         let sizes = stored.indexes.map { ($0.name, rules.narrowed(stored.indexBytes($0.name) / scale)) }
-        return [
+        let figures: BSONDocument = [
             "ns": .string(name.text), "size": rules.narrowed(stored.dataBytes / scale),
             "count": rules.narrowed(Int64(stored.count)),
             "avgObjSize": rules.narrowed(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
-            "numOrphanDocs": rules.narrowed(orphans), "storageSize": rules.narrowed(stored.dataBytes / scale),
+            "numOrphanDocs": rules.narrowed(orphans), "storageSize": rules.narrowed(storage / scale),
+            "freeStorageSize": rules.narrowed(free / scale),
             "capped": .bool(stored.options?.capped != nil), "nindexes": .integer(stored.indexes.count),
             "totalIndexSize": rules.narrowed(stored.totalIndexBytes / scale),
             "indexSizes": .document(BSONDocument(sizes)),
-            "totalSize": rules.narrowed((stored.dataBytes + stored.totalIndexBytes) / scale),
+            "totalSize": rules.narrowed((storage + stored.totalIndexBytes) / scale),
             "scaleFactor": rules.narrowed(scale),
         ]
+        guard rules.reportsSizesLikeServer else { return figures.setting("freeStorageSize", nil) }
+        return figures.setting("maxSize", stored.options?.capped.map { rules.narrowed($0.sizeBytes / scale) })
     }
 }

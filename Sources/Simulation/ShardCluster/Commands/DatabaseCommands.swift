@@ -86,11 +86,11 @@ extension Cluster {
         let matcher = try Matcher(try arguments.document("filter") ?? [:])
         var total: Int64 = 0
         var databases: [BSONValue] = []
-        for (name, size) in databaseSizes(at: request.node) {
+        for document in databaseEntries(request) {
+            let name = document["name"]?.string ?? ""
             guard privileges?.contains(where: { $0.resource.overlaps(database: name) }) ?? true else { continue }
-            let document: BSONDocument = ["name": .string(name), "sizeOnDisk": .int64(size), "empty": .bool(false)]
             guard try matcher.matches(document) else { continue }
-            total += size
+            total += document["sizeOnDisk"]?.int64 ?? 0
             databases.append(.document(nameOnly ? ["name": .string(name)] : document))
         }
         var reply: BSONDocument = ["databases": .array(databases)]
@@ -116,51 +116,6 @@ extension Cluster {
         return .reply(success(), latency: CommandCosts.drop)
     }
 
-    fileprivate mutating func databaseStatistics(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(request, fields: ["scale", "freeStorage"])
-        let scale = try arguments.integer("scale") ?? 1
-        guard scale > 0 else { throw .badValue("BSON field 'dbStats.scale' value must be greater than 0") }
-        contact(activeShards)
-        let names = namespaces(in: request.database)
-        var objects: Int64 = 0
-        var bytes: Int64 = 0
-        var indexes = 0
-        var indexBytes: Int64 = 0
-        var raw = BSONDocument()
-        func scaled(_ bytes: Int64) -> BSONValue {
-            rules.typesNumbersLikeServer ? .double(Double(bytes) / Double(scale)) : .int64(bytes / scale)
-        }
-        for id in activeShards {
-            let shares = names.compactMap { self[id].collections[$0] }
-            let own = shares.reduce((0, 0 as Int64)) { ($0.0 + $1.count, $0.1 + $1.dataBytes) }
-            let count = shares.reduce(0) { $0 + $1.indexes.count }
-            let size = shares.reduce(0) { $0 + $1.totalIndexBytes }
-            objects += Int64(own.0)
-            bytes += own.1
-            indexes += count
-            indexBytes += size
-            raw.append(
-                self[id].replicaSet.connectionString,
-                [
-                    "objects": .int64(Int64(own.0)), "dataSize": scaled(own.1), "indexes": rules.widened(count),
-                    "indexSize": scaled(size), "totalSize": scaled(own.1 + size),
-                ])
-        }
-        // Members send longs, and a router narrows their sums.
-        let isRouted = request.isOnRouter && topology.sharded
-        func total(_ number: Int64) -> BSONValue { isRouted ? rules.narrowed(number) : .int64(number) }
-        func counted(_ number: Int) -> BSONValue { isRouted ? .integer(number) : rules.widened(number) }
-        let reply: BSONDocument = [
-            "raw": .document(raw), "db": .string(request.database), "collections": total(Int64(names.count)),
-            "views": counted(views(in: request.database).count), "objects": total(objects),
-            "avgObjSize": .double(objects == 0 ? 0 : Double(bytes) / Double(objects)),
-            "dataSize": .double(Double(bytes) / Double(scale)), "storageSize": .double(Double(bytes) / Double(scale)),
-            "indexes": counted(indexes), "indexSize": .double(Double(indexBytes) / Double(scale)),
-            "totalSize": .double(Double(bytes + indexBytes) / Double(scale)), "scaleFactor": total(scale),
-        ]
-        return .reply(success(reply), latency: CommandCosts.catalogRead)
-    }
-
     /// The databases in the catalog, and admin and config, which every cluster has.
     package var databaseNames: [String] { (catalog.databases.map(\.name) + ["admin", "config"]).sorted() }
 
@@ -172,27 +127,6 @@ extension Cluster {
         }
         return names.sorted().reduce(into: []) { unique, name in
             if unique.last != name { unique.append(name) }
-        }
-    }
-
-    /// A database is listed only while it has a collection or a view.
-    private func databaseSizes(at node: NodeAddress) -> [(name: String, bytes: Int64)] {
-        guard rules.listsStoredDatabases else { return databaseNames.map { ($0, databaseBytes($0)) } }
-        let stored =
-            catalog.collections.names + catalog.views.names + activeShards.flatMap { self[$0].collections.names }
-        let names = Set(stored.map(\.database) + ["admin", "config"])
-        switch node {
-        case .primary(let shard), .member(let shard, _):
-            return names.union(["local"]).sorted().map {
-                ($0, $0 == "local" ? self[shard].oplog.bytes : databaseBytes($0))
-            }
-        default: return names.sorted().map { ($0, databaseBytes($0)) }
-        }
-    }
-
-    private func databaseBytes(_ name: String) -> Int64 {
-        activeShards.reduce(0) { sum, id in
-            self[id].collections.reduce(sum) { $1.0.database == name ? $0 + $1.1.dataBytes : $0 }
         }
     }
 }

@@ -77,6 +77,7 @@ extension Cluster {
             saveUndoCopy(of: name, on: target)
             saveUndoCopy(of: name, on: source)
             shards[target.slot].collections[name] = self[source].collections[name]
+            shards[target.slot].collections[name]?.files = FileSizes()
             shards[source.slot].collections[name] = nil
             recordCollectionChange(of: name, "movePrimary", on: target)
             recordCollectionChange(of: name, "movePrimary", on: source)

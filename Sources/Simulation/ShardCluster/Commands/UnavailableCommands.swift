@@ -42,7 +42,7 @@ enum UnavailableCommands {
     }
 
     private static let everywhere = table(
-        "analyze appendOplogNote! authenticate autoSplitVector cleanupStructuredEncryptionData compact "
+        "analyze appendOplogNote! authenticate autoSplitVector cleanupStructuredEncryptionData "
             + "compactStructuredEncryptionData connPoolStats connPoolSync dropConnections! features filemd5 "
             + "getDiagnosticData! getQueryableEncryptionCountInfo invalidateUserCache "
             + "killAllSessionsByPattern lockInfo! logRotate! mapReduce mapreduce planCacheClear planCacheClearFilters "

@@ -88,7 +88,7 @@ extension Cluster {
     }
 
     private mutating func awaitReturn(of member: Int, on shard: ShardID, since: Micros) {
-        guard hasReturned(member, on: shard) else {
+        guard hasReturned(member, on: shard) || ignoresLag(since: since) && self[shard, member].isServing else {
             if now - since >= TierUpdateTimes.returnTimeout {
                 let host = self[shard, member].host
                 tierUpdate?.obstacle = "\(host) has not restarted."
@@ -99,6 +99,11 @@ extension Cluster {
         note(\.returned)
         tierUpdate?.obstacle = nil
         advanceTierUpdate(to: .choosing, after: TierUpdateTimes.settling)
+    }
+
+    /// A member that is delayed, or whose disk is slow or full, may never catch up.
+    private func ignoresLag(since: Micros) -> Bool {
+        rules.updatesDespiteLag && now - since >= TierUpdateTimes.returnTimeout
     }
 
     /// Whether a member is up and at most a second behind the primary.
@@ -115,6 +120,8 @@ extension Cluster {
             return advanceTierUpdate(to: .choosing, after: TierUpdateTimes.pollInterval)
         }
         disturb(set)
+        // A real primary holds back writes until a secondary has caught up.
+        if ignoresLag(since: tierUpdate?.steps.last?.returned ?? now) { replicateNow(on: shard) }
         let own = self[set, member].applied
         let hasSuccessor = self[set].members.indices.contains { other in
             other != member && self[set, other].priority > 0 && isSecondary(other, in: set)

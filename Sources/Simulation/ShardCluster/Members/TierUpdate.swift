@@ -51,7 +51,7 @@ enum TierUpdateTimes {
     /// How often the state of a member is checked.
     static let pollInterval: Micros = .seconds(1)
     static let fastPollInterval: Micros = .milliseconds(100)
-    /// A member that takes longer to return is reported as an obstacle.
+    /// After this time, a member that is not up is reported as an obstacle, and one that lags is no longer awaited.
     static let returnTimeout: Micros = .minutes(2)
     /// How long a primary that stepped down for its update starts no election.
     static let stepDown: Micros = .seconds(60)

@@ -112,7 +112,8 @@ extension Cluster {
         if isRead { concern.acknowledgement = .majority }
         let isQuick = isAcknowledgedByPrimaryAlone(concern, met.written)
         let replication = met.written.isEmpty || (disturbedSets == 0 && !isQuick) ? 0 : DocumentCosts.majority
-        let ready = began + latency + met.extraRoundTrip - min(replication, latency)
+        let journal = request.client == .trusted ? 0 : met.written.reduce(0) { max($0, journalDelay(of: $1, concern)) }
+        let ready = began + latency + journal + met.extraRoundTrip - min(replication, latency)
         let limit = (try? Self.timeLimit(request.document)).flatMap { $0 }.map { began + $0 }
         let timeout = concern.timeout.map { now + $0 }
         let isTimeout = timeout.map { $0 <= limit ?? .max } ?? false

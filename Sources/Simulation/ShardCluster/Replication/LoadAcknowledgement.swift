@@ -44,6 +44,30 @@ package struct LoadWrite: Sendable, Hashable {
         }
     }
 
+    package func journalDelay(in cluster: borrowing Cluster) -> Micros {
+        var delay: Micros = 0
+        for place in places { delay = max(delay, cluster.journalDelay(of: place.written, concern)) }
+        return delay
+    }
+
+    /// The shards on which the batch is waiting for replication or for a slow journal.
+    package func waitingShards(in cluster: Cluster) -> [ShardID] {
+        places.filter { place in
+            if case .pending = cluster.outcome(of: place, concern) { return true }
+            return cluster.journalDelay(of: place.written, concern) > 0
+        }.map(\.written.shard)
+    }
+
+    /// As on a server, a batch that needs the journal does not wait for its commit interval.
+    package func flushJournals(in cluster: inout Cluster) {
+        for place in places.map(\.written) where cluster[place.shard].replicaSet.isDisturbed {
+            guard cluster[place.shard, place.member].durable < place.point else { continue }
+            if cluster.needsJournal(concern, on: place.shard) {
+                cluster.flushJournal(of: place.member, on: place.shard)
+            }
+        }
+    }
+
     /// Checks the write concern. After a failover the new primary's history shows whether the batch was rolled back.
     package mutating func poll(in cluster: Cluster) -> Outcome {
         if concern.isUnacknowledged { return .acknowledged }

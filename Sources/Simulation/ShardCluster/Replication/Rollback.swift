@@ -98,6 +98,9 @@ extension Cluster {
         let other = self[shard, source]
         if !wasRollback {
             shards[shard.slot].restore(member, to: other.applied, of: other.history)
+            for name in self[shard].collections.names where topology.keepsFileSizes {
+                shards[shard.slot].collections[name]?.files.rewrite(on: member)
+            }
         } else if !hasNotDiverged(member, from: source, on: shard) {
             guard let common = commonPoint(of: member, with: source, on: shard) else {
                 return startResync(of: member, on: shard)

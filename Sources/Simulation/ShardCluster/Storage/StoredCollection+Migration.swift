@@ -41,6 +41,7 @@ extension StoredCollection {
     package mutating func remove(range: KeyRange, keyIndex: String) throws(CommandError) {
         let index = storedIndexes[try position(ofIndex: keyIndex)]
         if let indexing = try bulkIndexing(of: index) {
+            files.grow(to: dataBytes)
             bulk.remove(withKeys: try keys(in: range, indexing, keyIndex))
         }
         var cursor = IndexCursor(index.tree, from: range.lowBound, to: range.highBound)

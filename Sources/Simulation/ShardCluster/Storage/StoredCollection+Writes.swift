@@ -43,6 +43,7 @@ extension StoredCollection {
             }
         }
         records.put(document, at: id)
+        files.grow(to: dataBytes)
         realBytes &+= bytes &- Int64(old.bytes.count)
         return old
     }
@@ -56,6 +57,7 @@ extension StoredCollection {
             storedIndexes[index].remove(keys, record: id.raw)
         }
         records.remove(id)
+        files.grow(to: dataBytes)
         realBytes &-= Int64(document.bytes.count)
         return document
     }

@@ -14,6 +14,7 @@ package struct StoredCollection: Sendable {
     var bulk = BulkStore()
     /// BSON bytes of the stored documents.
     package internal(set) var realBytes: Int64 = 0
+    var files = FileSizes()
     let hash: HashedKeyFunction
     /// Nil where all options are the defaults.
     package var options: CollectionOptions?
@@ -50,10 +51,12 @@ package struct StoredCollection: Sendable {
     /// The size of an index as the server would report it: keys and record IDs, including those of generated documents.
     package func indexBytes(_ name: String) -> Int64 {
         guard let index = storedIndexes.first(where: { $0.spec.isNamed(name) }) else { return 0 }
-        return 24 * Int64(index.tree.count &+ bulkCount)
+        return bytes(of: index)
     }
 
-    package var totalIndexBytes: Int64 { indexes.reduce(0) { $0 + indexBytes($1.name) } }
+    private func bytes(of index: StoredIndex) -> Int64 { 24 * Int64(index.tree.count &+ bulkCount) }
+
+    package var totalIndexBytes: Int64 { storedIndexes.reduce(0) { $0 + bytes(of: $1) } }
 
     package func document(_ id: RecordID) -> BSONDocument? { records[id] }
 

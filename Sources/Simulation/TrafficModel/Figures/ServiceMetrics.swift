@@ -92,11 +92,15 @@ extension TrafficWorld {
         }
     }
 
-    /// A cause's series starts with its first failure.
+    /// A cause's series starts with a 0 before its first failures, so that a rate includes them.
     private func sampleErrors(into metrics: inout MetricStore) {
         for outcome in Outcome.allCases where outcome != .ok {
             let count = outcomes[Int(outcome.rawValue)]
-            if count > 0 { Outcome.meter.sample(count, outcome.name, at: now, into: &metrics) }
+            guard count > 0 else { continue }
+            if rules.startsErrorsAtZero, !metrics.hasSeries(Outcome.meter.metrics[0], outcome.name) {
+                Outcome.meter.sample(0, outcome.name, at: max(0, now - MetricStore.interval), into: &metrics)
+            }
+            Outcome.meter.sample(count, outcome.name, at: now, into: &metrics)
         }
     }
 

@@ -97,6 +97,8 @@ import Testing
         let failures = try number(&world, "traffic_failures{clients=\"users\"}")
         #expect(causes.reduce(0) { $0 + ($1.value.double ?? 0) } == failures)
         #expect(causes["breakerOpen"]?.double ?? 0 > 0)
+        let samples = try world.call("metrics.series", "traffic_errors{cause=\"breakerOpen\"}").array
+        #expect(samples?.first?.document?["value"]?.double == 0)
     }
 
     /// Clients that have stopped are sampled until their last answer is counted, and no longer.

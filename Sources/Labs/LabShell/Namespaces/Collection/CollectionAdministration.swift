@@ -38,11 +38,29 @@ extension Machine {
     /// collStats; the argument is a scale, or a document with one.
     mutating func collectionStats(_ call: Call) throws(Interruption) -> BSONDocument {
         let collection = receiverCollection(call)
-        var command: BSONDocument = ["collStats": .string(collection.name)]
         let given = try bson(of: call[0], at: call.span)
-        if given.isNumber { command.append("scale", given) }
-        if let scale = given.document?["scale"] { command.append("scale", scale) }
-        return try self.command(command, on: collection.database, at: call.span)
+        let scale = given.isNumber ? given : given.document?["scale"]
+        let command: BSONDocument = ["collStats": .string(collection.name)]
+        guard rules.scalesLikeMongosh, let divisor = (scale ?? 1).double, divisor >= 1 else {
+            return try self.command(command.setting("scale", scale), on: collection.database, at: call.span)
+        }
+        let reply = try self.command(command, on: collection.database, at: call.span)
+        return Self.scaled(reply, by: divisor).setting("sharded", reply["sharded"] ?? false)
+    }
+
+    /// The command rounds sizes down, so mongosh divides them itself. It leaves `freeStorageSize` in bytes.
+    private static func scaled(_ statistics: BSONDocument, by divisor: Double) -> BSONDocument {
+        func divided(_ size: BSONValue) -> BSONValue { .double((size.double ?? 0) / divisor) }
+        var result = statistics.setting("scaleFactor", .double(divisor))
+        for key in ["size", "maxSize", "storageSize", "totalIndexSize", "totalSize"] {
+            result[key] = statistics[key].map(divided)
+        }
+        if let sizes = statistics["indexSizes"]?.document {
+            result["indexSizes"] = .document(BSONDocument(sizes.map { ($0.key, divided($0.value)) }))
+        }
+        guard let shards = statistics["shards"]?.document else { return result }
+        let parts = shards.map { ($0.key, BSONValue.document(scaled($0.value.document ?? [:], by: divisor))) }
+        return result.setting("shards", .document(BSONDocument(parts)))
     }
 
     /// Drops a collection; false if there was none.

@@ -152,7 +152,11 @@ private let databaseCommands: [Method] = [
         machine, call in
         let given = try machine.bson(of: call[0], at: call.span)
         let scale = given.document.map { $0["scale"] ?? 1 } ?? (given.isNull ? 1 : given)
-        return try machine.reply([("dbStats", 1), ("scale", scale)], on: machine.receiverDatabase(call), call)
+        var body: [(String, BSONValue)] = [("dbStats", 1), ("scale", scale)]
+        if let free = given.document?["freeStorage"], machine.rules.scalesLikeMongosh {
+            body.append(("freeStorage", free))
+        }
+        return try machine.reply(body, on: machine.receiverDatabase(call), call)
     },
     command("hello", "The role and state of the node or router.", [("hello", 1)]),
     command("isMaster", "The old name of hello.", [("isMaster", 1)]),

@@ -58,7 +58,8 @@ extension Platform {
         guard let made = atlas.cluster, made.state == .creating else { return }
         let topology = Topology(
             shards: (1...max(made.shards, 1)).map { ShardNames.name($0) }, replicas: made.replicas,
-            routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName)
+            routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName,
+            keepsFileSizes: configuration.models.keepsFileSizes)
         trace.combine(cluster.trace.value)
         cluster = Cluster(topology, generator: generator.split(), at: now)
         cluster.rules = rules.cluster

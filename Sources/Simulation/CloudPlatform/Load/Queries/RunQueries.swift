@@ -69,14 +69,13 @@ extension Platform {
 
     private mutating func stations(in cluster: Cluster) -> [QueryStation] {
         var stations = Array(repeating: QueryStation(), count: cluster.shards.count)
-        let resharded = cluster.resharding.map { $0.chunks.shards + cluster.shards(holding: $0.namespace) } ?? []
         for (shard, reading) in zip(cluster.presentShards.map(\.id), cluster.shardReadings) {
             let index = loads.queueIndex(reading.name)
             stations[shard.slot] = QueryStation(
                 name: reading.name, cores: reading.tier.vCPUs,
                 slowdown: reading.migrating ? ServiceModel.migrationSlowdown : 1,
                 backlog: loads.queues[index].queue.backlog(at: now).inSeconds, batches: loads.queues[index].batchShare,
-                resharding: resharded.contains(shard) ? ServiceModel.reshardingShare : 0)
+                resharding: reading.resharding ? ServiceModel.reshardingShare : 0)
             switch cluster.loadRoundTrip(to: shard) {
             case .success(let time): stations[shard.slot].roundTrip = time.inSeconds
             case .failure(let error): stations[shard.slot].error = error

@@ -43,11 +43,8 @@ extension Cluster {
             var entry: BSONDocument = ["ns": .string(name.text), "shard": .string(self[shard].name)]
             entry.append("host", .string(self[shard, self[shard].acting].host))
             entry.append("localTime", .date(VirtualDate.ms(now)))
-            if fields["storageStats"] != nil {
-                let orphans = Int64(stored.count - ownedDocuments(of: name, on: shard))
-                var figures = statistics(of: name, stored, orphans: orphans, scale: scale ?? 1)
-                figures["ns"] = nil
-                entry.append("storageStats", .document(figures))
+            if fields["storageStats"] != nil, let own = statistics(of: name, on: shard, request, scale: scale ?? 1) {
+                entry.append("storageStats", .document(own.setting("ns", nil)))
             }
             if fields["count"] != nil { entry.append("count", .integer(stored.count)) }
             return entry

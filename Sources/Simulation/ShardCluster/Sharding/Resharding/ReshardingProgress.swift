@@ -37,6 +37,14 @@ extension Cluster {
         return [.document(coordinator)] + recipients
     }
 
+    /// The size of the copy that the running resharding has made on a shard; nil if the shard takes no part.
+    package func reshardingBytes(on shard: ShardID) -> Int64? {
+        guard let resharding else { return nil }
+        let recipients = resharding.chunks.shards
+        guard recipients.contains(shard) else { return owners(of: resharding.namespace).contains(shard) ? 0 : nil }
+        return topology.keepsFileSizes ? copied(of: resharding).done.bytes / Int64(recipients.count) : 0
+    }
+
     private typealias Amount = (documents: Int64, bytes: Int64)
 
     private func copied(of resharding: Resharding) -> (all: Amount, done: Amount) {
