@@ -27,6 +27,7 @@ package struct PersistedSession {
         let clock: Int64 = WallTime.now()
         if let reason = limits.refusal(of: input, now: clock) { return [.refused(Refusal(reason))] }
         var next = session
+        next.allowsSolutions = limits.allowsSolutions
         let effects = next.handle(input, clock: clock)
         let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []

@@ -28,7 +28,7 @@ package struct Shell: Sendable {
         set { state.client.database = newValue }
     }
 
-    private mutating func define(_ name: String, _ value: BSONValue) {
+    mutating func define(_ name: String, _ value: BSONValue) {
         let constant = state.heap.value(of: value)
         _ = state.heap.withScope(state.globals) { $0.declare(name, constant, isConstant: true) }
     }

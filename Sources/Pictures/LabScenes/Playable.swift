@@ -2,6 +2,7 @@ package import LabEngine
 import LabFormat
 import LabSandbox
 import LabShell
+import LabViews
 package import Scenes
 import SimKernel
 
@@ -123,7 +124,27 @@ package struct Playable: Sendable {
             let isDue: Bool = events.first.map { now >= $0.time } ?? false
             recorder.note(sandbox, event: isDue ? SceneEvent(events.removeFirst().sentence, isFailure: true) : nil)
         }
-        return recorder.finish(before.replayIncident(spectator: spectator) ?? before.stepStartSandbox)
+        let end = before.replayIncident(spectator: spectator) ?? before.stepStartSandbox
+        var playback = recorder.finish(end)
+        let samples = symptom(in: end, since: playback.start)
+        if samples.count > 1 { playback.samples = samples }
+        return playback
+    }
+
+    /// The samples of the lab's first chart with `place: scene`, which count as failing from the alert on.
+    private func symptom(in sandbox: Sandbox, since start: Double) -> [Playback.Sample] {
+        guard
+            let block = before.plan.lab.steps.flatMap(\.views).first(where: { $0.kind == .chart && $0.replacesScene }),
+            let series = before.setting("series", of: block)
+        else { return [] }
+        let data = SandboxCharts(sandbox).metric(series, title: before.plan.replaced(block.title), isRate: block.isRate)
+        let isShare = data.yTitle == "of 1"
+        let alert = before.alertTime ?? .infinity
+        return data.lines.flatMap(\.points).filter { $0.x >= start }.sorted { $0.x < $1.x }.map { point in
+            let value = isShare ? 100 * point.y : point.y
+            let level = Level(data.title, value, unit: isShare ? "%" : data.yTitle, isFailing: point.x > alert)
+            return Playback.Sample(time: point.x, level: level)
+        }
     }
 
     private func playback(

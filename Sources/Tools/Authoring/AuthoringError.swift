@@ -7,7 +7,6 @@ package enum AuthoringError: UserError, Equatable {
     case noSuchPath(String)
     case noLabs(folder: String)
     case noSuchStep(Int, lab: String, stepCount: Int)
-    case noSuchCase(String, lab: String, cases: [String])
     case cannotWatchBundledLabs
     case noOwnLabs
     case nothingToPack(String)
@@ -24,8 +23,6 @@ package enum AuthoringError: UserError, Equatable {
         case .noSuchPath(let path): "No such file or folder: \(path). Pass a lab file or a folder of labs."
         case .noLabs(let folder): "No labs found in \(folder). Pass a lab file or a folder of labs."
         case .noSuchStep(let step, let lab, let count): "\(lab) has no step \(step). It has \(counted(count, "step"))."
-        case .noSuchCase(let id, let lab, let cases):
-            cases.isEmpty ? "\(lab) has no cases. Remove --case." : "\(lab) has no case \(id). It has \(listed(cases))."
         case .cannotWatchBundledLabs: "Cannot watch labs that are bundled with the program. Pass a lab file."
         case .noOwnLabs: "There is no labs folder here or above. Pass a folder, or create a lab with shardlab new."
         case .nothingToPack(let name):

@@ -30,8 +30,10 @@ package final class LabTests: Sendable {
             if let step = options.step, step > edition.lab.steps.count {
                 throw .noSuchStep(step, lab: edition.lab.id, stepCount: edition.lab.steps.count)
             }
-            if let id = options.caseID, !edition.lab.cases.contains(where: { $0.id == id }) {
-                throw .noSuchCase(id, lab: edition.lab.id, cases: edition.lab.cases.map(\.id))
+            do throws(PlainError) {
+                if let id = options.caseID { _ = try edition.lab.seed(ofOption: id) }
+            } catch {
+                throw .library(error)
             }
             tests.append(LabTest(edition, options: options))
             untested.append(nil)

@@ -68,6 +68,14 @@ struct CaseSecretsTests {
           - { text: Clock, rightIn: [\(second)], why: The clocks are fine. }
           - { text: Network, why: The network is fine. }
         ```
+        ```quiz case=\(first)
+        ask: Which secret disk?
+        text: shard-02-c
+        ```
+        ```quiz case=\(second)
+        ask: Which secret clock?
+        options: [{ text: This, right: true }, { text: That, why: It is right. }]
+        ```
         ```hint case=\(first)
         Use the secret disk hint.
         ```
@@ -79,7 +87,9 @@ struct CaseSecretsTests {
         minutes: 1
         ```
         ```check points=2 "Fixed"
-        cluster.shards().length == 3 || cause == ""   // Not yet.
+        cluster.shards().length == 3 || cause == ""
+          //> if (causeKnown && cluster.shards().length == 4) Repair the {{= cause}}.
+          //> else Not yet.
         ```
         ```check points=1 "Still fixed"
         cluster.shards().length == 3 || faults.list().length > 5   // Not yet.
@@ -110,7 +120,7 @@ struct CaseSecretsTests {
             "cluster.events()", "events.list()", "load.status()", "start(() => traffic.servers('web'))",
             "traffic.services()", "traffic.clients()", "fork(() => faults.clear())", "traffic.slow('web-1', 1)",
             ":undo",
-            "traffic.restart('web-1')", ":undo", "wait('10s')", "faults.clear()", ":undo", ":check",
+            "traffic.restart('web-1')", ":undo", "wait('10s')", "faults.clear()", ":undo", ":answer 2 9", ":check",
         ]
 
     /// Every page, and the page after each of the lines.
@@ -168,6 +178,20 @@ struct CaseSecretsTests {
         #expect(try await lab.get("/film").status == 404)
         try lab.assign(.practice)
         #expect(try await lab.get("/film").body.contains("The incident begins"))
+    }
+
+    @Test("Giving up reveals neither the waiting question nor the cause until the solutions are released")
+    func givingUp() async throws {
+        let lab = try AssignedLab(Self.lab())
+        try lab.assign(.homework)
+        try await lab.type(":give-up yes", ":text 1", "sh.addShard('a'); sh.addShard('b')", ":check")
+        let earlier = try await lab.get("?step=1").body
+        #expect(earlier.contains("Answer question 1 first."))
+        #expect(!earlier.contains("secret"))
+        #expect(try await !lab.get().body.contains("secret"))
+        try lab.assign(.practice)
+        try await lab.type(":check")
+        #expect(try await lab.get().body.contains("Repair the secret"))
     }
 
     private static let bundled: [Lab] = PageSecretsTests.labs.compactMap { id in

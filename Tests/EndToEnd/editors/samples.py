@@ -77,6 +77,7 @@ SAMPLES = [
     ("quiz", "{ ask: How much, answer: load.failed, unit: MB, wrong: [{ answer: load.running, why: Late }] }"),
     ("quiz", "{ ask: Which, text: mongos, wrong: [{ text: [mongod], why: It stores }], why: It routes }"),
     ("quiz", "{ ask: Which command, text: [movePrimary] }"),
+    ("quiz", "{ ask: Which shard, text: north, waits: true }"),
     ("quiz", "{ ask: Why, model: Because ranges move. }"),
     (
         "controls",
@@ -122,6 +123,8 @@ def save(project: Project, number: int, kind: str, value) -> str:
         content = f"---\ntitle: A topic\n---\n\n## topic-{number}.text\n\n```{kind}\n{text}```\n"
     else:
         before = {"step": "## Look\n\n", "quantity": '```check "Served"\ncluster.shards().length >= 2\n```\n\n'}.get(kind, "")
+        if "waits" in text:
+            before = "```quiz points=0\nask: Which router\ntext: mongos\n```\n\n"
         title = {"goal": ' "Few shards"', "quiz": " points=0"}.get(kind, "")
         cases = CASES if "rightIn" in text else ""
         setup = '```shell setup\nwait("1m")\n```\n\n' if "playback" in text else ""

@@ -45,9 +45,10 @@ struct LabTestsTests {
     func missingCase() {
         var options = LabTest.Options()
         options.caseID = "a"
-        #expect(throws: AuthoringError.noSuchCase("a", lab: "shop/first", cases: [])) {
+        let error = #expect(throws: AuthoringError.self) {
             try LabTests(LabPaths.texts([], in: workspace.library), options: options)
         }
+        #expect(error?.message == "shop/first has no cases. Omit --case.")
     }
 
     @Test("A step that a lab does not have is refused")

@@ -59,6 +59,11 @@ struct PresentationTestTests {
         #expect(try findings(.leak, blocks.replacing("answer:", with: "predict: true\nanswer:")) == [])
     }
 
+    @Test func feedbackWithTheAnswerIsAWarning() throws {
+        let found = try results(step: "scene: cloud", check() + quiz("text: hashed\nwhy: Use a hashed key."))
+        #expect(found.first { $0.kind == .leak }?.warning?.contains("the feedback on a wrong answer") == true)
+    }
+
     @Test(arguments: [
         ("Found ${count}.", "predict: true\nanswer: db.items.countDocuments()", true),
         ("That is ${count} %.", "answer: ${count} / 100\nwithin: 0.001", true),

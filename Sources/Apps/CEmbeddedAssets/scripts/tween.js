@@ -32,8 +32,9 @@ function update(element, target, moves, duration) {
     if (move) moves.push(share => element.setAttribute(name, share < 1 ? move(share) : value))
     else element.setAttribute(name, value)
   }
-  if (target.firstElementChild || element.firstElementChild) updateChildren(element, target, moves, duration)
-  else if (element.textContent !== target.textContent) element.textContent = target.textContent
+  // A browser's translation replaces text with elements.
+  if (target.firstElementChild) updateChildren(element, target, moves, duration)
+  else if (element.firstElementChild || element.textContent !== target.textContent) element.textContent = target.textContent
 }
 
 function updateChildren(element, target, moves, duration) {

@@ -62,6 +62,8 @@ extension HostedAttempt {
         if let reason = key.limits.refusal(of: typed.input, now: clock) { throw .forbidden(reason) }
         var (next, outcome) = try await compute(.input(pending)) {
             () throws(HostingError) -> (LiveAttempt, InputOutcome?) in
+            var typed = typed
+            typed.allowsSolutions = key.limits.allowsSolutions
             let mayRecord: (() -> Bool)? = host.computations.recordingAllowance()
             guard let trial = live.trial else {
                 let next: LiveAttempt = try live.handling(typed, clock: clock, mayRecord: mayRecord)

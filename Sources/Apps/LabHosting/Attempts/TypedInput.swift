@@ -8,6 +8,8 @@ package struct TypedInput: Sendable {
     package let text: String
     /// For a draft, the time at which it was saved.
     private(set) var clock: Int64?
+    /// See `Session.allowsSolutions`.
+    var allowsSolutions = false
     /// Such an input is skipped if the blank already holds its text.
     private let isFormBlank: Bool
 

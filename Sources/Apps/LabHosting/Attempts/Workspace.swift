@@ -58,6 +58,7 @@ package final class Workspace: Sendable {
     /// - Throws: `HostingError.refused` if the input is not recorded: it is too long, or the journal is full.
     func handling(_ typed: TypedInput, clock: Int64?, mayRecord: (() -> Bool)?) throws(HostingError) -> Workspace {
         var next = session
+        next.allowsSolutions = typed.allowsSolutions
         let (effects, newPlayable) = Playable.handle(typed.input, in: &next, clock: clock, mayRecord: mayRecord)
         let number = next.journal.lines.count
         guard number > session.journal.lines.count else {

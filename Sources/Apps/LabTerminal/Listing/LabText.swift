@@ -33,7 +33,7 @@ package struct LabText {
             ]
             lines += step.checks.map { "  [ ] \(prose.title($0.title)) (\($0.points))" }
             lines += step.goals.map { "  [ ] \(prose.title($0.title)) (\($0.points), optional)" }
-            if !step.quizzes.isEmpty { lines.append("  [ ] \(questions(step.quizzes))") }
+            if !step.quizzes.isEmpty { lines.append("  [ ] \(questions(step.quizzes(inCase: lab.cases.first?.id)))") }
             lines += step.writtenBlocks.map { "  [ ] a written answer (\($0.points) more in a class)" }
             lines += step.fills.map { "  [ ] \(words($0.file)) filled in (\($0.points))" }
         }

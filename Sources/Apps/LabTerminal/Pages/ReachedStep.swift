@@ -17,7 +17,8 @@ struct ReachedStep {
             ? StepPage(
                 plan: session.plan, step: step, surface: surface, entered: entered,
                 held: session.hasGivenUp(step: step.number) ? [] : Set(titles),
-                currentStep: session.stepNumber, writtenAnswer: session.writtenAnswer)
+                currentStep: session.stepNumber, writtenAnswer: session.writtenAnswer,
+                waitingQuizzes: session.waitingQuizzes(inStep: step.number))
             : StepPage(session, surface: surface, held: CompletedParts.titles(in: session))
         let debrief: Debrief? = session.debrief(ofStep: step.number, allowsSolutions: allowsSolutions)
         return page.lines() + (debrief.map(DebriefText(prose: ProseView(session, surface: surface)).lines) ?? [])

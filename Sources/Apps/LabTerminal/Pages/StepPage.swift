@@ -23,6 +23,7 @@ struct StepPage {
     /// The step's `alert` block with its values.
     var alert: (heading: String, markdown: String)?
     var writtenAnswer: (QuestionID) -> String? = { _ in nil }
+    var waitingQuizzes: [Int] = []
 
     private var isPast: Bool { currentStep != nil }
     var prose: ProseView { ProseView(plan, currentStep: currentStep ?? step.number, surface: surface) }
@@ -108,6 +109,7 @@ struct StepPage {
 
     private func question(_ quiz: QuizPlan) -> [String] {
         let name = step.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
+        if waitingQuizzes.contains(quiz.number) { return surface.sentence("\(name): \(quiz.waitingNote)") }
         let ask = prose.question(quiz.text.markdown, first: surface.paintWords("\(name):", .bold) + " ")
         let call = step.quizzes.count > 1 ? ":answer \(quiz.number) " : ":answer "
         func usage(_ text: String) -> [String] {
@@ -164,6 +166,7 @@ extension StepPage {
     init(_ session: Session, surface: Surface, held: Set<String>, verdicts: [Verdict]? = nil) {
         self.init(plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
         writtenAnswer = session.writtenAnswer
+        waitingQuizzes = session.waitingQuizzes(inStep: step.number)
         alert = session.alert(ofStep: step.number).map { (session.alertHeading, $0) }
         for quiz in step.quizzes { costs[quiz.number] = session.costOfWrongAnswer(quiz: quiz.number) }
         guard step.checks.contains(where: \.hasQuantity) else { return }

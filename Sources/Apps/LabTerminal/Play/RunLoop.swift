@@ -208,6 +208,7 @@ struct RunLoop {
 
     private mutating func perform(_ input: Input, promptWidth: Int?) throws {
         let step = persisted.session.stepNumber
+        let waiting = persisted.session.waitingQuizzes(inStep: step)
         let effects = try persisted.handle(input, showsProgress: showsProgress)
         driverPort?.refresh()
         outcome.note(effects, step: step)
@@ -239,6 +240,11 @@ struct RunLoop {
             let (session, surface): (Session, Surface) = (persisted.session, self.surface())
             let lines: [String]? = cards?.lines(after: effects, in: session, on: surface)
             try show(card: lines)
+            let opened = Set(waiting).subtracting(session.waitingQuizzes(inStep: step))
+            for quiz in session.step.quizzes where opened.contains(quiz.number) && lines?.isEmpty != false {
+                let page = StepPage(session, surface: surface, held: held, verdicts: [])
+                try display.showLines(page.section(.quiz(quiz)), word: "question")
+            }
         }
     }
 

@@ -31,7 +31,9 @@ struct EvidenceCollector {
                 var shown = EvidenceReport.Step(
                     number: step.number, title: session.plan.replaced(step.title), of: step.points)
                 shown.quizzes = step.quizzes.map {
-                    .init(ask: ProseMarkup(session.plan).title($0.ask), isPrediction: $0.predict)
+                    .init(
+                        ask: ProseMarkup(session.plan).title($0.waits ? $0.waitingNote : $0.ask),
+                        isPrediction: $0.predict)
                 }
                 return shown
             }
@@ -45,6 +47,10 @@ struct EvidenceCollector {
             if session.stepNumber - 1 != current {
                 current = session.stepNumber - 1
                 waiting = []
+            }
+            let hidden = session.waitingQuizzes(inStep: session.stepNumber)
+            for quiz in session.step.quizzes where quiz.waits && !hidden.contains(quiz.number) {
+                steps[current].quizzes[quiz.number - 1].ask = ProseMarkup(session.plan).title(quiz.ask)
             }
             for index in steps.indices {
                 steps[index].points = session.points(ofStep: index + 1).points

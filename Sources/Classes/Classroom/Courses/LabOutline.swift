@@ -23,8 +23,11 @@ package struct LabOutline: Sendable {
     package init(_ lab: Lab, mode: String? = nil) {
         steps = (mode.map(lab.steps(playedIn:)) ?? lab.steps).map { step in
             var outline = Step(id: step.id, title: lab.withoutValues(step.title), points: step.points)
+            let questions = zip(1..., step.questions).map { number, versions in
+                versions[0].waits ? "Question \(number)" : QuestionText(versions[0].ask).title
+            }
             let titles: [String: [String]] = [
-                "check": step.checks.map(\.title), "quiz": step.quizzes.map { QuestionText($0.ask).title },
+                "check": step.checks.map(\.title), "quiz": questions,
                 "fill": step.fills.map(\.file),
             ]
             for (kind, titles) in titles {

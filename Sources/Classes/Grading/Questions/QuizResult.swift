@@ -33,12 +33,14 @@ extension ClassGrader {
     ///
     /// - Parameter attempts: Those on this lab, oldest first.
     package func quizResults(of lab: Lab, attempts: [MemberAttempt]) throws(StoreError) -> [QuizResult] {
-        var results: [QuestionID: QuizResult] = [:]
+        var results: [QuizResult] = []
         for (position, step) in zip(1..., lab.steps) {
-            for (number, quiz) in zip(1..., step.quizzes) {
-                guard case .options(let options) = quiz.response else { continue }
-                let id = QuestionID(step: position, number: number)
-                results[id] = QuizResult(id: id, quiz: quiz, options: options.map { ($0, 0, 0) })
+            for (number, versions) in zip(1..., step.questions) {
+                for quiz in versions {
+                    guard case .options(let options) = quiz.response else { continue }
+                    let id = QuestionID(step: position, number: number)
+                    results.append(QuizResult(id: id, quiz: quiz, options: options.map { ($0, 0, 0) }))
+                }
             }
         }
         let logic = LabDigest.logic(lab)
@@ -50,12 +52,14 @@ extension ClassGrader {
             mappings[header.logic] = mapping
             for (old, chosen) in work.status.choices.compactMap({ $0.resolved(in: played, header) }) {
                 // Another edition may have a different question in this place.
+                let ask = played.steps[old.step - 1].quizzes(inCase: header.labCase)[old.number - 1].ask
                 guard let id = mapping.place(of: old),
-                    played.steps[old.step - 1].quizzes[old.number - 1].ask == results[id]?.quiz.ask
+                    let quiz = lab.steps[id.step - 1].quizzes(inCase: header.labCase).dropFirst(id.number - 1).first,
+                    quiz.ask == ask, let index = results.firstIndex(where: { $0.quiz.line == quiz.line })
                 else { continue }
-                results[id]?.add(chosen, by: work.person, inCase: header.labCase)
+                results[index].add(chosen, by: work.person, inCase: header.labCase)
             }
         }
-        return results.values.sorted { $0.id < $1.id }
+        return results
     }
 }

@@ -90,6 +90,8 @@ extension LabDigest {
     private static func texts(_ blank: Blank) -> [String] { ["\(blank.level.rawValue) \(blank.kind)", blank.answer] }
 
     private static func add(_ quiz: QuizBlock, to digest: inout DigestBuilder) {
+        add(quiz.cases, to: &digest)
+        if quiz.waits { digest.add("quiz waits") }
         if let when = quiz.experiment.when { digest.add("quiz when", CodeText.significant(when.text)) }
         if let after = quiz.experiment.after { digest.add("quiz after", CodeText.significant(after)) }
         if let unit = quiz.unit { digest.add("quiz unit", unit) }

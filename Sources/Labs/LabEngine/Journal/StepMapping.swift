@@ -57,8 +57,8 @@ package struct StepMapping: Sendable {
         // The order of the options depends on the step's number.
         case .answer(let quiz, let text) where header.options == .drawn && numbers.old != numbers.new:
             func order(in lab: Lab, step: Int) -> [Int] {
-                let response = lab.steps(playedIn: header.mode)[number: step]?.quizzes[number: quiz]?.response
-                guard case .options(let options)? = response else { return [] }
+                let quizzes = lab.steps(playedIn: header.mode)[number: step]?.quizzes(inCase: header.labCase)
+                guard case .options(let options)? = quizzes?[number: quiz]?.response else { return [] }
                 return OptionDraw.indices(of: options, seed: header.seed.value, step: step, quiz: quiz)
             }
             let (before, after) = (order(in: old, step: numbers.old), order(in: new, step: numbers.new))

@@ -64,6 +64,10 @@ package struct QuizPlan: Sendable, Hashable {
     /// Its variables are not replaced yet.
     package let feedback: QuizBlock.Feedback
     let experiment: Experiment
+    package let waits: Bool
+
+    /// What is shown in its place while it waits.
+    package var waitingNote: String { "Answer question \(number - 1) first." }
 
     /// See `QuizBlock.Experiment`.
     struct Experiment: Sendable, Hashable {

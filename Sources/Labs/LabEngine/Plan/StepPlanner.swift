@@ -164,7 +164,8 @@ struct StepPlanner {
             result: block.experiment.result, explanation: block.experiment.explanation)
         return QuizPlan(
             number: quizzes, ask: words.text(text.title), text: text, points: block.points, predict: block.predict,
-            response: response, unit: block.unit.map(words.text), feedback: block.feedback, experiment: experiment)
+            response: response, unit: block.unit.map(words.text), feedback: block.feedback, experiment: experiment,
+            waits: block.waits)
     }
 
     private func ordered(_ options: [QuizBlock.Option]) -> [QuizBlock.Option] {

@@ -89,6 +89,7 @@ package struct LabTest: Sendable {
         for index in results.indices where results[index].mutation.map(detected.contains) == true {
             results[index].failure = nil
         }
+        if options.isStrict { results += FreeAdvice.leaks(in: results) }
         let cases: [String] = learners.compactMap(\.caseID)
         return LabReport(
             lab: source.lab.id, path: source.lab.path, steps: source.lab.steps.count, seeds: options.seeds,

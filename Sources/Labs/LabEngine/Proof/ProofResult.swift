@@ -25,7 +25,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case shownCommandsOnly = "asleep"
         /// Something fails if a command of a solution, or an assertion of a check, is removed.
         case mutant
-        /// Nothing that the learner sees for free answers an open question.
+        /// Nothing that the learner sees for free answers an open question, or reveals the case.
         case leak
         /// A step's scene, parts, goal and quantities show what they are meant to.
         case scene
@@ -109,6 +109,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     /// A finding that does not fail the lab, because an earlier release accepted it.
     package var warning: String?
     var mutation: Mutation?
+    var freeAdvice: [FreeAdvice] = []
 
     package var passed: Bool { failure == nil }
 }

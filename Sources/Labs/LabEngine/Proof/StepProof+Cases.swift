@@ -47,10 +47,8 @@ extension StepProof {
             let ids: [String] = solution.cases.map(\.name)
             let failure: String =
                 "It passes this case too. Make the checks notice that the cause remains, or add `case=\(entry.plan.labCase?.id ?? "")` to it."
-            results.append(
-                result(
-                    .otherCase, solution.name ?? ids.joined(separator: ", "), line: solution.line,
-                    failure: points(after: commands) == nil ? nil : failure))
+            let name = solution.name ?? ids.joined(separator: ", ")
+            results.append(mustFail(commands, .otherCase, name, line: solution.line, failure))
             guard !covered.isSuperset(of: ids) else { continue }
             covered.formUnion(ids)
             // A learner who tries everything waits only once, at the end.
@@ -61,7 +59,7 @@ extension StepProof {
         }
         guard !covered.isEmpty else { return results }
         let failure: String? =
-            points(after: together + own.commands) == step.points
+            outcome(of: together + own.commands).points == step.points
             ? "The solutions of all cases together earn full points, so learners need not find the cause. Add a check or goal for what a needless remedy costs."
             : nil
         return results + [result(.allRemedies, "the solutions of all cases", line: step.line, failure: failure)]
@@ -71,15 +69,26 @@ extension StepProof {
         let minute: Micros = Micros.seconds(Int64(60))
         let command: String = "wait(\"\(max(5, (end - entry.state.now + minute - 1) / minute))m\")"
         let failure: String = "The step passes after `\(command)` alone. Make the cause last until it is fixed."
-        return result(.waiting, command, line: step.line, failure: points(after: [command]) == nil ? nil : failure)
+        return mustFail([command], .waiting, command, line: step.line, failure)
+    }
+
+    private func mustFail(_ commands: [String], _ kind: ProofResult.Kind, _ name: String, line: Int, _ failure: String)
+        -> ProofResult
+    {
+        let played = outcome(of: commands)
+        var found = result(kind, name, line: line, failure: played.points == nil ? nil : failure)
+        found.freeAdvice = played.advice
+        return found
     }
 
     /// What some commands earn if the questions are answered correctly; nil if they do not pass. They may fail.
-    private func points(after commands: [String]) -> Int? {
-        var session: Session = entry
+    private func outcome(of commands: [String]) -> (points: Int?, advice: [FreeAdvice]) {
+        var session = entry
+        session.ignoresDiagnosis = true
         session.playEach(
             step.moves(Route(name: "", isOwn: false, commands: commands, text: "", fails: [], line: step.line)))
-        let points: Int = session.verdictsOfCheck().reduce(0) { $0 + $1.points }
-        return session.hasPassed(step: step.number) ? points : nil
+        let verdicts = session.verdictsOfCheck()
+        let points = verdicts.reduce(0) { $0 + $1.points }
+        return (session.hasPassed(step: step.number) ? points : nil, FreeAdvice.all(in: verdicts, of: session))
     }
 }

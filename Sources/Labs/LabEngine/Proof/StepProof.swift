@@ -68,6 +68,8 @@ struct StepProof {
     func untouched() -> [ProofResult] {
         var session = entry
         let verdicts = session.verdictsOfCheck()
+        session.ignoresDiagnosis = true
+        let advice = entry.plan.labCase == nil ? [] : FreeAdvice.all(in: session.verdictsWithAdvice, of: session)
         return zip(step.checks, verdicts).compactMap { check, verdict in
             guard check.kind != .keep else { return nil }
             let assertions = check.script.assertions.count
@@ -81,6 +83,7 @@ struct StepProof {
             }
             var result = result(.untouched, check.title, line: check.line, failure: failure)
             result.warning = skippedCondition(in: verdict)
+            result.freeAdvice = advice
             return result
         }
     }

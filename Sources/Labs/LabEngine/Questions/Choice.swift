@@ -21,7 +21,7 @@ package struct Choice: Sendable, Hashable, Codable {
     package func resolved(in lab: Lab, _ header: JournalHeader) -> (id: QuestionID, options: [QuizBlock.Option])? {
         guard let played = lab.steps(playedIn: header.mode)[number: step],
             let position = lab.steps.firstIndex(where: { $0.line == played.line }),
-            case .options(var options)? = played.quizzes[number: quiz]?.response
+            case .options(var options)? = played.quizzes(inCase: header.labCase)[number: quiz]?.response
         else { return nil }
         if header.options == .drawn {
             options = OptionDraw.order(options, seed: header.seed.value, step: step, quiz: quiz)

@@ -32,6 +32,7 @@ extension Session {
         var evaluator = state.evaluator(stepStart)
         evaluator.numberStyle = plan.lab.numberStyle
         evaluator.variables = plan.values
+        evaluator.knowsCause = knowsCause
         return evaluator
     }
 

@@ -7,6 +7,7 @@ extension Session {
         guard let quiz = step.quizzes[number: number] else {
             return [noSuch("question", number, of: step.quizzes.count)]
         }
+        if waitingQuizzes(inStep: stepNumber).contains(number) { return [.refused(quiz.waitingNote, nil)] }
         if quiz.predict, rules.settlesPredictions { return predict(text, in: quiz) }
         if isAnswered(quiz: number) { return [.refused("Question \(number) is already answered.", .check)] }
         switch quiz.response {
@@ -145,9 +146,10 @@ extension Session {
 
     func verdict(_ quiz: QuizPlan) -> Verdict {
         let record = records[current].quizzes[quiz.number - 1]
+        let title = waitingQuizzes(inStep: stepNumber).contains(quiz.number) ? quiz.waitingNote : quiz.ask
         func verdict(_ state: Verdict.State, points: Int = 0, _ detail: String...) -> Verdict {
             Verdict(
-                .quiz, quiz.ask, state, points: points, of: quiz.points,
+                .quiz, title, state, points: points, of: quiz.points,
                 reasons: detail.isEmpty ? [] : [Reason(notes: detail)])
         }
         if quiz.isOptional, rules.settlesPredictions {

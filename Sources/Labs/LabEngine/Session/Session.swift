@@ -36,6 +36,10 @@ package struct Session: Sendable {
     }
     /// Whether explanations get their values. They decide no points, and computing them can take long.
     var fillsExplanations = true
+    /// Whether the learner may read the debriefs of ended steps. It affects only advice, and is not recorded.
+    package var allowsSolutions = false
+    /// Lets a lab's tests read the advice for a learner who has not found the cause.
+    var ignoresDiagnosis = false
     /// The current rules, except while lines of an earlier behaviour are replayed.
     var rules = InputRules() {
         didSet { applyRules() }
@@ -119,6 +123,7 @@ package struct Session: Sendable {
         defer { Assert.noViolations(state.sandbox.violations.map { "\($0) after \(input)" }) }
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
+        if plan.labCase != nil { state.historyBox.value.knowsCause = knowsCause }
         return switch input {
         case .command(let text): run(text, spectator: spectator)
         case .runShown(let number): runShown(number, spectator: spectator)

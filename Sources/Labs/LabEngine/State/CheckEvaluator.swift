@@ -15,13 +15,19 @@ struct CheckEvaluator {
     private var shellBox: CopyOnWrite<Shell>
     private let sandboxBox: CopyOnWrite<Sandbox>
     private let startBox: CopyOnWrite<Sandbox>
+    var knowsCause: Bool
     /// The variables to replace in the expressions of texts.
     var variables = Substitution.empty
     var numberStyle = NumberStyle.point
 
     /// - Parameter start: The sandbox at the start of the step.
-    init(shell: CopyOnWrite<Shell>, sandbox: CopyOnWrite<Sandbox>, start: CopyOnWrite<Sandbox>) {
-        (shellBox, sandboxBox, startBox) = (shell, sandbox, start)
+    init(
+        shell: CopyOnWrite<Shell>, sandbox: CopyOnWrite<Sandbox>, start: CopyOnWrite<Sandbox>, knowsCause: Bool = false
+    ) {
+        shellBox = shell
+        sandboxBox = sandbox
+        startBox = start
+        self.knowsCause = knowsCause
     }
 
     mutating func forbidForks() { shellBox.value.allowsForks = false }
@@ -56,7 +62,7 @@ struct CheckEvaluator {
     {
         let chosen = CheckRun.choose(
             from: assertion.advice, of: check.script, shell: shellBox.value, sandbox: sandboxBox.value,
-            start: startBox.value, expressions: expressions(in:))
+            start: startBox.value, knowsCause: knowsCause, expressions: expressions(in:))
         let advice = chosen.text.map { filled($0, known: chosen.values).markdown }
         var reason =
             check.isSecret

@@ -43,10 +43,12 @@ extension SessionState {
             return shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator)
         }
         var invariants = invariants
+        let knowsCause = historyBox.value.knowsCause
         let (checker, start) = (checkerBox, stepStart.sandboxBox)
         let result = shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator) {
             sandbox in
-            let evaluator = CheckEvaluator(shell: checker, sandbox: CopyOnWrite(copy sandbox), start: start)
+            let evaluator = CheckEvaluator(
+                shell: checker, sandbox: CopyOnWrite(copy sandbox), start: start, knowsCause: knowsCause)
             invariants.evaluate(evaluator.reasons)
         }
         self.invariants = invariants

@@ -11,7 +11,9 @@ extension SessionState {
     ///
     /// - Parameter other: A sandbox to use instead of this state's, such as a frame of a playback.
     func evaluator(_ stepStart: SessionState, in other: CopyOnWrite<Sandbox>? = nil) -> CheckEvaluator {
-        CheckEvaluator(shell: checkerBox, sandbox: other ?? sandboxBox, start: stepStart.sandboxBox)
+        CheckEvaluator(
+            shell: checkerBox, sandbox: other ?? sandboxBox, start: stepStart.sandboxBox,
+            knowsCause: historyBox.value.knowsCause)
     }
 
     /// The value of a lab's expression that may use the learner's variables; nil if it fails.

@@ -47,6 +47,8 @@ package struct SessionState: Sendable {
         var ranLines: Set<Int> = []
         /// Whether a command that the step does not show may have changed the sandbox.
         var hasOwnWrites = false
+        /// `Session.knowsCause`, for the advice of a keep that breaks.
+        var knowsCause = false
         var tries = TryHistory()
         /// From the first setup of the case to the end of the lab's setups.
         var incident: ClosedRange<Micros> = 0...0

@@ -72,6 +72,7 @@ extension KeySet {
             YAMLKey("unit", .text, "The only unit that may follow the number, such as `MB`.", appliesTo: "answer"),
             YAMLKey("wrong", .list(.mapping(mistake)), "Likely wrong answers.", appliesTo: "answer", "text"),
             YAMLKey("why", .prose, "What learners read after any other wrong answer.", appliesTo: "answer", "text"),
+            YAMLKey("waits", .flag, "Hides the question until the one before it has been answered correctly."),
             YAMLKey("predict", .flag, "Asks the question before an experiment, and judges it afterwards."),
             YAMLKey("when", .expression, "An expression that becomes true at the event that settles a prediction."),
             YAMLKey("after", .expression, "The command that runs a prediction's experiment."),

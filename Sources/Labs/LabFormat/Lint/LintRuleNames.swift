@@ -11,7 +11,7 @@ extension Rule {
         "case-id", at: "the id", "A case that is not declared, or is declared twice.")
     static let caseParts = Rule(
         "case-parts", at: "the step's heading or the quiz",
-        "A case without a solution or a right option, or a step whose hints, options or help reveal the case.")
+        "A case without a solution or a right option, or a step whose hints, quizzes or help reveal the case.")
     static let incidentPlayback = Rule(
         "incident-playback", at: "the value of `playback`",
         "A playback without setups or without a scene, or before the learner has found the case.")

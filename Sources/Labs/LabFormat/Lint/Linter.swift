@@ -35,7 +35,7 @@ package struct Linter: Sendable {
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlanksInProse.self, Images.self,
         ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self, SceneNames.self,
         IncidentPlayback.self,
-        PictureSettings.self, DataContents.self, ScenarioEntries.self, Cases.self,
+        PictureSettings.self, DataContents.self, ScenarioEntries.self, Cases.self, WaitingQuestions.self,
     ]
 
     /// All diagnostics of a lab in file order, from parsing it and from the rules.

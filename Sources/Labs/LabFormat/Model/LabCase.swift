@@ -24,6 +24,7 @@ extension SolutionBlock: CasePart {}
 extension WrongBlock: CasePart {}
 extension ClaimBlock: CasePart {}
 extension Prose: CasePart {}
+extension QuizBlock: CasePart {}
 
 extension CasePart {
     /// Whether some learner gets both parts.
@@ -33,7 +34,7 @@ extension CasePart {
 }
 
 extension Array where Element: CasePart {
-    fileprivate func belonging(to id: String) -> [Element] {
+    fileprivate func belonging(to id: String?) -> [Element] {
         filter { $0.cases.isEmpty || $0.cases.contains { $0.name == id } }
     }
 }
@@ -53,6 +54,20 @@ extension Lab {
 }
 
 extension Step {
+    /// The versions of each question: one for all cases, or one for each.
+    package var questions: [[QuizBlock]] {
+        quizzes.reduce(into: []) { questions, quiz in
+            questions.append((quiz.isFurtherVersion ? questions.popLast() ?? [] : []) + [quiz])
+        }
+    }
+
+    /// The quizzes in the order in which a learner of this case numbers them.
+    package func quizzes(inCase id: String?) -> [QuizBlock] { quizzes.belonging(to: id) }
+
+    package var hasAnswerOfCase: Bool {
+        quizzes.contains(where: \.asksForCause) || solutions.contains { !$0.cases.isEmpty }
+    }
+
     package func narrowed(to id: String) -> Step {
         var step: Step = self
         step.setup = setup.belonging(to: id)
@@ -61,8 +76,11 @@ extension Step {
         step.claims = claims.belonging(to: id)
         step.hints = hints.belonging(to: id)
         step.closingTexts = closingTexts.belonging(to: id)
-        step.nodes = nodes.map { node -> LabNode in
-            guard case .quiz(var quiz) = node, case .options(let options) = quiz.response else { return node }
+        step.nodes = nodes.compactMap { node -> LabNode? in
+            guard case .quiz(var quiz) = node else { return node }
+            if [quiz].belonging(to: id).isEmpty { return nil }
+            quiz.isFurtherVersion = false
+            guard case .options(let options) = quiz.response else { return .quiz(quiz) }
             quiz.response = .options(
                 options.map { option in
                     // Its `why` says why it is wrong in the other cases.

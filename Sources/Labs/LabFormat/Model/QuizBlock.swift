@@ -60,6 +60,15 @@ package struct QuizBlock: Sendable, Hashable {
     package internal(set) var points: Int
     package let declaredPoints: Int?
     package let line: Int
+    /// Whether it is hidden until the question before it has been answered correctly.
+    package let waits: Bool
+    package let cases: [LabReference]
+    /// Whether it is the same question as the block above it, for other cases.
+    var isFurtherVersion = false
+
+    package var asksForCause: Bool {
+        if case .options(let options) = response { options.contains { !$0.rightIn.isEmpty } } else { false }
+    }
 
     /// The numbers of the right options, from 1; empty for a question without options.
     package var rightOptions: [Int] {

@@ -35,7 +35,8 @@ enum BlockKind: String, CaseIterable, Sendable {
 
     var attributes: [String] {
         switch self {
-        case .check, .goal, .quiz, .fill: ["points"]
+        case .check, .goal, .fill: ["points"]
+        case .quiz: ["points", "case"]
         case .wrong: ["fails", "case"]
         case .setup: ["file", "case"]
         case .solution, .hint, .passed, .claim: ["case"]

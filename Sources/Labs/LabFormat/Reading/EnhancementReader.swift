@@ -86,6 +86,10 @@ struct EnhancementReader {
     }
 
     private mutating func add(question node: LabNode, at fence: Fence) {
+        if case .quiz(let quiz) = node, quiz.waits {
+            findings.report(
+                .blockPlace, at: fence.offset, "A quiz in an enhancement cannot wait", "Remove `waits` and `case=`")
+        }
         guard case .written = node else { return enhancement.nodes.append(node) }
         findings.report(
             .blockPlace, at: fence.offset, "A written answer is not allowed in an enhancement", "Move it to a step")

@@ -28,6 +28,10 @@ package enum PointShares {
         }
         for ((index, _), points) in zip(open, even(total - declared, over: open.count)) {
             step.nodes[index].setPoints(points)
+            for next in step.nodes.indices.dropFirst(index + 1) {
+                guard case .quiz(let quiz) = step.nodes[next], quiz.isFurtherVersion else { break }
+                step.nodes[next].setPoints(points)
+            }
         }
     }
 }
@@ -50,7 +54,7 @@ extension LabNode {
         switch self {
         case .check(let block): block
         case .goal(let block): block
-        case .quiz(let block): block
+        case .quiz(let block): block.isFurtherVersion ? nil : block
         case .fill(let block): block
         default: nil
         }

@@ -8,10 +8,12 @@ extension BlockReader {
         let experiment = experiment(fields, isPrediction: predict)
         let unit = fields.text("unit")
         let feedback = feedback(fields, for: response)
+        let waits = fields.flag("waits") == true || !info.cases.isEmpty
         guard let ask, let response else { return nil }
         let block = QuizBlock(
             ask: ask.text, response: response, unit: unit?.text, feedback: feedback, predict: predict,
-            experiment: experiment, points: info.points ?? 0, declaredPoints: info.points, line: fence.firstLine)
+            experiment: experiment, points: info.points ?? 0, declaredPoints: info.points, line: fence.firstLine,
+            waits: waits, cases: info.cases)
         return .quiz(block)
     }
 
@@ -21,7 +23,11 @@ extension BlockReader {
             findings.report(
                 .unknownKey, at: entry.keyOffset, "`\(entry.key)` does not apply to a written answer", "Remove it")
         }
-        let (ask, model) = (fields.text("ask"), fields.text("model"))
+        if let position = info.cases.first?.position {
+            findings.report(.unknownAttribute, at: position, "`case=` does not apply to a written answer", "Remove it")
+        }
+        let ask = fields.text("ask")
+        let model = fields.text("model")
         guard let ask, let model else { return nil }
         return WrittenBlock(ask: ask.text, model: model.text, points: info.points ?? 0, line: fence.firstLine)
     }

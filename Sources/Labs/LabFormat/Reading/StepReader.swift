@@ -136,7 +136,11 @@ struct StepReader {
     }
 
     private mutating func readQuiz(_ fence: Fence, _ info: BlockInfo) {
-        let node = blocks.quiz(fence, info)
+        var node = blocks.quiz(fence, info)
+        if case .quiz(var quiz)? = node, !quiz.cases.isEmpty, case .quiz? = step.nodes.last {
+            quiz.isFurtherVersion = step.questions.last?.contains(where: quiz.sharesCase) == false
+            node = .quiz(quiz)
+        }
         append(node)
         guard case .written? = node, info.points == nil else { return }
         findings.report(

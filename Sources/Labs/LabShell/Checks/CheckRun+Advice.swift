@@ -25,13 +25,14 @@ extension CheckRun {
     /// - Parameter expressions: Finds the expressions in a text.
     package static func choose(
         from options: [Advice], of script: CheckScript, shell: Shell, sandbox: Sandbox, start: Sandbox,
-        expressions: (String) -> [String]
+        knowsCause: Bool, expressions: (String) -> [String]
     ) -> ChosenAdvice {
         var chosen = ChosenAdvice(text: options.first { $0.condition == nil }?.text(in: script.source))
         guard let first = options.first, first.condition != nil || !expressions(chosen.text ?? "").isEmpty else {
             return chosen
         }
         var shell = shell
+        if !shell.variableNames.contains(Advice.causeKnown) { shell.define(Advice.causeKnown, .bool(knowsCause)) }
         var sandbox = sandbox
         var runningLine: Int?
         let result = shell.evaluate(on: &sandbox, start: start, limits: .check) { (machine) throws(Interruption) in
@@ -44,10 +45,10 @@ extension CheckRun {
                 for option in options {
                     guard let condition = option.condition?.expression else { break }
                     runningLine = option.line
-                    let (value, error) = try check.attempt(condition, in: &machine)
+                    let outcome = try check.attempt(condition, in: &machine)
                     runningLine = nil
-                    if let error { chosen.skipped.append(.init(line: option.line, error: error)) }
-                    guard isTruthy(value) else { continue }
+                    if let error = outcome.error { chosen.skipped.append(.init(line: option.line, error: error)) }
+                    guard isTruthy(outcome.value) else { continue }
                     chosen.text = option.text(in: script.source)
                     break
                 }
@@ -71,13 +72,10 @@ extension CheckMachine {
     fileprivate func attempt(
         _ expression: Expression, in machine: inout Machine
     ) throws(Interruption) -> (value: Value, error: String?) {
-        let (outerScope, outerDepth) = (machine.scope, machine.depth)
-        do {
-            return (try machine.evaluate(expression), nil)
-        } catch {
-            (machine.scope, machine.depth) = (outerScope, outerDepth)
-            let reason = try Explanation.reason(error, in: &machine)
-            return (.undefined, reasonOfFailure(in: expression.namesUsed) ?? reason)
+        var value = Value.undefined
+        let reason = try machine.reasonOfError { (machine) throws(Interruption) in
+            value = try machine.evaluate(expression)
         }
+        return (value, reason.map { reasonOfFailure(in: expression.namesUsed) ?? $0 })
     }
 }

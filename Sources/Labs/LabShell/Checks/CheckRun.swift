@@ -108,28 +108,17 @@ struct CheckMachine {
 
     private func failure(ofRunning action: Statement, in machine: inout Machine) throws(Interruption) -> String? {
         if let reason = reasonOfFailure(in: Set(action.parts.flatMap(\.namesUsed))) { return reason }
-        let (outerScope, outerDepth) = (machine.scope, machine.depth)
-        do {
-            _ = try machine.run(action)
-            return nil
-        } catch {
-            (machine.scope, machine.depth) = (outerScope, outerDepth)
-            return try Explanation.reason(error, in: &machine)
-        }
+        return try machine.reasonOfError { (machine) throws(Interruption) in _ = try machine.run(action) }
     }
 
     func number(_ expression: Expression, in machine: inout Machine) throws(Interruption) -> Double? {
         guard actionFailure == nil else { return nil }
         guard failed.isEmpty || reasonOfFailure(in: expression.namesUsed) == nil else { return nil }
-        let (outerScope, outerDepth) = (machine.scope, machine.depth)
-        do {
-            let number = try machine.bson(of: try machine.evaluate(expression), at: expression.span).double
-            return number?.isFinite == true ? number : nil
-        } catch {
-            (machine.scope, machine.depth) = (outerScope, outerDepth)
-            _ = try Explanation.reason(error, in: &machine)
-            return nil
+        var number: Double?
+        _ = try machine.reasonOfError { (machine) throws(Interruption) in
+            number = try machine.bson(of: try machine.evaluate(expression), at: expression.span).double
         }
+        return number?.isFinite == true ? number : nil
     }
 
     func constantValues(in machine: inout Machine) -> [String] {
@@ -198,5 +187,21 @@ struct CheckMachine {
             outcome.findings = [.note(try Explanation.reason(error, in: &machine))]
         }
         return outcome
+    }
+}
+
+extension Machine {
+    /// Runs a part of a check, and recovers from its error. Nil if there is none.
+    mutating func reasonOfError(in body: (inout Machine) throws(Interruption) -> Void) throws(Interruption) -> String? {
+        let outerScope = scope
+        let outerDepth = depth
+        do {
+            try body(&self)
+            return nil
+        } catch {
+            scope = outerScope
+            depth = outerDepth
+            return try Explanation.reason(error, in: &self)
+        }
     }
 }

@@ -11,6 +11,9 @@ package struct Advice: Sendable {
         package let offset: Int
     }
 
+    /// The constant that tells advice whether the learner has found the cause of their case.
+    package static let causeKnown = "causeKnown"
+
     /// Nil if the advice always applies.
     package var condition: Condition?
     /// The line of the check on which it starts, from 1.

@@ -139,11 +139,14 @@ extension ChartData.Line {
 
     /// Splits a time series at gaps without samples, such as minutes without load.
     ///
-    /// A gap is longer than eight times the median distance between points. A line with very many gaps is not split.
+    /// A gap is longer than eight times the median distance between points, or twice if they are sampled at a fixed
+    /// interval. A line with very many gaps is not split.
     var runs: [ChartData.Line] {
         let distances = zip(points, points.dropFirst()).map { $1.x - $0.x }.filter { $0 > 0 }.sorted()
         guard distances.count >= 3 else { return [self] }
-        let maxGap = 8 * distances[distances.count / 2]
+        let median = distances[distances.count / 2]
+        let isSampled = distances.allSatisfy { $0.truncatingRemainder(dividingBy: median) == 0 }
+        let maxGap = (isSampled ? 2 : 8) * median
         var runs: [[ChartData.Point]] = []
         for point in points {
             if let last = runs.last?.last, point.x - last.x <= maxGap {

@@ -32,12 +32,15 @@ package final class SandboxCharts {
     ) -> ChartData {
         let window: [BSONValue] = last.map { [["last": .string($0)]] } ?? []
         let samples = call("metrics.series", [.string(name)] + window)?.array ?? []
-        let metric: BSONValue = .string(String(name.prefix { $0 != "{" }))
-        let facts = call("metrics.list", [metric])?.array?.compactMap(\.document).first { $0["name"] == metric }
+        let facts = declaration(of: .string(String(name.prefix { $0 != "{" })))
         let data = ChartData(
             metric: name, title: title, samples: samples, epochMs: epochMs, label: facts?["label"]?.string,
             unit: facts?["unit"]?.string ?? "", form: form)
         return coloured(isRate ? data.rates : data)
+    }
+
+    func declaration(of metric: BSONValue) -> BSONDocument? {
+        call("metrics.list", [metric])?.array?.compactMap(\.document).first { $0["name"] == metric }
     }
 
     /// A position in the order of colours for each shard, and for each other series that shares a chart.

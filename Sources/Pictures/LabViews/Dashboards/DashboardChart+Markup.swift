@@ -5,6 +5,8 @@ extension DashboardChart {
     /// The number of columns that show their values under the pointer.
     private static let readings = 30
     private static let maxValuesInCaption = 4
+    /// The number of colours that charts.css adds to those of the shards.
+    private static let furtherColours = 7
 
     package func markup() -> Markup {
         let alert: Markup? = axis.alert.map { time in
@@ -38,7 +40,8 @@ extension DashboardChart {
             chart.data.lines.filter { chart.colours[$0.name] != nil && seen.insert($0.name).inserted }
                 .map { line -> Markup in "<li>\(chart.swatch(line))<span>\(line.name)</span></li>" }
         }
-        return "\(if: !entries.isEmpty, #"<ul class="series" role="list" aria-label="Legend">\#(entries)</ul>"#)"
+        return
+            "\(if: !entries.isEmpty, #"<ul class="series" role="list" aria-label="Legend" translate="no">\#(entries)</ul>"#)"
     }
 
     private func x(_ time: Double) -> Double { 100 * axis.share(time) }
@@ -47,7 +50,8 @@ extension DashboardChart {
     private func y(_ value: Double) -> Double { 96 - 90 * scale.share(value) }
 
     private func style(_ line: ChartData.Line) -> String {
-        colours[line.name].map { ChartSVG.colours[$0 % ChartSVG.colours.count] } ?? "only"
+        guard let order = colours[line.name] else { return "only" }
+        return order < ChartSVG.colours.count ? ChartSVG.colours[order] : "s-more s-\(order % Self.furtherColours)"
     }
 
     private func swatch(_ line: ChartData.Line) -> Markup {

@@ -51,12 +51,14 @@ package struct DashboardChart: Sendable, Hashable {
         return marked
     }
 
+    func figure(_ value: Double) -> String { Self.figure(value, unit: data.yTitle) }
+
     /// A value with its unit: `250 ms`, `36.4 GB`, `1.2 k/s`.
-    func figure(_ value: Double) -> String {
-        guard value != 0 || ["%", "of 1"].contains(data.yTitle) else { return "0" }
-        let isRate: Bool = data.yTitle.hasSuffix("/s")
+    static func figure(_ value: Double, unit: String) -> String {
+        guard value != 0 || ["%", "of 1"].contains(unit) else { return "0" }
+        let isRate: Bool = unit.hasSuffix("/s")
         let figure: String =
-            switch data.yTitle.dropLast(isRate ? 2 : 0) {
+            switch unit.dropLast(isRate ? 2 : 0) {
             case "s" where abs(value) < 1e15: Figure.span(seconds: value)
             case "ms" where abs(value) < 1e15: Figure.span(seconds: value / 1_000)
             case "bytes" where abs(value) < 1e18: Figure.bytes(Int64(value))

@@ -46,6 +46,7 @@ package struct DashboardLog {
     }
 
     private static func events(in sandbox: Sandbox) -> [Entry] {
+        let charts = SandboxCharts(sandbox)
         let count: Int = sandbox.platform.eventCount
         return (max(count - maxRows - 1, 0)..<count).compactMap { number in
             guard let (name, fields) = sandbox.platform.event(number), case .date(let ms)? = fields["ts"] else {
@@ -57,7 +58,21 @@ package struct DashboardLog {
             return Entry(
                 time: VirtualDate.time(ms: ms).inSeconds,
                 name: capitalised(name.lowercased().replacing("_", with: " ")),
-                text: details.joined(separator: ", "))
+                text: alert(fields, charts) ?? details.joined(separator: ", "))
         }
+    }
+
+    /// For example "traffic_success of checkout is 29 %. The alert failures (critical) fires under 95 %."
+    private static func alert(_ fields: BSONDocument, _ charts: SandboxCharts) -> String? {
+        guard let name = fields["alert"]?.string, let metric = fields["metric"]?.string else { return nil }
+        let facts = charts.declaration(of: .string(metric))
+        let unit = (facts?["unit"]?.string ?? "") + (facts?["kind"]?.string == "counter" ? "/s" : "")
+        func figure(_ key: String) -> String {
+            (fields[key]?.double).map { DashboardChart.figure($0, unit: unit) } ?? "unknown"
+        }
+        let subject = fields[facts?["label"]?.string ?? ""]?.string.map { " of \($0)" } ?? ""
+        let side = fields["over"] == nil ? "under" : "over"
+        return "\(metric)\(subject) is \(figure("value")). "
+            + "The alert \(name) (\(fields["severity"]?.string ?? "")) fires \(side) \(figure(side))."
     }
 }

@@ -14,12 +14,17 @@ package struct Playback: Sendable {
     package struct Sample: Sendable {
         package let time: Double
         package let level: Level
+
+        package init(time: Double, level: Level) {
+            self.time = time
+            self.level = level
+        }
     }
 
     /// The frames in time order; never empty.
     package let frames: [Frame]
     /// For the time chart; taken more often than frames.
-    package let samples: [Sample]
+    package var samples: [Sample]
     /// The time of the event that decides a prediction, by the number of its question.
     package var decidingTimes: [Int: Double] = [:]
 

@@ -13,6 +13,9 @@ struct FreeText {
     var heading = ""
     /// False for labels and cells, which list all names and so single out none.
     var isSentence = true
+
+    /// A wrong answer costs points, so a leak in this source is only a warning.
+    static let feedback = "the feedback on a wrong answer"
 }
 
 extension StepWalk.View {

@@ -44,12 +44,14 @@ struct PresentationTest: Sendable {
                 sightings.first { $0.place == known[0].place }.map { known + [$0] }
             }
         }
-        let failure = candidates.first(where: Sighting.isLeak).map { sightings in
-            let (first, place) = (sightings[0], sightings[0].place)
-            return "The answer \(first.answer) appears in \(place.source) \(place.when): \"\(first.text)\". "
+        let leaks = candidates.filter(Sighting.isLeak).map { $0[0] }
+        let free = leaks.first { $0.place.source != FreeText.feedback }
+        let failure = (free ?? leaks.first).map { leak in
+            "The answer \(leak.answer) appears in \(leak.place.source) \(leak.place.when): \"\(leak.text)\". "
                 + "Ask for a prediction or a reason instead, or do not show it."
         }
-        return result(.leak, on: quiz, in: walk, failure: failure)
+        let found = result(.leak, on: quiz, in: walk, failure: failure)
+        return free == nil ? found.asWarning : found
     }
 
     /// Warns about a computed answer that earns points and that learners can copy from each other.
@@ -70,7 +72,8 @@ struct PresentationTest: Sendable {
 
     private func result(_ kind: ProofResult.Kind, on quiz: QuizPlan, in walk: StepWalk, failure: String?) -> ProofResult
     {
-        let line = lab.steps.first { $0.line == walk.step.line }?.quizzes[quiz.number - 1].line
+        let step = lab.steps.first { $0.line == walk.step.line }
+        let line = step?.quizzes(inCase: walk.entry.session.plan.labCase?.id)[quiz.number - 1].line
         return ProofResult(
             kind, "question \(quiz.number)", in: walk.entry.session, line: line ?? walk.step.line, failure: failure)
     }

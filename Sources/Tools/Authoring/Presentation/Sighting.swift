@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabScenes
 import LabViews
 import Scenes
@@ -72,7 +73,10 @@ private struct AnswerSearch {
         question = TextTokens(quiz.ask)
         if case .expression(_, let within?) = quiz.response { tolerance = within } else { tolerance = 0 }
         let variables = view.session.plan.variables.filter { Double($0.value) == nil }
-        texts = view.freeTexts.map { free in
+        let feedback = (quiz.predict ? [] : quiz.feedback.texts).map {
+            FreeText(source: FreeText.feedback, text: view.session.plan.replaced($0))
+        }
+        texts = (view.freeTexts + feedback).map { free in
             let general = variables.reduce(free.text) { $0.replacing($1.value, with: $1.name) }
             return (free, TextTokens(free.text), TextTokens(general).pattern)
         }

@@ -80,6 +80,20 @@ struct CaseAttemptTests {
         #expect(try await body("/finish").contains("<b>4</b> of 8 points"))
     }
 
+    @Test func eachVersionOfAQuestionHasItsOwnResults() async throws {
+        let versions = ["disk", "link"].map {
+            "```quiz case=\($0)\nask: Which?\noptions: [{ text: A, right: true }, { text: B, why: No., last: true }]\n```\n\n"
+        }
+        let text = SampleLab.outage().replacing("## Fix it", with: versions.joined() + "## Fix it")
+        _ = try await site.upload(pack: ManagedSite.pack(["\(Self.id).md": text]))
+        let user = try await learner(with: "link")
+        try await choose("The link", as: user)
+        try await site.site.type(":answer 2 1", at: Self.page, headers: user.headers)
+        let page = try await site.get(site.path("questions/\(Self.id)")).body
+        #expect(page.contains("question 2 in disk \u{B7} No answers yet"))
+        #expect(page.contains("question 2 in link \u{B7} 1 of 1 correct"))
+    }
+
     @Test func aPassedStepKeepsItsExplanationFromTheTerminalToo() throws {
         let lab: Lab = try #require(parseLab(text: SampleLab.outage(), path: "\(Self.id).md").lab)
         var session = PersistedSession(try Session(lab, identity: SessionIdentity(lab: Self.id, learner: "A")))

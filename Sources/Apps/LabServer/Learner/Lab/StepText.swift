@@ -88,6 +88,8 @@ struct StepText {
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
         case .given(let source, let summary): given(source, summary: summary)
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
+        case .quiz(let quiz) where page.live.session.waitingQuizzes(inStep: number).contains(quiz.number):
+            "<p class=\"dim\">Question \(quiz.number): \(quiz.waitingNote)</p>"
         case .quiz(let quiz):
             QuestionBox(page: page, isCurrent: isCurrent).markup(
                 quiz, state: page.live.session.answers(ofStep: number)[quiz.number - 1])

@@ -70,9 +70,10 @@ struct QuestionsPage {
                 </li>
                 """
         }
+        let cases = result.quiz.cases.isEmpty ? "" : " in \(listed(result.quiz.cases.map(\.name)))"
         let share = Self.percent(Double(result.rightCount), of: total)
         return card(
-            "Step \(result.id.step), \(result.quiz.predict ? "prediction" : "question") \(result.id.number)",
+            "Step \(result.id.step), \(result.quiz.predict ? "prediction" : "question") \(result.id.number)\(cases)",
             ask: result.quiz.ask,
             summary: total == 0
                 ? "No answers yet" : "\(result.rightCount) of \(total) correct on the first try (\(share))",

@@ -62,7 +62,7 @@ extension EvidenceReport {
 
     /// A question and the learner's answers.
     package struct Quiz: Sendable, Hashable {
-        package let ask: Markup
+        package var ask: Markup
         package let isPrediction: Bool
         /// The answers in order. `isRight` is nil while a prediction is open.
         package var answers: [Answer] = []

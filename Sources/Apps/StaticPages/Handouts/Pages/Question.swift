@@ -25,9 +25,13 @@ struct Question {
     init(_ quiz: QuizPlan, of step: PlayedStep) {
         let name = step.plan.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
         label = quiz.predict ? "\(name) \u{B7} Predict first" : name
-        (markdown, points, isSingleChoice) = (quiz.text.markdown, quiz.points, quiz.isSingleChoice)
+        let isHidden = quiz.waits && step.solution == nil
+        markdown = isHidden ? "\(quiz.waitingNote) The lab then shows this question." : quiz.text.markdown
+        points = quiz.points
         feedback = step.solution?.work.feedback[quiz.number] ?? []
         answer = step.solution?.work.answers[quiz.number]
+        if isHidden { return }
+        isSingleChoice = quiz.isSingleChoice
         switch quiz.response {
         case .options(let all):
             options = all.map { Option(text: $0.text, verdict: step.solution == nil ? nil : ($0.right, $0.why)) }

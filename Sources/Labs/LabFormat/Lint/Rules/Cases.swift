@@ -62,19 +62,20 @@ enum Cases: LabRule {
                 .caseParts, atLine: step.line, "The number of hints in this step reveals the case",
                 "Give each case as many hints as the others")
         }
-        for (index, quiz) in step.quizzes.enumerated() {
+        for quiz in step.quizzes {
             guard case .options(let options) = quiz.response else { continue }
             for reference in options.filter(\.right).compactMap(\.rightIn.first) {
                 findings.report(
                     .caseParts, at: reference.position, "This option has both `right: true` and `rightIn`",
                     "Remove one of them")
             }
-            let counts: [Int] = narrowed.map { $0.quizzes[index].rightOptions.count }
-            if let unanswered = counts.firstIndex(of: 0), counts.contains(where: { $0 > 0 }) {
+            // The count is nil in the cases that have another version of the question.
+            let counts = narrowed.map { own in own.quizzes.first { $0.line == quiz.line }?.rightOptions.count }
+            if let unanswered = counts.firstIndex(of: 0), quiz.asksForCause {
                 findings.report(
                     .caseParts, atLine: quiz.line, "This quiz has no right option in the case `\(ids[unanswered])`",
                     "Add `rightIn: [\(ids[unanswered])]` to an option")
-            } else if Set(counts).count > 1 {
+            } else if quiz.cases.isEmpty, Set(counts).count > 1 {
                 findings.report(
                     .caseParts, atLine: quiz.line, "The number of right options in this quiz reveals the case",
                     "Give each case as many right options as the others")
@@ -86,7 +87,7 @@ enum Cases: LabRule {
 extension Step {
     fileprivate var caseReferences: [LabReference] {
         var references: [LabReference] = setup.flatMap(\.cases) + solutions.flatMap(\.cases) + wrongs.flatMap(\.cases)
-        references += (hints + closingTexts).flatMap(\.cases) + claims.flatMap(\.cases)
+        references += (hints + closingTexts).flatMap(\.cases) + claims.flatMap(\.cases) + quizzes.flatMap(\.cases)
         for case .options(let options) in quizzes.map(\.response) { references += options.flatMap(\.rightIn) }
         return references
     }

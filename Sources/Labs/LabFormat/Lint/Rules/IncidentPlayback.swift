@@ -21,13 +21,3 @@ enum IncidentPlayback: LabRule {
         }
     }
 }
-
-extension Step {
-    fileprivate var hasAnswerOfCase: Bool {
-        for case .options(let options) in quizzes.map(\.response) where options.contains(where: { !$0.rightIn.isEmpty })
-        {
-            return true
-        }
-        return solutions.contains { !$0.cases.isEmpty }
-    }
-}

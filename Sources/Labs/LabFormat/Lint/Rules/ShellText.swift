@@ -195,7 +195,7 @@ private struct ShellReader {
     /// Earlier releases did not evaluate advice, so its mistakes are warnings.
     private func advice(of block: CheckBlock, _ assertions: Assertions) {
         let text = substituted(MappedText(block.source, in: linted.source))
-        let declared = assertions.declared
+        let declared = assertions.declared.union(linted.lab.cases.isEmpty ? [] : [Advice.causeKnown])
         for problem in assertions.script.adviceProblems { report(.advice, problem, text) }
         for condition in assertions.script.assertions.flatMap(\.advice).compactMap(\.condition) {
             for var problem in names(in: condition.expression, declared) {

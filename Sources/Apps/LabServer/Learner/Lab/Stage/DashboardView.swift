@@ -25,7 +25,7 @@ struct DashboardView {
         }
         let charts: [DashboardChart] = (panels + (symptom.map { [$0] } ?? [])).compactMap(\.chart)
         return """
-            <div class="board">
+            <div class="board" translate="yes">
               \(symptom.map { "<div class=\"symptom\">\($0.markup)</div>" })
               <div class="board-bar">
                 <nav aria-label="Tabs of the dashboard">\(links)</nav>
