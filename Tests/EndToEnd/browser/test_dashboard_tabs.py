@@ -48,3 +48,66 @@ def test_tabs(browser, program, tmp_path, assert_accessible, scripts):
             page.emulate_media(color_scheme="dark")
             assert_accessible(person, "a dashboard's log on a phone")
         assert not person.faults
+
+
+SERVERS = """---
+title: Seven servers
+---
+
+```shell setup
+traffic.service("web", { servers: 7, time: "20ms", startup: "40s" })
+traffic.start("users", { to: "web", rate: 5 })
+alerts.add({ name: "failures", metric: "traffic_success", under: 0.05, severity: "critical" })
+wait("30s"); traffic.restart("web-1"); wait("1m")
+for (const server of traffic.servers("web")) traffic.fail(server.server, 1)
+wait("30s")
+```
+
+## Look {.reading}
+
+```chart
+title: Answered requests
+series: traffic_success
+place: scene
+```
+
+```chart
+title: Queues
+series: server_queue
+tab: Servers
+```
+
+```timeline
+tab: Servers
+```
+
+## Watch {.reading}
+
+```step
+playback: incident
+```
+"""
+
+
+def test_lines_log_and_playback(browser, program, tmp_path):
+    """Each server has its own colour, downtime is a gap, and the log and the playback describe the symptom."""
+    write_lab(tmp_path, SERVERS)
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER)
+        person.open("/labs/shop/first")
+        tab = person.page.locator(".board-tab")
+        lines = tab.locator("svg svg path")
+        assert len(set(lines.evaluate_all("paths => paths.map(path => getComputedStyle(path).stroke)"))) == 7
+        assert [line.get_attribute("d").count("M") for line in lines.all()] == [2, 1, 1, 1, 1, 1, 1]
+        assert "The alert failures (critical) fires under 5 %." in tab.inner_text()
+
+        title = tab.locator("figcaption b")
+        assert title.evaluate("title => title.translate")
+        title.evaluate("title => { title.innerHTML = '<font>Warteschlangen</font>' }")
+        person.type('wait("10s")')
+        assert title.inner_text()
+
+        person.type(":next")
+        person.open("/labs/shop/first?run=0&frame=1")
+        assert person.page.locator(".time-chart").inner_text().split()[:2] == ["100", "%"]
+        assert "Answered requests" in person.page.locator(".time-chart").inner_text()
