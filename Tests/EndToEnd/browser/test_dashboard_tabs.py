@@ -99,7 +99,7 @@ def test_lines_log_and_playback(browser, program, tmp_path):
         lines = tab.locator("svg svg path")
         assert len(set(lines.evaluate_all("paths => paths.map(path => getComputedStyle(path).stroke)"))) == 7
         assert [line.get_attribute("d").count("M") for line in lines.all()] == [2, 1, 1, 1, 1, 1, 1]
-        assert "The alert failures (critical) fires under 5 %." in tab.inner_text()
+        assert 'The alert "failures" (critical) fires under 5 %.' in tab.inner_text()
 
         title = tab.locator("figcaption b")
         assert title.evaluate("title => title.translate")

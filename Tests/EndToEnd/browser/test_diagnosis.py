@@ -94,11 +94,14 @@ def test_the_terminal_and_the_files_of_a_learner(program, tmp_path):
     assert "2 questions (5)" in program.output("show", "shop/first")
 
     def written(*command):
-        program.output(*command, "shop/first", "-o", "page.html")
-        return (tmp_path / "page.html").read_text()
+        output = tmp_path / "".join(command)
+        program.output(*command, "shop/first", "-o", output)
+        return "".join(file.read_text() for file in (output.rglob("*.html") if output.is_dir() else [output]))
 
-    assert "Which secret" not in written("handout")
-    assert written("handout", "--answers").count("Which secret") == 2
+    handout = written("export")
+    assert "Answer question 1 first." in handout
+    assert "Which secret" not in handout
+    assert set(re.findall(r"Which secret (\w+)", written("export", "--answers"))) == {"disk", "link"}
     for line, is_shown in ((":check", False), (":answer 1 1", True)):
         program.run("run", "shop/first", "--script", "-", input=line + "\n")
         assert ("Which secret" in written("report")) == is_shown

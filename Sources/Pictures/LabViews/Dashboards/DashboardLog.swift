@@ -62,7 +62,7 @@ package struct DashboardLog {
         }
     }
 
-    /// For example "traffic_success of checkout is 29 %. The alert failures (critical) fires under 95 %."
+    /// For example: traffic_success of checkout is 29 %. The alert "failures" (critical) fires under 95 %.
     private static func alert(_ fields: BSONDocument, _ charts: SandboxCharts) -> String? {
         guard let name = fields["alert"]?.string, let metric = fields["metric"]?.string else { return nil }
         let facts = charts.declaration(of: .string(metric))
@@ -73,6 +73,6 @@ package struct DashboardLog {
         let subject = fields[facts?["label"]?.string ?? ""]?.string.map { " of \($0)" } ?? ""
         let side = fields["over"] == nil ? "under" : "over"
         return "\(metric)\(subject) is \(figure("value")). "
-            + "The alert \(name) (\(fields["severity"]?.string ?? "")) fires \(side) \(figure(side))."
+            + "The alert \"\(name)\" (\(fields["severity"]?.string ?? "")) fires \(side) \(figure(side))."
     }
 }
