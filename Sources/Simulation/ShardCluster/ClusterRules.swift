@@ -147,6 +147,8 @@ package struct ClusterRules: Sendable, Hashable {
 
     /// Whether `--setParameter enableLocalhostAuthBypass=0` turns the localhost exception off.
     var readsLocalhostAuthBypass: Bool { behaviour >= 16 }
+    /// Whether the result of `wait` names faults in words.
+    package var describesFaults: Bool { behaviour >= 16 }
     /// Whether `hint: {}` means no hint. Otherwise it fails, because it names no index.
     var ignoresEmptyHints: Bool { behaviour >= 16 }
     /// Whether reads of generated documents are computed from their rule, or refused in advance if they are too large.

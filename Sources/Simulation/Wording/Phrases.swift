@@ -19,3 +19,8 @@ package func capitalised(_ text: String) -> String {
     guard let first = text.first else { return text }
     return first.uppercased() + text.dropFirst()
 }
+
+/// "round robin" for "ROUND_ROBIN". An abbreviation such as "HPA" is kept.
+package func plainWords(_ constant: String) -> String {
+    constant.utf8.count <= 3 ? constant : constant.lowercased().split(separator: "_").joined(separator: " ")
+}

@@ -190,7 +190,7 @@ import Testing
         #expect(
             bench.run("wait('30s')").wholeMatch(
                 of:
-                    /30 s passed; shard-01-[bc] became primary of shard-01; shard-01-a is down; slowDisk shard-02-b is still in effect/
+                    /30 s passed; shard-01-[bc] became primary of shard-01; shard-01-a is down; the slow-disk fault on shard-02-b is still in effect/
             )
                 != nil)
         _ = bench.run("faults.restart('shard-01-a')")

@@ -48,6 +48,45 @@ import Testing
         }
     }
 
+    @Test(arguments: [("local", "Dirty read: 1"), ("majority", "Reads 4")])
+    func eachMemberShowsItsValue(level: String, card: String) throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            db.prices.insertOne({ _id: 'tea', price: 4 })
+            regions.probe({ name: 'till', from: 'eu-west-2', collection: 'shop.prices', reads: 4, for: '1m',
+              readConcern: { level: '\(level)' } })
+            wait('2s'); \(Self.cut)
+            db.prices.updateOne({ _id: 'tea' }, { $set: { price: 1 } }, { writeConcern: { w: 1 } }); wait('2s')
+            """)
+        let scene = playground.scene(ReplicasScene.self, parts: ["shop.prices/tea"])
+        #expect(scene.view?.values?.values == [["1", "4"], ["4", "4"], ["4", "4"]])
+        #expect(texts(scene).contains(card))
+        playground.expectUsable(scene)
+    }
+
+    @Test func aBalanceIsWrongOnceNoWorkIsPending() throws {
+        var playground = Playground()
+        let parts = ["shop.accounts", "shop.expected", "shop.inbox"]
+        try playground.run(
+            """
+            db.accounts.insertMany([{ _id: 1, balance: 70 }, { _id: 2, balance: 50 }])
+            db.expected.insertMany([{ _id: 2, balance: 50 }, { _id: 1, balance: 100 }]); db.inbox.insertOne({})
+            """)
+        #expect(try view(playground, parts: parts).documents?.errorInk == .warning)
+        try playground.run("db.inbox.deleteMany({})")
+        let scene = playground.scene(ReplicasScene.self, parts: parts)
+        #expect(Set(texts(scene)).isSuperset(of: ["\u{2212}30", "1 of 2 wrong"]))
+        playground.expectUsable(scene)
+    }
+
+    @Test(arguments: [("2", "Writes go on"), ("3", "Writes block")])
+    func aPartitionBlocksWritesThatNeedBothSides(w: String, card: String) throws {
+        var playground = try shop(w: w)
+        try playground.run("\(Self.cut); wait('20s')")
+        #expect(texts(playground.scene(ReplicasScene.self)).contains(card))
+    }
+
     @Test func aMemberThatIsCutOffIsNotDrawnAsDown() throws {
         var playground = try shop()
         try playground.run("\(Self.cut); wait('6s')")

@@ -28,6 +28,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [(true, "within budget"), (false, "over budget")])
+    func aCostGoalJudgesTheUnusedCapacity(isMet: Bool, verdict: String) throws {
+        var playground = try app(rate: 10)
+        try playground.run("wait('1m')")
+        var options = RenderOptions()
+        options.goals = [SceneGoal(figure: "$3", label: "Cost", limitText: "", limit: 3, isMet: isMet, measure: "cost")]
+        let rendered = RenderedScene(playground.scene(ScalersScene.self), options: options)
+        #expect(rendered.texts.contains { $0.text == verdict })
+        #expect(rendered.markup.source.contains("tinted k-warn") != isMet)
+    }
+
     @Test func drawsAnOverloadAndItsEnd() throws {
         var playground = try app(rate: 100)
         try playground.run("alerts.add({ name: 'errors', metric: 'traffic_success', under: 0.9 }); wait('1m')")

@@ -105,6 +105,46 @@ struct ServicesSceneTests {
         #expect(events == ["The cache in front of prices has lost most of its entries."])
     }
 
+    @Test func popularKeysStayWhileRareOnesAreEvicted() throws {
+        var playground = try shop()
+        let scene = playground.scene(ServicesScene.self, parts: ["keys"])
+        let keys = try #require(scene.keyPanel).cache.keys
+        #expect(keys.map(\.keyCount) == [10, 90, 400])
+        // The 10th harmonic number divided by the 500th.
+        #expect(abs(keys[0].share - 0.431) < 0.005)
+        #expect(Set(keys[0].sample) == [.cached] && keys[2].sample.contains(.evicted))
+        playground.expectUsable(scene)
+        for (options, state) in [("changeEvery: '100ms'", CachedKeys.State.stale), ("ttl: '1s'", .expired)] {
+            try playground.run("traffic.cache('shop/prices', { \(options) })")
+            if state == .stale { try playground.run("wait('2s')") }
+            #expect(playground.scene(ServicesScene.self, parts: ["keys"]).keyPanel?.cache.keys[0].sample[0] == state)
+        }
+    }
+
+    @Test(arguments: ["traffic.flush('shop/prices')", "traffic.cache('shop/orders', { size: 50 })"])
+    func anEmptyCacheHasNoEarlierRates(code: String) throws {
+        var playground = try shop()
+        try playground.run(code)
+        let scene = playground.scene(ServicesScene.self)
+        let call = try #require(scene.calls.first { $0.cache?.entries == 0 })
+        #expect(call.attemptRate == 0 && call.cache?.hitRate == nil)
+        #expect(texts(scene).contains("empty") && scene.caption.hasSuffix("is empty."))
+        try playground.run("wait('2s')")
+        let rate = try #require(playground.scene(ServicesScene.self).calls.first { $0.name == call.name }?.cache?.rate)
+        #expect(abs(rate - 100) < 25)
+    }
+
+    @Test func theCaptionFollowsABreakerThatCloses() throws {
+        var playground = try shop()
+        try playground.run(
+            """
+            traffic.configure("shop/orders", { breaker: { open: "8s" }, optional: true, retries: 0 })
+            traffic.fail("orders-1", 1); wait("7s"); traffic.fail("orders-1", 0)
+            waitUntil(() => traffic.calls().some(c => c.breaker == "CLOSED"), { every: "1s" })
+            """)
+        #expect(playground.scene(ServicesScene.self).caption == "The calls from shop to orders are sent again.")
+    }
+
     @Test func partsSelectOneOfTwoSystems() throws {
         var playground = try shop()
         try playground.run("traffic.service('blog', { time: '1ms' })")

@@ -12,7 +12,10 @@ extension BalancersScene {
         }
         if let test = mainClient?.test, test.hasEnded { return test.summary }
         if let failure = traffic.clients.first(where: \.isFailing)?.mainRecentFailure { return sentence(for: failure) }
-        if let server = servers.first(where: { status(of: $0).own != nil }) { return sentence(about: server) }
+        let alert = traffic.alerts.first { $0.state == .firing }.map { "The alert \($0.name) is firing." }
+        if let server = servers.first(where: { status(of: $0).own != nil }) {
+            return sentence(about: server) + (traffic.alerts.isEmpty ? "" : " " + (alert ?? "No alert is firing."))
+        }
         if let busiest = servers.max(by: { $0.queued < $1.queued }), busiest.queued > 1 {
             let own = membership(of: busiest.name)
             let peers = own?.balancer.members.filter { $0.isEligible && $0.route == own?.member.route }.map(\.server)
@@ -20,6 +23,7 @@ extension BalancersScene {
             let spare = idle.isEmpty ? "" : ", while \(TrafficWords.some(idle.map(\.name))) could take one at once"
             return "\(Figure.whole(busiest.queued)) requests wait at \(busiest.name)\(spare)."
         }
+        if let alert { return "\(alert) All servers keep up." }
         let isQuiet = !traffic.clients.contains(where: \.isRunning)
         guard let balancer = traffic.balancers.last(where: { !$0.isDirect }) else {
             return isQuiet ? "No clients are sending requests." : "Requests go directly to the servers, which keep up."

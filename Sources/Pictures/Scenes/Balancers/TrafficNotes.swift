@@ -6,7 +6,7 @@ import Wording
 /// The lines above the clients: a stress test's verdict, alerts, and what the scene leaves out.
 struct TrafficNotes {
     private enum Mark {
-        case met, missed, open
+        case met, missed, open, firing
     }
 
     private struct Line {
@@ -49,6 +49,7 @@ struct TrafficNotes {
         case .met:
             canvas.stroke(.line(centre.moved(-4.5, 0), centre.moved(-1.5, 3.5), centre.moved(4.5, -4)), .good, width: 2)
         case .missed: canvas.stroke(.cross(centre), .failure, width: 2)
+        case .firing: canvas.circle(centre, radius: 5, .solid, .warning)
         case .open: canvas.circle(centre, radius: 4, .outline, .dim)
         }
     }
@@ -84,7 +85,7 @@ struct TrafficNotes {
             return switch alert.state {
             case .quiet: Line(mark: .open, text: text)
             case .pending: Line(mark: .open, text: text, ink: .warning)
-            case .firing: Line(mark: .missed, text: text, style: .bold, ink: .failure)
+            case .firing: Line(mark: .firing, text: text, style: .bold, ink: .warning)
             }
         }
     }

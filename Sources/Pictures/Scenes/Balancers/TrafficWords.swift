@@ -82,7 +82,7 @@ extension TrafficSnapshot.Failures {
         case .notFound: ("had an unknown path", "no route or endpoint matches their path")
         case .sessionLost: ("lost their session", "users reach a server that does not have their session")
         case .storeDown: ("found the store down", "the session store does not answer")
-        case .breakerOpen: ("stopped by the breaker", "the circuit breaker is open, so they are not sent")
+        case .breakerOpen: ("stopped by the breaker", "the circuit breaker stopped them while it was open")
         case .exhausted: ("had no connection", "the clients have no connections left")
         case .serverError: ("got a server error", "a server is up, but answers with errors")
         case .dependencyFailed: ("failed in a call", "a call to another service fails")

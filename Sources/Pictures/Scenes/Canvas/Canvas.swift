@@ -35,6 +35,8 @@ package final class Canvas {
     /// The step's goal for one of the scene's measures.
     package func goal(for measure: String) -> SceneGoal? { options.goals.first { $0.measure == measure } }
 
+    func misses(_ measure: String) -> Bool { goal(for: measure).map { $0.figure != nil && !$0.isMet } ?? false }
+
     /// The maximum of a scale: `needed`, or the largest value in any frame of the playback if that is greater.
     func extent(of scale: Scale, needed: Double) -> Double { max(needed, options.extents[scale] ?? 0) }
 

@@ -38,7 +38,9 @@ struct FailureHeap: Equatable {
     func draw(on canvas: Canvas, at origin: Point) {
         guard total > 0 else { return }
         guard !canvas.isNarrow else { return drawLine(on: canvas, at: origin.moved(0, -7)) }
-        let unit = Self.unit(for: Int(canvas.extent(of: .failures, needed: Double(total))), cells: Self.maxDots)
+        // A heap that meets the goal stays small.
+        let needed = max(Double(total), min(6 * (canvas.goal(for: "failed")?.limit ?? 0), 1e9))
+        let unit = Self.unit(for: Int(canvas.extent(of: .failures, needed: needed)), cells: Self.maxDots)
         canvas.group("heap") {
             for (index, place) in Self.places((total + unit - 1) / unit).enumerated() {
                 canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")

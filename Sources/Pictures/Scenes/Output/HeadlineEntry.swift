@@ -9,6 +9,8 @@ struct HeadlineEntry {
 
     /// The goals come first. One without a value leaves its place to the scene's own headlines.
     static func all(_ headlines: [Headline], goals: [SceneGoal]) -> [HeadlineEntry] {
+        // Goals that are weighed against each other, and all met, accept the failures that remain.
+        let isSolved = goals.count > 1 && goals.allSatisfy(\.isMet)
         let goals: [SceneGoal] = goals.filter { $0.figure != nil }
         let measures = Set(goals.compactMap(\.measure))
         let failing = Set(headlines.filter(\.isFailure).compactMap(\.measure))
@@ -16,12 +18,12 @@ struct HeadlineEntry {
             let prefix: String = goal.isMet && goal.limitText.hasPrefix("at ") ? "" : "goal: "
             return HeadlineEntry(
                 figure: goal.figure ?? "",
-                ink: goal.isMet ? .good : goal.measure.map(failing.contains) == true ? .failure : .text,
+                ink: goal.isMet ? .good : goal.measure.map(failing.contains) == true ? .failure : .warning,
                 label: goal.label, goal: (goal.isMet ? "\u{2713} " : "") + prefix + goal.limitText,
                 goalInk: goal.isMet ? .good : .accent)
         }
             + headlines.filter { $0.measure.map(measures.contains) != true }.map {
-                HeadlineEntry(figure: $0.figure, ink: $0.isFailure ? .failure : .text, label: $0.label)
+                HeadlineEntry(figure: $0.figure, ink: $0.isFailure && !isSolved ? .failure : .text, label: $0.label)
             }
     }
 }

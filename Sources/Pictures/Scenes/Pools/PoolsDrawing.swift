@@ -68,10 +68,11 @@ struct PoolsDrawing {
         let label = "\(load.name), \(load.detail), \(load.failed) failed"
         let outcome = load.isRunning ? load.detail : "\(Figure.whole(load.answered)) done"
         let detail = load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : outcome
+        let fits = TextStyle.bold.width(of: load.name) <= box.width - 10
         canvas.part("load-" + load.name, name: load.name, label: label, ink: ink, commands: commands) {
             canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             canvas.labels(
-                load.name, detail, at: box.centre,
+                fits ? load.name : String(load.name.prefix { $0 != "-" }), detail, at: box.centre,
                 detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle,
                 maxWidth: box.width - canvas.pick(10, narrow: 4))
         }

@@ -22,10 +22,12 @@ struct QueriesDrawing {
     private static let lineHeight = 16.0
 
     init(_ scene: QueriesScene, on canvas: Canvas) {
-        (self.scene, self.canvas) = (scene, canvas)
+        self.scene = scene
+        self.canvas = canvas
         let heaviest = scene.focused.sorted { scene.queries[$0].workShare > scene.queries[$1].workShare }
         queries = heaviest.prefix(Ink.queryCount).sorted()
-        let (room, rows) = (canvas.bounds.height - Self.headingHeight - Self.titleHeight, Double(queries.count))
+        let room = canvas.bounds.height - Self.headingHeight - Self.titleHeight
+        let rows = Double(queries.count)
         let busiest = scene.shards.indices.sorted { scene.shards[$0].utilisation > scene.shards[$1].utilisation }
         shards = busiest.prefix(Int((room - 18 * rows) / Self.lineHeight)).sorted()
         let bars = Double(max(shards.count, 1))
@@ -66,7 +68,8 @@ struct QueriesDrawing {
 
     private func draw(_ query: Query, in box: Rect, ink: Ink) {
         let label = "\(query.name), \(query.rateText), \(query.stageText), examines \(query.reading)"
-        let (first, second) = (box.centre.y - (hasTwoLines ? 8 : 0), box.centre.y + 8)
+        let first = box.centre.y - (hasTwoLines ? 8 : 0)
+        let second = box.centre.y + 8
         canvas.part(query.name, label: label, ink: ink, commands: query.commands) {
             canvas.rect(box.inset(0, 1), .solid, .card)
             canvas.rect(Rect(0, first - 6, 12, 12), query.isPaused ? .outline : .solid, ink, radius: 3)

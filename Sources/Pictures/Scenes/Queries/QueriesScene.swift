@@ -21,7 +21,8 @@ package struct QueriesScene: Scene {
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         let snapshot = sandbox.platform.queriesSnapshot(in: sandbox.cluster)
-        (queries, shards) = (snapshot.queries, snapshot.shards)
+        queries = snapshot.queries
+        shards = snapshot.shards
         focused = focus.select(Array(snapshot.queries.indices)) { snapshot.queries[$0].name }
     }
 

@@ -61,7 +61,8 @@ extension MembersByRegion {
                 if member.isDown { canvas.rect(seat, .wash, .failure, radius: 9) }
                 canvas.frame(seat, condition)
             }
-            if member.isPrimary { drawCrown(at: Point(seat.x + 15, seat.y - 1), .owner(member.region), on: canvas) }
+            let crown = MemberCircle.crown(at: Point(seat.x + 15, seat.y - 3), size: 10)
+            if member.isPrimary { canvas.fill(crown, .solid, .owner(member.region)) }
             let isNarrow = seat.width < 100
             let hasPriority = !isNarrow && replicas.members.contains { $0.priority != member.priority }
             let name = isNarrow ? String(member.name.split(separator: "-").last ?? "") : member.name
@@ -78,11 +79,6 @@ extension MembersByRegion {
                 .small, anchor: .middle,
                 maxWidth: seat.width - 6)
         }
-    }
-
-    private func drawCrown(at base: Point, _ ink: Ink, on canvas: Canvas) {
-        let outline: [(Double, Double)] = [(-8, 4), (-10, -8), (-4, -3), (0, -10), (4, -3), (10, -8), (8, 4)]
-        canvas.fill(.polygon(outline.map { base.moved($0, $1) }), .solid, ink)
     }
 
     private func drawLanes(of client: RegionalClient, from card: Rect, to seats: [Int: Rect], on canvas: Canvas) {

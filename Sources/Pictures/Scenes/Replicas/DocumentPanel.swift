@@ -2,19 +2,33 @@ import BSON
 import LabViews
 import QueryLanguage
 import ShardCluster
+import Wording
 
 /// The first documents of a collection that a replica set holds, each with its first numeric field.
 struct DocumentPanel: Equatable {
-    private let collection: String
-    private let field: String
-    /// The `_id` and the field's value.
-    private let rows: [[String]]
+    struct Row: Equatable {
+        let id: String
+        let value: String
+        /// The value minus the expected one; nil if none is expected.
+        let error: Double?
 
-    static let box = Rect(0, 178, 114, 90)
+        var errorText: String {
+            error.map { $0 == 0 ? "\u{2713}" : ($0 > 0 ? "+" : "\u{2212}") + Figure.compact(abs($0)) } ?? ""
+        }
+    }
+
+    let collection: String
+    let field: String
+    let rows: [Row]
+    /// The collection of pending work, unless it is empty.
+    let pending: String?
+
+    static let box = Rect(0, 178, 124, 96)
     private static let maxRows: Int = 4
     private static let maxScanned: Int = 64
 
-    init(_ namespace: Namespace, on shard: ShardID, in cluster: Cluster) {
+    /// - Parameter others: Optionally a collection with the expected values, and then one with the pending work.
+    init(_ namespace: Namespace, others: [Namespace], on shard: ShardID, in cluster: Cluster) {
         let orphaned: [ShardKeyRange] = cluster.hiddenRanges(of: namespace, on: shard) ?? []
         let pattern: ShardKeyPattern? = cluster.catalog.collections[namespace]?.pattern
         var documents: [BSONDocument] = []
@@ -26,44 +40,51 @@ struct DocumentPanel: Equatable {
             scanned += 1
             return documents.count < Self.maxRows && scanned < Self.maxScanned
         }
-        let field: String = documents.first?.first { $0.key != "_id" && $0.value.double != nil }?.key ?? ""
-        (collection, self.field) = (namespace.collection, field)
+        let field = documents.first?.firstNumericField ?? "value"
+        let expected = others.prefix(1).flatMap { name in cluster.shards.compactMap { $0.collections[name] } }
+        self.field = field
+        collection = namespace.collection
+        pending = others.dropFirst().first { !cluster.latestDocuments(in: $0, limit: 1).isEmpty }?.collection
         rows = documents.map { document in
-            ["_id", field].map { name in document[name].map { String(ValueText.of($0).prefix(40)) } ?? "" }
+            let id = document["_id"] ?? .null
+            let due = expected.compactMap { $0.document(withID: id)?[field]?.double }.first
+            let error = due.map { (document[field]?.double ?? 0) - $0 }
+            return Row(id: id.shortText, value: document[field]?.shortText ?? "", error: error)
         }
     }
+
+    var isCompared: Bool { rows.contains { $0.error != nil } }
+    /// A difference is not a failure while work is pending.
+    var errorInk: Ink { pending == nil ? .failure : .warning }
 
     var table: SceneTable {
-        SceneTable("First documents of \(collection)", columns: ["_id", field.isEmpty ? "value" : field], rows: rows)
+        SceneTable(
+            "First documents of \(collection)", columns: ["_id", field] + (isCompared ? ["difference"] : []),
+            rows: rows.map { [$0.id, $0.value] + (isCompared ? [$0.errorText] : []) })
     }
 
+    /// The narrow layout has the documents in two lines beside the client, without a title.
     func draw(on canvas: Canvas) {
-        guard !canvas.isNarrow else { return drawInTwoLines(on: canvas) }
-        let inner: Rect = Self.box.inset(9, 0)
+        let box = canvas.pick(Self.box, narrow: Rect(118, 0, 234, 34))
+        let list = canvas.pick(Rect(3, box.y + 23, box.width - 6, 69), narrow: box.inset(2, 2))
+        let lines = canvas.pick(4, narrow: 2)
+        let cells = list.columns(Self.maxRows / lines, gap: 2).flatMap { $0.rows(lines, gap: 1) }
         canvas.part("documents", label: "First documents of \(collection)", commands: []) {
-            canvas.rect(Self.box, .tinted, .rule, radius: 9, key: "box")
-            canvas.text(collection, at: Point(inner.x, inner.y + 13), .bold, maxWidth: inner.width, key: "title")
-            if rows.isEmpty { canvas.text("none found", at: inner.left, .small, maxWidth: inner.width) }
-            for (index, row) in rows.enumerated() {
-                let y: Double = inner.y + 31 + Double(index) * 15.5
-                canvas.text("#" + row[0], at: Point(inner.x, y), .small, maxWidth: 40)
-                canvas.text(row[1], at: Point(inner.maxX, y), .small, .text, anchor: .end, maxWidth: 54)
+            canvas.rect(box, .tinted, .rule, radius: 6, key: "box")
+            canvas.text(canvas.pick(collection, narrow: ""), at: Point(6, box.y + 13), .bold, maxWidth: 110)
+            if rows.isEmpty { canvas.text("none found", at: list.left.moved(3, 0), .small, maxWidth: list.width) }
+            for (row, cell) in zip(rows, cells) {
+                let ink = row.error == 0 ? Ink.good : errorInk
+                let end = cell.right.moved(isCompared ? -46 : -3, 0)
+                if row.error != nil { canvas.rect(cell, .wash, ink) }
+                canvas.text(row.errorText, at: cell.right.moved(-3, 0), .small, ink, anchor: .end, maxWidth: 42)
+                let value = canvas.text(row.value, at: end, .small, .text, anchor: .end, maxWidth: end.x - cell.x - 24)
+                canvas.text("#" + row.id, at: cell.left.moved(3, 0), .small, maxWidth: value.x - cell.x - 5)
             }
         }
     }
+}
 
-    /// Draws the documents beside the client, above the members.
-    private func drawInTwoLines(on canvas: Canvas) {
-        let box = Rect(120, 0, 232, 34)
-        canvas.part("documents", label: "First documents of \(collection)", commands: []) {
-            canvas.rect(box, .tinted, .rule, radius: 9, key: "box")
-            canvas.text(collection, at: box.left.moved(8, 0), .bold, maxWidth: 72, key: "title")
-            if rows.isEmpty { canvas.text("none found", at: box.left.moved(88, 0), .small, maxWidth: 136) }
-            for (index, row) in rows.enumerated() {
-                let start: Point = box.left.moved(88 + Double(index / 2) * 76, index.isMultiple(of: 2) ? -7.5 : 7.5)
-                let value: Rect = canvas.text(row[1], at: start.moved(60, 0), .small, .text, anchor: .end, maxWidth: 40)
-                canvas.text("#" + row[0], at: start, .small, maxWidth: 58 - value.width)
-            }
-        }
-    }
+extension BSONDocument {
+    var firstNumericField: String? { first { $0.key != "_id" && $0.value.double != nil }?.key }
 }

@@ -20,13 +20,13 @@ struct LogWindow: Equatable {
         let minimum = Int(min(writesPerSecond, 1e9).rounded(.up))
         let end = logs.map(\.length).max() ?? 0
         if let branch {
-            cellSize = fixed ?? Self.roundedUp(max(minimum, (branch.count + 5) / 6))
+            cellSize = fixed ?? FailureHeap.unit(for: max(minimum, (branch.count + 5) / 6), cells: 1)
             firstCell = max(
                 0,
                 min(branch.lowerBound / cellSize - 3, Self.firstCell(endingAt: max(end, branch.upperBound), cellSize)))
         } else {
             let span = end - min(logs.map(\.settled).min() ?? 0, origin ?? end)
-            cellSize = fixed ?? Self.roundedUp(max(minimum, (span + 7) / 8))
+            cellSize = fixed ?? FailureHeap.unit(for: max(minimum, (span + 7) / 8), cells: 1)
             firstCell = max(0, min(Self.firstCell(endingAt: end, cellSize), (end - span) / cellSize - 1))
         }
     }
@@ -36,12 +36,5 @@ struct LogWindow: Equatable {
     /// The first visible cell, chosen so that the last one stays free for new entries.
     private static func firstCell(endingAt end: Int, _ size: Int) -> Int {
         max(0, (end + size - 1) / size - (cells - 1))
-    }
-
-    /// Rounds up to 1, 2, 5, 10, 20 and so on.
-    private static func roundedUp(_ count: Int) -> Int {
-        var power = 1
-        while power * 10 < count { power *= 10 }
-        return [1, 2, 5, 10].map { $0 * power }.first { $0 >= count } ?? count
     }
 }

@@ -117,7 +117,7 @@ struct MemberCircle {
         }
     }
 
-    private static func crown(at centre: Point, size: Double) -> Path {
+    static func crown(at centre: Point, size: Double) -> Path {
         let corners: [(Double, Double)] = [
             (-0.85, 0.55), (-1, -0.5), (-0.45, 0), (0, -0.75), (0.45, 0), (1, -0.5), (0.85, 0.55),
         ]

@@ -15,9 +15,13 @@ struct ReplicaCard {
     private var commands: [SceneCommand] = []
 
     init(_ view: ReplicaView) {
-        if let member = view.memberAtRisk, let count = member.log?.atRisk {
-            (title, ink) = ("\(countedWrites(count)) at risk", .warning)
-            text = "Acknowledged, but only \(view.holder(member.name)) has \(count == 1 ? "it" : "them")."
+        if let values = view.values, let reader = view.reader {
+            describe(values, readBy: reader, in: view)
+        } else if let member = view.memberAtRisk, let count = member.log?.atRisk {
+            let reason = "Acknowledged, but only \(view.holder(member.name)) has \(count == 1 ? "it" : "them")."
+            say("\(countedWrites(count)) at risk", .warning, reason)
+        } else if let documents = view.documents, documents.isCompared, view.primary != nil, view.lostWrites == 0 {
+            describe(documents)
         } else if let loss = view.loss {
             describe(loss, in: view)
         } else if let update = view.group.update {
@@ -34,14 +38,59 @@ struct ReplicaCard {
             commands = [SceneCommand("List the tiers", "cluster.tiers()")]
         } else {
             describeVotes(in: view)
+            if let needed = view.requiredCopies, view.primary != nil { describeWrites(needing: needed, in: view) }
+        }
+    }
+
+    private mutating func say(_ title: String, _ ink: Ink, _ text: String) {
+        self.title = title
+        self.ink = ink
+        self.text = text
+        dots = []
+    }
+
+    private mutating func describe(_ panel: ValuePanel, readBy reader: ReplicaClient, in view: ReplicaView) {
+        guard reader.status != .ended else { return describeVotes(in: view) }
+        guard let worst = panel.answers(in: view).max(by: { $0.quality.rawValue < $1.quality.rawValue }) else {
+            return say("No answer", reader.status == .failing ? .failure : .warning, "No member serves this read.")
+        }
+        let value = panel.values[worst.member][worst.column]
+        switch worst.quality {
+        case .current: say("Reads \(value)", .good, "This is the current \(panel.title).")
+        case .stale: say("Stale read: \(value)", .failure, "The primary has a newer \(panel.title).")
+        case .dirty: say("Dirty read: \(value)", .failure, "No majority has confirmed it, so it can be rolled back.")
+        }
+    }
+
+    private mutating func describe(_ panel: DocumentPanel) {
+        let wrong = panel.rows.count { ($0.error ?? 0) != 0 }
+        if let pending = panel.pending { return say("Not finished", .warning, "Work is still waiting in \(pending).") }
+        guard wrong > 0 else { return say("\(panel.rows.count) correct", .good, "Each \(panel.field) is as expected.") }
+        say("\(wrong) of \(panel.rows.count) wrong", .failure, "The \(panel.field) differs from what it should be.")
+    }
+
+    /// Replaces the votes during a partition, and in a step about the latency between regions.
+    private mutating func describeWrites(needing needed: Int, in view: ReplicaView) {
+        let group = view.group
+        let side = group.members.count {
+            $0.state == .running && $0.log != nil && $0.isCutOff == view.primary?.isCutOff
+        }
+        let trips = group.links.filter { $0.from == group.primary || $0.to == group.primary }.map { $0.roundTrip ?? 0 }
+        if view.isWriting, needed > 1, group.members.contains(where: \.isCutOff) {
+            let counts = "A write needs \(needed) members, and the primary's side has \(side)."
+            say(needed > side ? "Writes block" : "Writes go on", needed > side ? .failure : .good, counts)
+        } else if view.topic == .latency, view.primary?.region != nil, needed > 0, needed <= side {
+            guard needed > 1 else { return say("Only 1 copy", .warning, "A write waits for no other member.") }
+            let trip = Figure.decimal(1_000 * trips.sorted()[needed - 2], places: 0)
+            say("\(needed) copies", .accent, "Each write waits for a member that is \(trip) ms away.")
         }
     }
 
     private mutating func describe(_ loss: ReplicaGroup.Loss, in view: ReplicaView) {
         if loss.acknowledged > 0 {
-            (title, ink) = ("\(countedWrites(loss.acknowledged)) lost", .failure)
             let (subject, object) = loss.acknowledged == 1 ? ("It was", "it") : ("They were", "them")
-            text = "\(subject) acknowledged, but only \(view.holder(loss.member)) had \(object)."
+            let reason = "\(subject) acknowledged, but only \(view.holder(loss.member)) had \(object)."
+            say("\(countedWrites(loss.acknowledged)) lost", .failure, reason)
         } else {
             title = "\(countedWrites(loss.writes)) discarded"
             text = "No client had been told that \(loss.writes == 1 ? "it was" : "they were") saved."
@@ -60,6 +109,7 @@ struct ReplicaCard {
         {
             (title, share) = ("CPU \(Figure.percent(view.maxCPU / 100))", view.maxCPU / 100)
             text = "\(busiest.name) is the busiest server."
+            if view.maxCPU >= 90 { ink = .warning }
         } else if failoverSettings.sentinels > 0 {
             title = "Sentinels"
             dots = (0..<failoverSettings.sentinels).map { $0 < failoverSettings.runningSentinels ? .good : nil }
@@ -78,9 +128,8 @@ struct ReplicaCard {
         let needed = "\(group.majority) of \(view.voters.count)"
         commands = [SceneCommand("List the events", "cluster.events({ last: \"5m\" })")]
         guard let primary = view.primary else {
-            (title, ink) = ("No primary", .failure)
+            say("No primary", .failure, "A candidate needs \(needed) votes. Until then, writes wait.")
             dots = view.voters.map { _ in nil }
-            text = "A candidate needs \(needed) votes. Until then, writes wait."
             return
         }
         title = view.showsTerms ? "Term \(primary.term)" : "Majority: \(needed)"

@@ -97,8 +97,8 @@ struct ReplicaClientColumn {
         case .waiting: return ("waiting", .warning)
         case .stale: return ("stale reads", .failure)
         case .failing, .served, .ended:
-            if client.failed > 0 { return ("\(Figure.grouped(Double(client.failed))) failed", .failure) }
-            return ("none failed", .dim)
+            let count = client.failed > 0 ? Figure.grouped(Double(client.failed)) : "none"
+            return ("\(count) failed", client.failed > 0 && client.status != .served ? .failure : .dim)
         }
     }
 

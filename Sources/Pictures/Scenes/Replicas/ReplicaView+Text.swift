@@ -49,7 +49,7 @@ extension ReplicaView {
 
     var headlines: [Headline] {
         var headlines: [Headline] = []
-        if lostWrites > 0 {
+        if lostWrites > 0, values == nil {
             let label = "Acknowledged writes lost"
             headlines.append(Headline(Figure.grouped(Double(lostWrites)), label, isFailure: true, measure: "lost"))
         }
@@ -115,11 +115,16 @@ extension ReplicaView {
                 String(client.answered), String(client.failed),
             ]
         }
+        let versions = values.map { panel in
+            let columns = ["member", "local"] + (reader == nil ? [] : ["majority"])
+            let rows = zip(group.members, panel.values).map { [$0.name] + Array($1.prefix(columns.count - 1)) }
+            return SceneTable(capitalised(panel.title), columns: columns, rows: rows)
+        }
         return [
             SceneTable("Members of \(group.name)", columns: columns, rows: members),
             SceneTable("Faulty links", columns: ["link", "fault"], rows: links),
             SceneTable("Clients", columns: ["client", "setting", "talks to", "answered", "failed"], rows: requests),
-        ] + [documents?.table].compactMap(\.self)
+        ] + [documents?.table, versions].compactMap(\.self)
     }
 
     var termName: String { isDatabase ? "timeline" : "term" }

@@ -25,6 +25,7 @@ struct ReplicaView: Equatable {
     /// Election terms are only named in a step that asks for them, because most steps do not explain the word.
     var showsTerms: Bool = false
     var documents: DocumentPanel?
+    var values: ValuePanel?
 
     /// The maximum number of voting members in a replica set.
     private static let maxMembers = 7
@@ -63,6 +64,13 @@ struct ReplicaView: Equatable {
     var maxLag: Double { group.members.filter { $0.state == .running }.map(\.lag).max() ?? 0 }
     var maxCPU: Double { group.members.compactMap(\.cpu).max() ?? 0 }
     var voters: [Int] { group.members.indices.filter { group.members[$0].votes } }
+    var reader: ReplicaClient? { clients.last { $0.isReader } }
+
+    /// How many members the newest writer's write concern asks for.
+    var requiredCopies: Int? {
+        guard !isDatabase, let setting = clients.last(where: { !$0.isReader })?.setting else { return nil }
+        return setting == "w: majority" ? group.majority : Int(setting.dropFirst("w: ".count))
+    }
 
     /// A member that is down or cut off and has acknowledged writes that it cannot replicate.
     var memberAtRisk: ReplicaMember? {

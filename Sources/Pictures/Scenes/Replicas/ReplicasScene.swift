@@ -21,8 +21,8 @@ package struct ReplicasScene: Scene {
 
     /// Nil if there is nothing to show.
     let view: ReplicaView?
-    /// The collection in focus, once it exists.
-    private let collection: String?
+    /// The collections and the document in focus, once they exist.
+    private let dataParts: [String]
 
     private static let termsPart: String = "terms"
     private static let roundingSeconds: Double = 1e-7
@@ -41,10 +41,13 @@ package struct ReplicasScene: Scene {
         let snapshot = database ?? set.map { sandbox.platform.replicationSnapshot(of: $0, in: sandbox.cluster) }
         let members = set.map { sandbox.cluster[$0].replicaSet.members } ?? []
         let priorities: [Double] = database == nil ? members.filter(\.isConfigured).map(\.priority) : []
-        let namespace: Namespace? = focus.names.first { $0.contains(".") }.flatMap { try? Namespace(parsing: $0) }
-        let exists: Bool =
-            namespace.map { name in sandbox.cluster.shards.contains { $0.collections.contains(name) } } ?? false
-        collection = exists ? namespace?.text : nil
+        let namespaces = focus.names.filter { $0.contains(".") && !$0.contains("/") }.compactMap {
+            try? Namespace(parsing: $0)
+        }
+        let document = focus.names.first { $0.contains("/") } ?? ""
+        let values = database == nil ? set.flatMap { ValuePanel(document, on: $0, in: sandbox.cluster) } : nil
+        let existing = namespaces.filter { name in sandbox.cluster.shards.contains { $0.collections.contains(name) } }
+        dataParts = existing.map(\.text) + (values == nil ? [] : [document])
         view = snapshot.map { snapshot in
             let hasLoad = snapshot.clients.contains { $0.kind == .load }
             let topic = Topic.allCases.first { focus.names.contains($0.rawValue) }
@@ -54,8 +57,10 @@ package struct ReplicasScene: Scene {
                 othersWithFaults: max(troubled.count - 1, 0), stepAge: (sandbox.now - max(focus.start, 0)).inSeconds,
                 setupAge: sandbox.now.inSeconds - focus.since + Self.roundingSeconds)
             view.showsTerms = focus.names.contains(Self.termsPart)
-            if database == nil, let set, let namespace {
-                view.documents = DocumentPanel(namespace, on: set, in: sandbox.cluster)
+            view.values = values
+            if database == nil, let set, let namespace = namespaces.first {
+                view.documents = DocumentPanel(
+                    namespace, others: Array(namespaces.dropFirst()), on: set, in: sandbox.cluster)
             }
             return view
         }
@@ -80,7 +85,9 @@ package struct ReplicasScene: Scene {
         drawTitle(of: view, on: canvas)
         canvas.named(["members"]) { circle.draw(on: canvas) }
         canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
-        if view.topic == .hardware, let hardware = view.hardware {
+        if let values = view.values {
+            canvas.named(["documents"]) { values.draw(in: panel) }
+        } else if view.topic == .hardware, let hardware = view.hardware {
             CachePanel(view: view, hardware: hardware).draw(in: panel)
         } else if view.isOnlyRead, let failoverSettings = view.failoverSettings {
             HealthCheckPanel(view: view, limit: failoverSettings.maxFailedChecks).draw(in: panel)
@@ -118,7 +125,7 @@ package struct ReplicasScene: Scene {
     }
 
     package var extraParts: [String] {
-        Topic.allCases.map(\.rawValue) + [Self.termsPart, collection].compactMap(\.self)
+        Topic.allCases.map(\.rawValue) + [Self.termsPart] + dataParts
     }
 
     package var caption: String { view?.caption ?? "There is no replica set or database yet." }

@@ -14,10 +14,11 @@ extension RingScene {
     private func caption(of ring: RingSnapshot) -> String {
         if let moves = ring.moves {
             let count = "\(Figure.whole(moves.count)) \(inflected("partition", for: moves.count))"
-            guard moves.isPreview else { return "\(moves.strategy) still has \(count) to move. They are striped." }
+            let strategy = capitalised(plainWords(moves.strategy))
+            guard moves.isPreview else { return "\(strategy) still has \(count) to move. They are striped." }
             return moves.count == 0
-                ? "\(moves.strategy) would move nothing."
-                : "\(moves.strategy) would move \(count). They are striped; the dashed outlines are the sizes afterwards."
+                ? "\(strategy) would move nothing."
+                : "\(strategy) would move \(count). They are striped; the dashed outlines are the sizes afterwards."
         }
         let silent = store.members.filter { $0.process != .running && $0.partitions > 0 }
         if store.hasData, !silent.isEmpty {
@@ -95,7 +96,7 @@ extension RingScene {
         let isNew = run.number != earlier?.number
         if run.isInProgress {
             let total = counted(run.planned, "partition")
-            if isNew { return [SceneEvent("A rebalance starts: \(run.strategy) moves \(total).")] }
+            if isNew { return [SceneEvent("A rebalance starts: \(plainWords(run.strategy)) moves \(total).")] }
             guard let earlier, earlier.moved * 2 < run.planned, run.moved * 2 >= run.planned else { return [] }
             return [SceneEvent("Half of the \(total) have moved. A node copies one at a time.")]
         }

@@ -1,5 +1,6 @@
 import CloudPlatform
 import ElasticModel
+import Wording
 
 /// A chip for each rebalancing strategy, and a button that adds a node.
 ///
@@ -15,10 +16,10 @@ struct StrategyChips {
         for strategy in StoreSnapshot.strategies {
             let isDefault: Bool = strategy == store.strategy
             let isShown: Bool = strategy == ring.moves?.strategy
-            let name: String = strategy.lowercased().split(separator: "_").joined(separator: " ")
+            let name = plainWords(strategy)
             let words: String = isDefault ? canvas.pick("default: ", narrow: "\u{2713} ") + name : name
             let box = Rect(x, row.y, TextStyle.small.width(of: words) + canvas.pick(14, narrow: 10), row.height)
-            let label = isDefault ? "\(strategy), the default strategy" : strategy
+            let label = isDefault ? "\(name), the default strategy" : name
             canvas.part(strategy, label: label, commands: menus.strategy(strategy)) {
                 canvas.rect(
                     box, isDefault ? .tinted : isShown ? .dashed : .outline,

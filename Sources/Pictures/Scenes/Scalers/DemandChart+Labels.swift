@@ -84,9 +84,22 @@ extension DemandChart {
         label("cooldown", shape.cooldownLabels, .small, .warning)
     }
 
+    /// Says whether the gap between demand and capacity suits the step's goals.
+    func drawVerdict(on canvas: Canvas) {
+        let verdicts = [
+            (measure: "headroom", met: "enough headroom", missed: "too little headroom"),
+            (measure: "surplus", met: "no excess capacity", missed: "too much capacity"),
+            (measure: "cost", met: "within budget", missed: "over budget"),
+        ].filter { canvas.goal(for: $0.measure)?.figure != nil }
+        let missed = verdicts.first { canvas.misses($0.measure) }?.missed
+        canvas.textIfFree(
+            missed ?? verdicts.map(\.met).joined(separator: ", "), at: Point(plot.maxX, plot.y - 15),
+            missed == nil ? .small : .bold, missed == nil ? .dim : .warning, anchor: .end)
+    }
+
     /// Labels the red bars below the axis.
     func labelFailures(of shapes: [LaneShapes], on canvas: Canvas) {
-        let edges = shapes.flatMap(\.failureEdges)
+        let edges = shapes.flatMap(\.failureEdges).filter { fadedUntil == plot.x || $0 > fadedUntil + 8 }
         guard let left = edges.min(), let right = edges.max() else { return }
         let text = scene.lanes[0].state.run == nil ? "requests fail" : "requests are late"
         let y = strip.centre.y

@@ -20,13 +20,8 @@ struct DemandChart {
         (self.scene, self.target) = (scene, target)
         plot = layout.pick(Rect(44, 52, 668, 206), narrow: Rect(38, 52, 312, 146))
         let wanted: Double = (target?.lanes ?? []).reduce(1) { max($0, $1.state.current.capacity) }
-        top = Self.roundNumber(above: max(wanted, scene.highestValue, minTop) * 1.1)
-    }
-
-    private static func roundNumber(above value: Double) -> Double {
-        var power = 1.0
-        while power * 10 < value, power < 1e18 { power *= 10 }
-        return power * ([1.2, 1.6, 2, 2.4, 3, 4, 5, 6, 7, 8, 9].first { $0 * power >= value } ?? 10)
+        let highest = max(wanted, scene.highestValue, minTop) * 1.1
+        top = ChartGrid.roundedUp(highest, steps: [1.2, 1.6, 2, 2.4, 3, 4, 5, 6, 7, 8, 9])
     }
 
     func x(_ time: Double) -> Double {
@@ -36,11 +31,16 @@ struct DemandChart {
 
     func y(_ value: Double) -> Double { plot.maxY - plot.height * min(max(value / top, 0), 1) }
 
+    /// Once the step has run for a minute, what happened before it is faded.
+    var fadedUntil: Double { scene.now >= scene.stepStart + 60 ? x(scene.stepStart) : plot.x }
+
     func draw(on canvas: Canvas) {
         drawAxes(on: canvas)
         let shapes = scene.lanes.map { LaneShapes($0, self) }
         for shape in shapes { canvas.fill(shape.cooldowns.reduce(Path()) { $0 + .box($1) }, .wash, .warning) }
+        let isWasteful = ["cost", "surplus"].contains { canvas.misses($0) }
         for shape in shapes { canvas.fill(shape.unused, .wash, .dim) }
+        if isWasteful { canvas.fill(shapes[0].unused, .tinted, .warning) }
         for shape in shapes {
             canvas.fill(shape.expectedShortfall, .wash, .warning)
             canvas.fill(shape.starting, .hatched, shape.lane.ink)
@@ -53,7 +53,10 @@ struct DemandChart {
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
         for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
+        let past = Rect(plot.x, plot.y, fadedUntil - plot.x, strip.maxY - plot.y)
+        for _ in 0..<2 where past.width > 0 { canvas.rect(past, .shade, .card, radius: 0) }
         drawAlerts(on: canvas)
+        drawVerdict(on: canvas)
         drawLabels(of: shapes, on: canvas)
     }
 

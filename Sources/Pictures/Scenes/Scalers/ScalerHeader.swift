@@ -45,7 +45,7 @@ struct ScalerHeader {
 
     private func draw(_ scaler: ScalingSnapshot.Controller, of lane: ScalerLane, in cell: Rect, on canvas: Canvas) {
         let name = scaler.name
-        let policy = scaler.isSuspended ? "suspended" : scaler.policy
+        let policy = scaler.isSuspended ? "suspended" : plainWords(scaler.policy)
         let limits = "\(scaler.minimum) to \(counted(scaler.maximum, lane.state.noun))"
         let commands = [
             SceneCommand("List its decisions", "scaler.history(\(name))"),

@@ -61,11 +61,11 @@ extension ScalerLane {
     fileprivate var sizeSentence: String {
         let (ready, peak) = (state.current.ready, state.samples.map(\.ready).max() ?? 0)
         let past = peak > ready ? ", after a peak of \(peak)" : ""
-        return "\(state.target.text) has \(counted(ready, state.noun))\(past)."
+        return "\(state.target.subject) has \(counted(ready, state.noun))\(past)."
     }
 
     /// Names the target if the scene has several.
-    private func place(isOnly: Bool) -> String { isOnly ? "" : " for \(state.target.text)" }
+    private func place(isOnly: Bool) -> String { isOnly ? "" : " for \(state.target.subject)" }
 
     func failureSentence(isOnly: Bool) -> String {
         guard state.countsRequests else { return "The \(state.noun)s are overloaded: \(balance)." }

@@ -19,6 +19,7 @@ package struct ScalersScene: Scene {
     /// Scalers that the step names and that do not exist yet.
     let planned: [String]
     let now: Double
+    let stepStart: Double
     /// The times on the axis.
     let window: ClosedRange<Double>
     let alerts: [AlertPeriod]
@@ -50,7 +51,9 @@ package struct ScalersScene: Scene {
         }
         (hiddenCount, hiddenFailing) = (hidden.count, hidden.count(where: \.isFailing))
         planned = focus.missing(from: scaled.map(\.name) + all.map(\.subject))
-        (self.now, self.window) = (now, window)
+        self.now = now
+        self.window = window
+        stepStart = max(focus.start, 0).inSeconds
         alerts = platform.alertPeriods(since: start)
         test = platform.lastStressVerdict.flatMap { $0.end > shown.first?.since ?? now ? $0 : nil }
     }
@@ -144,7 +147,8 @@ package struct ScalersScene: Scene {
         let targets: [[String]] = lanes.map { lane in
             let (state, current) = (lane.state, lane.state.current)
             let figures = [current.demand, current.capacity, state.failed].map { Figure.decimal($0, places: 0) }
-            let scaler = state.scaler.map { "\($0.name), \($0.policy), \($0.minimum) to \($0.maximum)" } ?? "none"
+            let scaler =
+                state.scaler.map { "\($0.name), \(plainWords($0.policy)), \($0.minimum) to \($0.maximum)" } ?? "none"
             return [state.target.subject, scaler, "\(current.ready)", "\(current.starting)"] + figures
         }
         let actions: [[String]] = lanes.flatMap { lane in

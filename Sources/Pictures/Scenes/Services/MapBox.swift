@@ -68,12 +68,12 @@ struct MapBox {
         key = "cache-" + call.name
         titles = ["\(call.target) cache", "cache"]
         names = ["caches", call.name]
-        health = cache.missesMost || cache.isOftenStale ? .strained : .fine
-        state = cache.hitRate.map { "\(Figure.percent($0)) hits" } ?? "no lookups"
+        health = cache.entries == 0 || cache.missesMost || cache.isOftenStale ? .strained : .fine
+        state = cache.entries == 0 ? "empty" : cache.hitRate.map { "\(Figure.percent($0)) hits" } ?? "no lookups"
         let stale = cache.staleRate ?? 0
         detail = stale >= 0.005 ? "\(TrafficWords.smallShare(stale)) stale" : "\(Figure.percent(cache.fill)) full"
         // A small box shows only its state, which must explain its colour.
-        if cache.isOftenStale, !cache.missesMost { (state, detail) = (detail, state) }
+        if cache.isOftenStale, !cache.missesMost { swap(&state, &detail) }
         gauge = .entries(fill: cache.fill)
         commands = TrafficMenus.cache(cache, of: call.name)
     }

@@ -19,7 +19,9 @@ struct MapDrawing {
         }
         self.canvas = canvas
         self.graph = graph
-        let layout = MapLayout(graph, on: canvas)
+        var bounds = canvas.bounds
+        if scene.keyPanel != nil { bounds.height -= KeyPanel.height(on: canvas) }
+        let layout = MapLayout(graph, in: bounds, on: canvas)
         self.layout = layout
         boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene), $0.box) }
         links = graph.links.map { ($0, layout.route(of: $0)) }.filter { $0.1.count > 1 }
@@ -41,7 +43,7 @@ struct MapDrawing {
     /// A task usually measures a longer time, so its figure can differ from the map's.
     private func drawTimeSpan() {
         let text = "last \(ServiceMapSnapshot.seconds) s"
-        let point = Point(canvas.bounds.x + 2, canvas.bounds.maxY - 8)
+        let point = Point(canvas.bounds.x + 2, layout.bounds.maxY - 8)
         guard isFree(Canvas.box(of: text, at: point, .small, anchor: .start)) else { return }
         canvas.text(text, at: point, .small, .dim, maxWidth: .infinity, key: "span")
     }
@@ -98,7 +100,7 @@ struct MapDrawing {
     }
 
     private func isFree(_ area: Rect) -> Bool {
-        canvas.bounds.inset(-3, -3).contains(area) && canvas.isFree(area.inset(-2, 0))
+        layout.bounds.inset(-3, -3).contains(area) && canvas.isFree(area.inset(-2, 0))
             && !obstacles.contains(where: area.intersects)
     }
 

@@ -2,6 +2,7 @@
 ///
 /// Positions are computed as if from left to right, and then transposed for the narrow layout.
 struct MapLayout {
+    let bounds: Rect
     private let graph: MapGraph
     private let isNarrow: Bool
     private var places: [Int: Rect] = [:]
@@ -9,12 +10,14 @@ struct MapLayout {
     /// The distance between a link and a box that it passes, or a corner of a box at which it ends.
     private static let clearance = 16.0
 
-    init(_ graph: MapGraph, on canvas: Canvas) {
+    init(_ graph: MapGraph, in bounds: Rect, on canvas: Canvas) {
+        self.bounds = bounds
         self.graph = graph
         isNarrow = canvas.isNarrow
-        let area = transposed(canvas.bounds).inset(0, canvas.pick(4, narrow: 2))
+        let area = transposed(bounds).inset(0, canvas.pick(4, narrow: 2))
         let count = Double(graph.layers.count)
-        let gap = canvas.pick(min(140, count > 4 ? 290 / count : 330 / count), narrow: count > 4 ? 19 : 25)
+        let gap = canvas.pick(
+            min(140, count > 4 ? 290 / count : 330 / count), narrow: count > 4 || bounds != canvas.bounds ? 19 : 25)
         let columns = area.columns(graph.layers.count, gap: gap, maxWidth: canvas.pick(144, narrow: 62))
         let widest = Double(graph.layers.map(\.count).max() ?? 1)
         for (layer, column) in zip(graph.layers, columns) {
@@ -64,7 +67,7 @@ struct MapLayout {
             let boxes = layer.compactMap { places[$0] }.sorted { $0.y < $1.y }
             guard let first = boxes.first, let last = boxes.last, from.x < first.x, first.x < to.x else { continue }
             let wish = points.count > 1 ? points[points.count - 1].y : (start.y + end.y) / 2
-            let limit = transposed((isNarrow ? SceneLayout.narrow : .wide).bounds).maxY
+            let limit = transposed(bounds).maxY
             var gaps = zip(boxes, boxes.dropFirst()).map { ($0.maxY + $1.y) / 2 }
             gaps += [max(0, min(wish, first.y - Self.clearance)), min(limit, max(wish, last.maxY + Self.clearance))]
             let y = gaps.min { abs($0 - wish) < abs($1 - wish) } ?? wish

@@ -8,10 +8,15 @@ extension ServicesScene {
         /// It has no figures, so it also identifies the finding.
         let ending: String
         var isFailure = false
+        /// Whether the sentence leaves open what clients notice.
+        var isCause = false
     }
 
     package var caption: String {
-        if let finding = findings.first { return finding.sentence }
+        if let call = calls.first(where: { $0.cache?.entries == 0 && $0.cache?.hitRate == nil }) {
+            return "The cache in front of \(call.target) is empty."
+        }
+        if let finding = findings.first { return finding.sentence + (finding.isCause ? effectOnClients : "") }
         guard !map.services.isEmpty else { return "There are no services yet." }
         guard clients.contains(where: \.isRunning) else { return "No clients are sending requests." }
         for call in calls {
@@ -19,6 +24,11 @@ extension ServicesScene {
             return "The cache answers \(TrafficWords.share(hitRate)) of the calls to \(call.target)."
         }
         return map.services.count == 1 ? "\(map.services[0].name) keeps up." : "All services keep up."
+    }
+
+    private var effectOnClients: String {
+        if let failing = clients.compactMap(errors).first { return " " + failing.sentence }
+        return clients.contains { $0.errorRate != nil } ? " Clients still get answers." : ""
     }
 
     package func events(since earlier: Self) -> [SceneEvent] {
@@ -66,7 +76,7 @@ extension ServicesScene {
         let subject = count == total ? service.name : "\(count) of the \(total) servers of \(service.name)"
         return Finding(
             sentence: "\(subject) \(count == total || count == 1 ? "is" : "are") \(state).",
-            ending: "The servers of \(service.name) are back to normal.", isFailure: service.down > 0)
+            ending: "The servers of \(service.name) are back to normal.", isFailure: service.down > 0, isCause: true)
     }
 
     private func misses(of call: ServiceMapSnapshot.Caller) -> Finding? {
@@ -97,9 +107,14 @@ extension ServicesScene {
     private func errors(of caller: ServiceMapSnapshot.Caller) -> Finding? {
         guard caller.isFailing, let share = caller.errorRate, let failure = caller.mainFailure else { return nil }
         let subject = caller.service.map { "calls from \($0) to \(caller.target)" } ?? "requests of \(caller.name)"
+        let ending = "The \(subject) no longer fail."
+        // The rates still include the seconds before the breaker closed.
+        if failure.outcome == .breakerOpen, !caller.isBreakerOpen {
+            return Finding(sentence: "The \(subject) are sent again.", ending: ending)
+        }
         return Finding(
             sentence: "\(Figure.percent(share)) of the \(subject) fail: \(failure.wording.cause).",
-            ending: "The \(subject) no longer fail.", isFailure: true)
+            ending: ending, isFailure: true)
     }
 }
 

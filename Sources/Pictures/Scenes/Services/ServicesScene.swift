@@ -12,6 +12,7 @@ package struct ServicesScene: Scene {
 
     let map: ServiceMapSnapshot
     private let measures: [MapMeasure]
+    private let showsKeys: Bool
     /// The calls that the step names.
     private let named: [ServiceMapSnapshot.Caller]
 
@@ -21,12 +22,13 @@ package struct ServicesScene: Scene {
     package init(_ sandbox: Sandbox, focus: Focus) {
         let subjects = Self.subjects(in: sandbox)
         measures = focus.names.filter { !subjects.contains($0) }.compactMap(MapMeasure.init)
+        showsKeys = focus.names.contains("keys")
         let latency = measures.first(where: \.isLatency) ?? .p95
         map = sandbox.platform.traffic.serviceMap(around: focus.names, figure: latency.rawValue)
         named = map.callers.filter { $0.service != nil && focus.names.contains($0.name) }
     }
 
-    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) }
+    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) + ["keys"] }
     package var extents: [Scale: Double] { [.throughput: fullRate] }
 
     /// The rate of the widest possible link. It is at least twice that of first attempts, so that retries swell a link.
@@ -37,6 +39,11 @@ package struct ServicesScene: Scene {
             return canvas.placeholder("There are no services yet. traffic.service creates one.")
         }
         MapDrawing(scene: self, canvas: canvas).draw()
+        if let keyPanel { canvas.named(["keys", "caches"]) { canvas.group("keys") { keyPanel.draw(on: canvas) } } }
+    }
+
+    var keyPanel: KeyPanel? {
+        (named + calls).compactMap(\.cache).first { showsKeys && !$0.keys.isEmpty }.map { KeyPanel(cache: $0) }
     }
 
     var clients: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service == nil } }
@@ -93,7 +100,7 @@ package struct ServicesScene: Scene {
         }
         let caches = calls.compactMap { call in
             call.cache.map { cache in
-                [call.name, "\(cache.entries) of \(cache.size)"]
+                [call.name, "\(cache.entries) of \(cache.size)", "\(cache.evictions)"]
                     + [cache.hitRate, cache.staleRate].map { TrafficWords.smallShare($0 ?? 0) }
             }
         }
@@ -103,7 +110,7 @@ package struct ServicesScene: Scene {
                 rows: callers),
             SceneTable(
                 "Services", columns: ["service", "state", "servers", "busy", "CPU", "queue", "oldest"], rows: services),
-            SceneTable("Caches", columns: ["call", "entries", "hits", "stale"], rows: caches),
+            SceneTable("Caches", columns: ["call", "entries", "evicted", "hits", "stale"], rows: caches),
         ]
     }
 }

@@ -1,4 +1,4 @@
-import BSON
+package import BSON
 import SimKernel
 
 extension Cluster {
@@ -24,6 +24,18 @@ extension Cluster {
         }
         group.nextHost = HostNames.member(set.members.count, of: set.name, port: HostNames.shardPort)
         return group
+    }
+
+    /// For each member of `replicaGroup(of:)`, the latest and the majority-committed version of "shop.prices/tea".
+    package func replicaVersions(ofDocument name: String, on shard: ShardID) -> [[BSONDocument?]] {
+        guard let (namespace, id) = Self.documentAddress(name) else { return [] }
+        return configuredMembers(of: shard).map { member in
+            let applied = self[shard, member].applied
+            return [applied, min(applied, committed(of: member, on: shard))].map {
+                self[shard, member].isArbiter
+                    ? nil : self[shard].collection(namespace, of: member, at: $0)?.document(withID: id)
+            }
+        }
     }
 
     /// The members of `replicaGroup(of:)` to which the first router would send a request now.

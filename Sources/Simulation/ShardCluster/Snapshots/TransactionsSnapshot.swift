@@ -101,14 +101,18 @@ extension Cluster {
     }
 
     private func namedRecord(_ name: String) -> TransactionsSnapshot.Record? {
-        let halves = name.split(separator: "/", maxSplits: 1).map(String.init)
-        guard halves.count == 2, let namespace = try? Namespace(parsing: halves[0]) else { return nil }
-        let id: BSONValue = Int32(halves[1]).map { .int32($0) } ?? .string(halves[1])
+        guard let (namespace, id) = Self.documentAddress(name) else { return nil }
         for shard in shards where shard.isPresent {
             guard let document = shard.collections[namespace]?.document(withID: id) else { continue }
             return TransactionsSnapshot.Record(namespace: namespace, id: id, shard: shard.id, outside: document)
         }
         return nil
+    }
+
+    static func documentAddress(_ name: String) -> (Namespace, BSONValue)? {
+        let halves = name.split(separator: "/", maxSplits: 1).map(String.init)
+        guard halves.count == 2, let namespace = try? Namespace(parsing: halves[0]) else { return nil }
+        return (namespace, Int32(halves[1]).map { .int32($0) } ?? .string(halves[1]))
     }
 
     /// The documents of an unsharded collection that were inserted last, the oldest first.

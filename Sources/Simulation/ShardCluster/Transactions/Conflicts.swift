@@ -1,4 +1,4 @@
-import BSON
+package import BSON
 import QueryLanguage
 import SimKernel
 
@@ -125,7 +125,7 @@ extension Cluster {
 }
 
 extension StoredCollection {
-    func document(withID id: BSONValue) -> BSONDocument? { record(withID: id).flatMap(document) }
+    package func document(withID id: BSONValue) -> BSONDocument? { record(withID: id).flatMap(document) }
 
     func idKey(_ id: BSONValue, in name: Namespace, on shard: ShardID) -> LockKey {
         LockKey(shard: shard, namespace: name, index: IndexSpec.id.name, key: key(ofID: id))

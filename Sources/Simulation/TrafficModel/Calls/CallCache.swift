@@ -47,6 +47,13 @@ package struct CallCache: Sendable {
     /// The keys that a call is fetching, each with the misses that wait for it.
     var fetches: [Int32: RequestQueue] = [:]
     private var generator: Generator
+    /// When it was created or last flushed.
+    var emptiedAt: Micros = 0
+    private(set) var evictions = 0
+    /// Only sampled keys are remembered.
+    private var evicted: Set<Key> = []
+
+    private static let sampled: Set<Key> = Set(CachedKeys.samples.joined().map { Key(Int32($0)) })
 
     init(generator: Generator) {
         self.generator = generator
@@ -58,15 +65,25 @@ package struct CallCache: Sendable {
     mutating func lookUp(_ key: Int32, at now: Micros) -> CacheLookups.Result {
         guard let place = places[Key(key)] else { return .miss }
         let entry = entries[Int(place)]
-        if let ttl = settings.ttl,
-            Double(now &- entry.storedAt) >= Double(ttl) * (1 - settings.jitter * Double(entry.earliness))
-        {
-            return .miss
-        }
+        if hasExpired(entry, at: now) { return .miss }
         unlink(place)
         linkAsNewest(place)
         return now >= entry.staleAt ? .staleHit : .hit
     }
+
+    private func hasExpired(_ entry: Entry, at now: Micros) -> Bool {
+        guard let ttl = settings.ttl else { return false }
+        return Double(now &- entry.storedAt) >= Double(ttl) * (1 - settings.jitter * Double(entry.earliness))
+    }
+
+    func state(of key: Int32, at now: Micros) -> CachedKeys.State {
+        guard let place = places[Key(key)] else { return evicted.contains(Key(key)) ? .evicted : .absent }
+        return hasExpired(entries[Int(place)], at: now)
+            ? .expired : now >= entries[Int(place)].staleAt ? .stale : .cached
+    }
+
+    /// When the most recently used entry was stored.
+    var newestStoredAt: Micros? { count > 0 ? entries[Int(entries[0].older)].storedAt : nil }
 
     mutating func store(_ key: Int32, at now: Micros) {
         guard settings.size > 0 else { return }
@@ -92,7 +109,8 @@ package struct CallCache: Sendable {
         }
         guard count > settings.size else { return }
         let old = entries
-        flush()
+        entries = [Entry()]
+        places = [:]
         guard settings.size > 0 else { return }
         var place = old[0].newer
         while place != 0 {
@@ -101,9 +119,12 @@ package struct CallCache: Sendable {
         }
     }
 
-    mutating func flush() {
+    mutating func flush(at now: Micros) {
         entries = [Entry()]
         places = [:]
+        evicted = []
+        evictions = 0
+        emptiedAt = now
     }
 
     /// Replaces the key's entry, or the least recently used one if the cache is full.
@@ -119,7 +140,10 @@ package struct CallCache: Sendable {
         } else {
             place = entries[0].newer
             unlink(place)
-            places[Key(entries[Int(place)].key)] = nil
+            let oldest = Key(entries[Int(place)].key)
+            evictions += 1
+            if Self.sampled.contains(oldest) { evicted.insert(oldest) }
+            places[oldest] = nil
             places[Key(entry.key)] = place
         }
         entries[Int(place)] = entry

@@ -54,6 +54,7 @@ extension TrafficWorld {
         if clients[c].cache == nil {
             let generator = clients[c].generator.split()
             clients[c].cache = CallCache(generator: generator)
+            clients[c].cache?.emptiedAt = now
         }
         clients[c].cache?.apply(settings, at: now)
         reconfigurations += 1

@@ -32,6 +32,14 @@ struct PopularKeys: Sendable, Hashable {
         }
     }
 
+    var all: ClosedRange<Int> { 1...Int(count) }
+
+    /// The approximate share of the draws that are one of these keys.
+    func share(of keys: ClosedRange<Int>) -> Double {
+        let from = keys.lowerBound == 1 ? start : integral(Double(keys.lowerBound) - 0.5)
+        return (integral(Double(keys.upperBound) + 0.5) - from) / (end - start)
+    }
+
     private func weight(_ key: Double) -> Double { Arithmetic.pow(key, -skew) }
 
     /// The integral of `weight` from 1 to `point`.

@@ -65,7 +65,7 @@ extension TrafficWorld {
         guard clients[c].cache != nil else {
             throw .illegalOperation("\(clients[c].settings.name) has no cache. traffic.cache creates one.")
         }
-        clients[c].cache?.flush()
+        clients[c].cache?.flush(at: now)
         return .document(report(call: c))
     }
 

@@ -35,6 +35,10 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         package let rate: Double
         package let hitRate: Double?
         package let staleRate: Double?
+        package let evictions: Int
+        /// The seconds since its most recently used entry was stored.
+        package let newestAge: Double?
+        package let keys: [CachedKeys]
     }
 
     package struct Service: Sendable, Equatable {
@@ -85,8 +89,9 @@ extension TrafficWorld {
             !balancers[$0].isHidden && balancers[$0].settings.serviceNames.contains(where: shownNames.contains)
         }
         let ejected = Set(balancers.flatMap(\.pools).flatMap(\.members).filter(\.isEjected).map(\.server))
+        let keys = callers.compactMap { clients[$0].settings.keys }.first
         return ServiceMapSnapshot(
-            callers: callers.map { mapCaller(clients[$0], figure: figure) },
+            callers: callers.map { mapCaller(clients[$0], figure: figure, keys: keys) },
             balancers: entries.map { snapshot(ofBalancer: $0, services: []) },
             services: shown.map { mapService($0, ejected: ejected) }, figure: figure)
     }
@@ -116,12 +121,15 @@ extension TrafficWorld {
         return isUsed ? reached.sorted() : Array(services.indices)
     }
 
-    private func mapCaller(_ client: TrafficClient, figure: String) -> ServiceMapSnapshot.Caller {
+    private func mapCaller(_ client: TrafficClient, figure: String, keys: PopularKeys?) -> ServiceMapSnapshot.Caller {
         let second: Micros = .seconds(1 as Int64)
         let end = now / second * second
         let since = end - ServiceMapSnapshot.seconds * second
-        let seconds = max(1, (end - max(since, client.startedAt)).inSeconds)
+        // Rates from before a cache was added or flushed no longer apply.
+        let ratesSince = max(since, client.cache.map { ($0.emptiedAt + second - 1) / second * second } ?? since)
+        let seconds = max(1, (end - max(ratesSince, client.startedAt)).inSeconds)
         let recent = client.log.recent(since: since, now: now)
+        let flow = ratesSince == since ? recent : client.log.recent(since: ratesSince, now: now)
         var waits = recent.latencies
         if client.timeout >= 0 { waits.record(client.timeout, times: UInt64(recent[.timeout])) }
         let latency = Double(figure.dropFirst()).map { waits.percentile($0).map(Double.init) } ?? waits.mean
@@ -132,17 +140,19 @@ extension TrafficWorld {
             target: client.settings.target,
             services: services(behind: client.target).map { services[$0].settings.name },
             isRunning: client.isRunning, isAsync: client.call?.settings.mode == .async,
-            attemptRate: Double(recent.attempts) / seconds,
+            attemptRate: Double(flow.attempts) / seconds,
             lastSecondAttempts: Double(client.log.recent(since: end - second, now: now).attempts),
             amplification: 1 + Double(recent.retries) / Double(max(recent.issued, recent.answered + recent.failed, 1)),
             errorRate: recent.success.map { 1 - $0 },
             attemptErrorRate: Double(failedAttempts) / Double(max(recent.attempts, 1)),
             mainFailure: failure.map { TrafficSnapshot.Failures(outcome: $0, count: Int(recent[$0])) },
             latencyMs: latency.map { $0 / 1_000 }, breaker: client.breaker?.state.snapshot,
-            cache: client.cache.map {
+            cache: client.cache.map { cache in
                 ServiceMapSnapshot.Cache(
-                    size: $0.settings.size, entries: $0.count, rate: Double(recent.lookups.total) / seconds,
-                    hitRate: recent.lookups.hitRate, staleRate: recent.lookups.staleRate)
+                    size: cache.settings.size, entries: cache.count, rate: Double(flow.lookups.total) / seconds,
+                    hitRate: flow.lookups.hitRate, staleRate: flow.lookups.staleRate, evictions: cache.evictions,
+                    newestAge: cache.newestStoredAt.map { (now - $0).inSeconds },
+                    keys: keys.map { CachedKeys.groups(of: $0, in: cache, at: now) } ?? [])
             })
     }
 

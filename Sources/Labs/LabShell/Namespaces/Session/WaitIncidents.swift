@@ -9,7 +9,7 @@ extension SandboxPointer {
     private static let maxEntries = 200
     private static let maxNames = 4
 
-    /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, `slowDisk shard-02-b is still in effect`.
+    /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, and so on.
     func incidents(since start: WaitRecord.Start) -> [String] {
         let cluster = cluster
         let recent = cluster.timeline.entries.suffix(Self.maxEntries).filter { $0.time > start.time }
@@ -89,7 +89,7 @@ extension SandboxPointer {
         let (down, paused) = stopped
         let nodes = cluster.allMembers + cluster.routers.indices.map { .router($0) }
         let dead = nodes.filter { !cluster.isRunning($0) }.map(cluster.shortName)
-        let faults = cluster.network.faults.filter { !$0.isKill && !cluster.hidesFaults }.map(cluster.title)
+        let faults = cluster.network.faults.filter { !$0.isKill && !cluster.hidesFaults }.map(cluster.phrase)
         return sentence(dead + down, "is down", "are down") + sentence(paused, "is paused", "are paused")
             + sentence(faults, "is still in effect", "are still in effect")
     }
@@ -103,7 +103,7 @@ extension SandboxPointer {
                 if let set = entry.set, let member = entry.member, cluster.isRunning(.member(set, member)) {
                     back.append(cluster.shortName(of: .member(set, member)))
                 }
-            case .faultEnded(let fault) where !fault.isKill: ended.append(cluster.title(of: fault))
+            case .faultEnded(let fault) where !fault.isKill: ended.append(cluster.phrase(for: fault))
             default: break
             }
         }
@@ -122,6 +122,17 @@ extension SandboxPointer {
         let shown = isCut ? names.prefix(Self.maxNames) : names.dropLast()
         let last = isCut ? "\(names.count - Self.maxNames) more" : names[names.count - 1]
         return ["\(shown.joined(separator: ", ")) and \(last) \(many)"]
+    }
+}
+
+extension Cluster {
+    /// "the full-disk fault on shard-01-b" instead of "fullDisk shard-01-b".
+    fileprivate func phrase(for fault: Fault) -> String {
+        let text = title(of: fault)
+        let name = text.prefix { $0 != " " }
+        guard rules.describesFaults, name.contains(where: \.isUppercase) else { return text }
+        let words = name.map { $0.isUppercase ? "-" + $0.lowercased() : String($0) }.joined()
+        return "the \(words) fault on\(text.dropFirst(name.count))"
     }
 }
 
