@@ -55,8 +55,14 @@ package struct PageFile: Sendable {
             guard !name.utf8.contains(UInt8(ascii: "/")), let source = Self.read(isImage ? name : "scripts/" + name)
             else { return nil }
             type = isImage ? "image/svg+xml" : "text/javascript; charset=utf-8"
-            text = source
+            text = isImage ? source : Self.withoutComments(source)
         }
+    }
+
+    /// Empties the lines that are only a comment, which saves several kilobytes of a first page.
+    private static func withoutComments(_ script: String) -> String {
+        script.components(separatedBy: "\n")
+            .map { $0.utf8.drop { $0 == UInt8(ascii: " ") }.starts(with: "// ".utf8) ? "" : $0 }.joined(separator: "\n")
     }
 
     private static func read(_ path: String) -> String? {
