@@ -10,7 +10,12 @@ extension Markup {
     package static func highlighted(_ text: String) -> Markup { coloured(CodePiece.all(in: text, language: "mongosh")) }
 
     static func coloured(_ pieces: [CodePiece]) -> Markup {
-        "\(pieces.map { piece in piece.kind.map { span(piece.text, $0) } ?? wholeNames(piece.text) })"
+        let parts = pieces.map { piece -> Markup in
+            if let kind = piece.kind { return span(piece.text, kind) }
+            // A chain of calls that is longer than the line would otherwise break within a name.
+            return "\(wholeNames(piece.text))\(if: piece.text.hasSuffix(".") || piece.text.hasSuffix("("), "<wbr>")"
+        }
+        return "\(parts)"
     }
 
     private static func span(_ text: String, _ kind: Highlight.Kind) -> Markup {

@@ -45,6 +45,7 @@ struct CatalogueTests {
         let site = try Site.withCourses(adding: ["courses/again.md": again])
         let page = try await site.get("/")
         #expect(page.body.ranges(of: "Lab two").count == 1 && page.body.contains("Includes 2 labs from above."))
+        #expect(page.body.contains("labs (2 shown above)"))
         #expect(page.link("See the whole course") == "/courses/again")
         #expect(try await site.get("/courses/again").link("Lab two") == "/labs/sample/two?course=again")
     }

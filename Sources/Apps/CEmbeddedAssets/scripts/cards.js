@@ -104,6 +104,8 @@ function contextOf(current, all) {
   if (!all.includes(current)) return null
   const before = all.slice(0, all.indexOf(current)).filter((card) => !isResult(card))
   if (isResult(current)) return before.at(-1).matches(':not([data-reply]):has(.line-reply)') ? before.at(-1) : null
+  // A task needs the example that the card before it ends with.
+  if (current.dataset.kind === 'task' && before.at(-1)?.matches('[data-kind=read]:has(.card-body > .code-block:last-child)')) return before.at(-1)
   if (hasText(current)) return null
   const source = before.findLast((card) => hasText(card) || lastReply(card))
   // A question does not need the instructions for something that is done.

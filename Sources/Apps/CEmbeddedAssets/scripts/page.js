@@ -81,7 +81,7 @@ function needsRoom(entry) {
 // Makes room for the last entry and the command field. layout.css limits it.
 export function fitShell() {
   const entry = byId('entries').lastElementChild
-  const entryHeight = Math.max(entry && needsRoom(entry) ? entry.offsetHeight : 0, 44)
+  const entryHeight = Math.max(entry ? Math.min(entry.offsetHeight, needsRoom(entry) ? Infinity : 55) : 0, 44)
   const rest = [...byId('shell').querySelectorAll('.prompt, #driver-port')].reduce((sum, part) => sum + part.offsetHeight, 16)
   document.documentElement.style.setProperty('--shell-height', `${entryHeight + rest}px`)
 }
@@ -91,10 +91,20 @@ function showLastEntry() {
   const log = byId('log')
   const entry = byId('entries').lastElementChild
   fitShell()
+  const { style } = document.documentElement
+  style.removeProperty('--cut-line')
   if (!entry) return
   log.scrollTop = 0
-  const top = (entry.querySelector('.chart') ?? entry).getBoundingClientRect().top
-  log.scrollTop = Math.min(top - log.getBoundingClientRect().top - 2, 0)
+  const { top, bottom } = log.getBoundingClientRect()
+  const start = Math.min((entry.querySelector('.chart') ?? entry).getBoundingClientRect().top - top - 2, 0)
+  log.scrollTop = start
+  // The log ends above a line that would be cut in half.
+  const range = new Range()
+  range.selectNodeContents(entry)
+  const line = [...range.getClientRects()].find((box) => box.height < 20 && box.top < bottom && box.bottom > bottom + 1)
+  if (!line) return
+  style.setProperty('--cut-line', `${bottom - line.top}px`)
+  log.scrollTop = start - (bottom - line.top)
 }
 
 const fetchPage = async () => (await fetchScenes(location.href)).text()

@@ -108,7 +108,7 @@ struct CataloguePage {
               <div class="course-head">
                 <h2>\(title)</h2>
                 \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(prose.inline(subtitle))</p>")
-                \(LabCards.progress(in: section))
+                \(LabCards.progress(in: section, above: others))
               </div>
               \(if: !story.isEmpty, "<p class=\"story\">\(prose.inline(story))</p>")
               \(if: !labs.isEmpty, LabCards.grid(labs, of: section))

@@ -32,11 +32,12 @@ enum LabCards {
     }
 
     /// Such as "2 of 7 labs", with a bar.
-    static func progress(in section: CourseSection) -> Markup {
+    /// - Parameter above: How many of its labs have their cards in earlier sections.
+    static func progress(in section: CourseSection, above: Int = 0) -> Markup {
         let text = "\(section.doneLabs) of \(counted(section.labs.count, "lab"))"
         return """
             <p class="course-progress\(if: section.isDone, " complete")">
-              <span>\(if: section.isDone, "\u{2713} ")\(text)</span>
+              <span>\(if: section.isDone, "\u{2713} ")\(text)\(if: above > 0, " (\(above) shown above)")</span>
               \(bar(section.doneLabs, of: section.labs.count))
             </p>
             """

@@ -49,6 +49,7 @@ struct StepText {
               \(help.map { page.part($0.markup()) })
               \(isCurrent ? nil : StepHelp(page: page).debrief(ofStep: number))
               \(if: showsCards, #"<div id="next-card" data-keep></div>"#)
+              \(if: showsCards, ##"<a class="skip" id="to-shell" href="#command">Skip to the shell</a>"##)
               <div class="extras" id="extras">\(page.part(extras(help)))</div>
             </article>
             """

@@ -1,3 +1,5 @@
+import ShellSyntax
+
 /// A short output that is one document or a list of documents, split into their top-level fields.
 struct PrintedDocuments {
     struct Field {
@@ -21,11 +23,22 @@ struct PrintedDocuments {
         (isList, documents) = (items != nil, read.compactMap(\.self))
     }
 
+    /// The text of a string literal. Other values stay as they are printed, and so do strings with control characters.
+    static func unquoted(_ printed: String) -> String {
+        let text: String
+        switch try? Parser.expression(printed).get().kind {
+        case .string(let string)?: text = string
+        case .template(let strings, let values)? where values.isEmpty: text = strings.joined()
+        default: return printed
+        }
+        return text.unicodeScalars.contains { $0.properties.generalCategory == .control } ? printed : text
+    }
+
     private static func fields(of document: Substring) -> [Field]? {
         guard let entries = parts(of: document, between: "{", "}"), !entries.isEmpty else { return nil }
         let fields: [Field] = entries.compactMap { entry in
             guard let name = split(entry, at: ":")?.first, name.endIndex < entry.endIndex else { return nil }
-            return Field(name: name.filter { $0 != "'" }, value: String(entry[name.endIndex...].dropFirst(2)))
+            return Field(name: unquoted(String(name)), value: String(entry[name.endIndex...].dropFirst(2)))
         }
         return fields.count == entries.count ? fields : nil
     }

@@ -54,6 +54,6 @@ struct ReplyTable {
         if value.hasPrefix("ISODate('") {
             return String(value.dropFirst(9).dropLast(2)).replacing("T00:00:00.000Z", with: "")
         }
-        return value.hasPrefix("'") && value.hasSuffix("'") ? String(value.dropFirst().dropLast()) : value
+        return PrintedDocuments.unquoted(value)
     }
 }

@@ -19,6 +19,7 @@ struct ShellBox {
                 <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
               </div>
               \(if: !page.isReadOnly, page.part(prompt))\(page.driverPort.map(driverPort))
+              <a class="skip" id="to-text" href="#text">Back to the text</a>
             </section>
             """
     }
