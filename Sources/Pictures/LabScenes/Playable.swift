@@ -33,6 +33,8 @@ package struct Playable: Sendable {
     package let settled: [Int]
     /// An instant try shows its result first, and so does one whose playback the learner has been shown before.
     package let isOnlyOffered: Bool
+    /// Nil unless the input is a try whose `when` came true.
+    package let decidingMoment: DecidingMoment?
 
     package var isTry: Bool { if case .input(.runTry, _, _) = source { true } else { false } }
     package var wasRecorded: Bool { if case .input(_, _, .some) = source { true } else { false } }
@@ -51,7 +53,8 @@ package struct Playable: Sendable {
         var forks: [Run] = []
         var forkStart = 0.0
         let isInstant: Bool = before.step.controls?.isInstant == true
-        let plays: Bool = input.runsCode && before.step.showsScene && !(isInstant && input.isTry)
+        let finder = MomentFinder(for: input, in: before)
+        let plays = input.runsCode && before.step.showsScene && !(isInstant && input.isTry) && finder == nil
         let firstRun: FirstRun? = plays ? mayRecord.map { FirstRun(of: input, in: before, while: $0) } : nil
         var spectator = Spectator(observesTime: false) { moment, sandbox in
             if moment == .forkBegan { forkStart = sandbox.now.inSeconds }
@@ -60,6 +63,7 @@ package struct Playable: Sendable {
             }
         }
         if let firstRun { spectator.sampler = { firstRun.sampler(from: $0, to: $1) } }
+        if let finder { spectator.sampler = { begin, _ in finder.sampler(from: begin) } }
         let effects = session.handle(input, clock: clock, spectator: spectator)
         let seconds = session.state.now.inSeconds - before.startState(of: input).now.inSeconds
         let runs = (seconds >= minSeconds ? [Run(fork: nil, seconds: seconds)] : []) + forks
@@ -84,7 +88,7 @@ package struct Playable: Sendable {
             Playable(
                 number: number, runs: runs, before: before,
                 source: .input(input, after: CopyOnWrite(session.state.sandbox), recorded),
-                settled: settled, isOnlyOffered: isOnlyOffered)
+                settled: settled, isOnlyOffered: isOnlyOffered, decidingMoment: finder?.moment)
         )
     }
 
@@ -95,7 +99,8 @@ package struct Playable: Sendable {
         let start: Double = max(span.lowerBound - (span.upperBound - span.lowerBound) / 4, 0)
         return Playable(
             number: entry, runs: [Run(fork: nil, seconds: span.upperBound - start)], before: session,
-            source: .incident(start: start, trigger: span.lowerBound), settled: [], isOnlyOffered: false)
+            source: .incident(start: start, trigger: span.lowerBound), settled: [], isOnlyOffered: false,
+            decidingMoment: nil)
     }
 
     package func run(at index: Int) -> Run? { runs.indices.contains(index) ? runs[index] : nil }

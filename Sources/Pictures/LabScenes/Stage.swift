@@ -1,10 +1,11 @@
 package import LabEngine
 import LabSandbox
 package import Scenes
+import SimKernel
 
 /// The scene of a session's current step, with the step's goals.
 package struct Stage: Sendable {
-    package let scene: any Scene
+    package private(set) var scene: any Scene
     package let focus: Focus
     package let goals: [SceneGoal]
     /// The number of inputs in the session's journal.
@@ -25,6 +26,13 @@ package struct Stage: Sendable {
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
         inputCount = session.journal.lines.count
         hiddenMethods = session.hiddenMethods
+    }
+
+    /// The scene at a try's deciding moment. The goals stay those of its end, as in the list of tries.
+    package func at(_ moment: DecidingMoment?) -> Stage {
+        var stage = self
+        if let moment { stage.scene = type(of: scene).init(showing: moment.sandbox.value, focus: focus) }
+        return stage
     }
 
     /// - Parameter solved: The state after the step's solution, to be outlined in the scene.

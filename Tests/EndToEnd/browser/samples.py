@@ -11,6 +11,7 @@ from support.server import Server
 SHARED = ("--host", "127.0.0.1")
 TRAFFIC = 'traffic.service("web", { servers: 10, time: "5ms" }); traffic.start("users", { to: "web", rate: 1000 })'
 ENDLESS = f'db.items.insertOne({{ stopped: true }}); {TRAFFIC}; wait("7d")'
+MOMENTS_LAB = Path(__file__).with_name("moments-lab.md").read_text()
 LAB = """---
 title: The shop
 difficulty: beginner

@@ -15,7 +15,7 @@ const ICONS = { play: 'M3.5 2v10L12 7z', pause: 'M3 2h2.5v10H3zM8.5 2H11v10H8.5z
 const byId = id => document.getElementById(id)
 const stage = byId('sandbox')
 
-/** The present state of the sandbox, as a frame. */
+/** The present state of the sandbox, or the deciding moment of its try, as a frame. */
 let present = null
 let player = null
 let run = 0
@@ -128,7 +128,7 @@ function markButtons() {
 }
 
 function update(section) {
-  for (const selector of ['#stage-tools', '#part-menus', '.waits']) {
+  for (const selector of ['#stage-tools', '#part-menus', '#scene-note', '.waits']) {
     const [own, other] = [stage.querySelector(selector), section.querySelector(selector)]
     if (own && other) morph(own, other)
   }
@@ -140,7 +140,7 @@ function update(section) {
   const controls = section.querySelector('#player')
   const [input, earlierInput] = [controls.dataset.input, byId('player').dataset.input]
   // A command that is too short for a playback has changed the scene, so the time chart no longer ends at the present.
-  const isOutdated = player && !isFork() && !isIncident() && present.clock !== earlier.clock && !present.svg.isEqualNode(earlier.svg)
+  const isOutdated = player && !byId('scene-note').hasChildNodes() && !isFork() && !isIncident() && present.clock !== earlier.clock && !present.svg.isEqualNode(earlier.svg)
   if (input === earlierInput && !isOutdated) {
     // An input that changes nothing, such as a query, does not interrupt the playback.
     viewing.isUnfinished &&= controls.hasAttribute('data-new')
@@ -190,7 +190,7 @@ async function fetchPage(address) {
   return text ? new DOMParser().parseFromString(text, 'text/html') : null
 }
 
-async function toggleGoal(link) {
+async function switchView(link) {
   const section = (await fetchPage(link.href))?.getElementById('sandbox')
   if (section) update(section)
   else location.assign(link.href)
@@ -201,6 +201,7 @@ async function fitPresent() {
   if (fitsWindow(present.svg)) return
   const address = new URL(location.href)
   if (stage.querySelector('#goal-link.on')) address.searchParams.set('show', 'goal')
+  else if (stage.querySelector('[data-end]')) address.searchParams.set('show', 'end')
   else address.searchParams.delete('show')
   const earlier = present
   const page = await fetchPage(address)
@@ -238,11 +239,11 @@ if (stage && !stage.querySelector('#timeline form')) {
   updateControls()
   stage.addEventListener('click', event => {
     if (event.target.closest('#scene .part')) player?.pause()
-    const link = event.target.closest('.transport a, #goal-link')
+    const link = event.target.closest('.transport a, #goal-link, #scene-note a')
     if (!link) return
     event.preventDefault()
-    if (link.id === 'goal-link') toggleGoal(link)
-    else press(link)
+    if (link.closest('.transport')) press(link)
+    else switchView(link)
   })
   stage.addEventListener('keydown', event => {
     if (event.key !== ' ' || !event.target.matches('.transport a')) return

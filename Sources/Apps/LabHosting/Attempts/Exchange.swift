@@ -1,6 +1,7 @@
 import Foundation
 package import LabEngine
 import LabShell
+import LabViews
 
 /// An input and its output, abridged so that a page can show them in linear time.
 package struct Exchange: Sendable {
@@ -13,10 +14,15 @@ package struct Exchange: Sendable {
     package let isExternal: Bool
     /// What the shell printed, unabridged.
     package let fullOutputs: [String]
+    /// The titles of the learner's charts after the input.
+    package let chartTitles: [String]
 
-    init(number: Int, text: String, effects: [Effect], isExternal: Bool = false) {
-        (self.number, self.isExternal) = (number, isExternal)
-        (self.text, self.effects) = (text.abridged(), effects.map(\.abridged))
+    init(number: Int, text: String, effects: [Effect], isExternal: Bool, in session: Session) {
+        self.number = number
+        self.isExternal = isExternal
+        self.text = text.abridged()
+        self.effects = effects.map(\.abridged)
+        chartTitles = SandboxCharts(session.state.sandbox).built
         fullOutputs = effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
     }
 
@@ -58,7 +64,7 @@ extension Exchange {
     init(_ line: JournalLine, _ effects: [Effect], in session: Session) {
         self.init(
             number: line.n, text: line.input.line(isOnlyQuestion: session.step.quizzes.count == 1), effects: effects,
-            isExternal: line.input.isExternal)
+            isExternal: line.input.isExternal, in: session)
     }
 }
 

@@ -21,7 +21,8 @@ package struct LiveAttempt: Sendable {
     /// Nil if the attempt is not stored.
     package var savedID: Int64? { stored.id }
     package var pageCache: PageCache { box.value.pageCache }
-    private var box = CopyOnWrite((stored: Stored(), pageCache: PageCache()))
+    var earlierStepCache: PageCache { box.value.earlierStepCache }
+    private var box = CopyOnWrite((stored: Stored(), pageCache: PageCache(), earlierStepCache: PageCache()))
 
     /// The state that is compared with the store, in addition to its journals.
     struct Stored: Sendable {
@@ -128,9 +129,12 @@ package final class PageCache: Sendable {
     private let stored = Mutex<(any Sendable)?>(nil)
 
     package func value<Value: Sendable>(where isValid: (Value) -> Bool, make: () -> Value) -> Value {
-        if let known = stored.withLock({ $0 }) as? Value, isValid(known) { return known }
+        if let known: Value = current(), isValid(known) { return known }
         let value = make()
-        stored.withLock { $0 = value }
+        set(value)
         return value
     }
+
+    func current<Value: Sendable>() -> Value? { stored.withLock { $0 } as? Value }
+    func set(_ value: any Sendable) { stored.withLock { $0 = value } }
 }

@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabScenes
+import SimKernel
 
 /// A session with its recent shell history and last wait: the learner's own, or a copy to try things on.
 ///
@@ -20,6 +21,12 @@ package final class Workspace: Sendable {
     /// What the player offers: the incident if the step plays it, and otherwise `playable`.
     package func playable(allowsSolutions: Bool) -> Playable? {
         Playable.incident(of: session, allowsSolutions: allowsSolutions) ?? playable
+    }
+
+    /// The deciding moment of the try that the sandbox shows, unless that is its last second.
+    package var decidingMoment: DecidingMoment? {
+        guard session.state.tries.current != nil, let moment = playable?.decidingMoment else { return nil }
+        return session.state.now.inSeconds - moment.seconds >= 1 ? moment : nil
     }
 
     /// The workspace after stored inputs, with the same outputs and playback as if they had been handled here.
@@ -65,10 +72,9 @@ package final class Workspace: Sendable {
             let texts = effects.compactMap { if case .refused(let refusal) = $0 { refusal.message } else { nil } }
             throw .refused(texts.joined(separator: " "))
         }
-        return followed(
-            by: Exchange(number: number, text: typed.text, effects: effects, isExternal: typed.input.isExternal),
-            in: next,
-            playable: newPlayable)
+        let exchange = Exchange(
+            number: number, text: typed.text, effects: effects, isExternal: typed.input.isExternal, in: next)
+        return followed(by: exchange, in: next, playable: newPlayable)
     }
 
     private func followed(by exchange: Exchange, in next: Session, playable newPlayable: Playable?) -> Workspace {

@@ -130,6 +130,7 @@ extension LabDigest {
             case .controls(let block):
                 digest.add("controls", [block.button] + block.controls.map(\.label))
                 if block.isInstant || block.row != nil { digest.add("tries", "\(block.isInstant)", block.row ?? "") }
+                if let when = block.when { digest.add("try when", when.text) }
             case .shell, .given, .fill: break
             }
         }

@@ -5,7 +5,7 @@ extension StepProof {
     func defaultTry() -> [ProofResult] {
         guard let block = step.controls else { return [] }
         let settings = TrySettings(defaultsOf: block)
-        let failure: String? = TryOutcome(of: settings, from: beforeControls).failure
+        let failure: String? = TryOutcome(of: settings, from: entry.beforeControls).failure
         return [result(.controls, settings.input.line(), line: block.line, failure: failure)]
     }
 
@@ -15,7 +15,7 @@ extension StepProof {
     /// - Parameter isFirstSeed: Further seeds get a wider sample, and need not pass with the controls' `solution`.
     func controls(solvedAt end: Session, isFirstSeed: Bool) -> [ProofResult] {
         guard let block = step.controls, !step.checks.isEmpty else { return [] }
-        var sample = ControlSample(block, from: beforeControls)
+        var sample = ControlSample(block, from: entry.beforeControls)
         if !sample.play(sample.solution).passes {
             // The step may need typed commands as well.
             var later = ControlSample(block, from: end)
@@ -95,10 +95,12 @@ extension StepProof {
     private func reported(of indices: [Int]?) -> CheckPlan? {
         (indices ?? []).map { step.checks[$0] }.first { !$0.isExempt(from: .controls) }
     }
+}
 
+extension Session {
     /// The session after the predictions and the shown commands above the controls.
-    private var beforeControls: Session {
-        var session: Session = entry
+    package var beforeControls: Session {
+        var session = self
         session.playEach(step.quizzes.filter(\.locksShell).map(Move.answer))
         for node in step.nodes {
             if case .controls = node { break }

@@ -62,9 +62,14 @@ extension Session {
 
     /// Whether a prediction's `when` is true in a sandbox, such as a frame of a playback.
     package func isDecided(quiz number: Int, in sandbox: Sandbox) -> Bool {
-        guard let when = step.quizzes[number: number]?.experiment.when else { return false }
-        let evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))
-        return evaluator.value("(\(when)\n) ? 1 : null") != nil
+        step.quizzes[number: number]?.experiment.when.map { holds($0, in: sandbox) } ?? false
+    }
+
+    /// Evaluates an expression of the lab like a check. An error counts as false.
+    package func holds(_ condition: String, in sandbox: Sandbox, allowsForks: Bool = true) -> Bool {
+        var evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))
+        if !allowsForks { evaluator.forbidForks() }
+        return evaluator.value("(\(condition)\n) ? 1 : null") != nil
     }
 
     /// The open predictions that were made or are optional.

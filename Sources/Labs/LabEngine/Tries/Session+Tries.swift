@@ -47,6 +47,14 @@ extension Session {
         }
     }
 
+    /// The `when` of the step's controls with the values of a try; nil for any other input.
+    package func decidingCondition(of input: Input) -> String? {
+        guard case .runTry(let text) = input, let when = step.controls?.when, var settings = self.settings,
+            settings.apply(text) == nil
+        else { return nil }
+        return plan.values.shell(settings.inserted(into: when.text))
+    }
+
     /// Runs a try. Controls that the text does not name keep their values.
     mutating func runTry(_ text: String, spectator: Spectator?) -> [Effect] {
         guard let block = step.controls, var settings = self.settings else {

@@ -8,8 +8,9 @@ extension KeySet {
             YAMLKey(
                 "run", .text, "The commands of a try, in which `${name}` is the value of a control.",
                 required: "Add the commands of a try below `run: |`"),
+            YAMLKey("when", .text, "An expression that becomes true at the moment of a try that the scene shows."),
             YAMLKey("button", .prose, "The label of the button that runs a try."),
-            YAMLKey("instant", .flag, "A change of a control runs the try, and shows its end state."),
+            YAMLKey("instant", .flag, "A change of a control runs the try, and shows its result."),
             YAMLKey(
                 "start", .cases(of: ControlsBlock.Start.self),
                 "Where tries start: at the beginning of the step, or by default at the state before the first try."),

@@ -10,6 +10,8 @@ package struct ControlsBlock: Sendable, Hashable {
     package let controls: [Control]
     /// Commands in which `${name}` is the value of a control or a variable.
     package let run: Excerpt
+    /// An expression that becomes true at the moment of a try that the scene shows.
+    package let when: Excerpt?
     package let button: String
     /// What the list of tries calls a try, with the `${name}` of controls.
     package let row: String?

@@ -2,6 +2,7 @@ extension BlockReader {
     func controls(_ fence: Fence) -> ControlsBlock? {
         guard let fields = fields(fence, of: .controls) else { return nil }
         let run: Excerpt? = fields.text("run")
+        let when = fields.text("when")
         let button: String = fields.text("button")?.text.trimmed ?? "Try these settings"
         let (row, isInstant): (String?, Bool) = (fields.text("row")?.text.trimmed, fields.flag("instant") ?? false)
         let start: ControlsBlock.Start = fields.choice("start", of: ControlsBlock.Start.self) ?? .firstTry
@@ -31,7 +32,7 @@ extension BlockReader {
             }
         }
         return ControlsBlock(
-            controls: controls, run: run, button: button, row: row, start: start, isInstant: isInstant,
+            controls: controls, run: run, when: when, button: button, row: row, start: start, isInstant: isInstant,
             line: fence.firstLine)
     }
 

@@ -70,11 +70,13 @@ package final class Canvas {
 
     /// A group that opens a menu of commands. Parts cannot be nested; an inner one becomes a plain group.
     package func part(
-        _ key: String, name: String? = nil, label: String, ink: Ink? = nil, commands: [SceneCommand], _ body: () -> Void
+        _ key: String, name: String? = nil, label: String, ink: Ink? = nil, commands: [SceneCommand],
+        drops: [String: SceneCommand] = [:], _ body: () -> Void
     ) {
         let id = ids.push(key)
         let offered = isInsidePart ? [] : commands.filter(options.offers)
-        parts.append(Part(id: id, name: name ?? key, label: label, ink: ink, commands: offered))
+        let drops = drops.filter { options.offers($0.value) }
+        parts.append(Part(id: id, name: name ?? key, label: label, ink: ink, commands: offered, drops: drops))
         let isLink = options.isInteractive && !offered.isEmpty
         named([name ?? key]) {
             let link: Markup = "\(if: isLink, " class=\"part\" href=\"#menu-\(id)\" aria-label=\"\(label)\"")"

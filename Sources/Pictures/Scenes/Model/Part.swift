@@ -8,6 +8,8 @@ package struct Part: Sendable, Hashable {
     package let label: String
     package let ink: Ink?
     package let commands: [SceneCommand]
+    /// What dropping it on another part runs, by the name of that part.
+    package var drops: [String: SceneCommand] = [:]
 }
 
 /// An entry in the menu of a part.

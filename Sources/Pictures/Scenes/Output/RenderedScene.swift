@@ -6,6 +6,8 @@ package struct RenderOptions: Sendable {
     package var layout: SceneLayout
     /// Whether parts link to their menus.
     package var isInteractive = false
+    /// False for an earlier state of the sandbox, to which no command can apply.
+    package var hasMenus = true
     /// A thumbnail has no headlines, and no text but names.
     package var isThumbnail = false
     /// The scale extents of the playback, if the scene is one of its frames.
@@ -19,7 +21,7 @@ package struct RenderOptions: Sendable {
     package init(layout: SceneLayout = .wide) { self.layout = layout }
 
     func offers(_ command: SceneCommand) -> Bool {
-        !hiddenMethods.contains { command.code.firstRange(of: $0 + "(") != nil }
+        hasMenus && !hiddenMethods.contains { command.code.firstRange(of: $0 + "(") != nil }
     }
 }
 

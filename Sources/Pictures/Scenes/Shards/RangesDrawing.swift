@@ -156,7 +156,7 @@ struct RangesDrawing {
         let description = "\(name) on \(owner), \(counted(segment.documents, "document"))"
         canvas.part(
             key, name: name, label: description + (segment.isJumbo ? ", jumbo" : ""),
-            commands: scene.commands(for: segment), shape)
+            commands: scene.commands(for: segment), drops: scene.moves(of: segment), shape)
     }
 
     /// The chunk's keys and its number of documents, the most complete label first.

@@ -39,7 +39,9 @@ enum ShardKeyText {
             case .string(let text) where text.utf8.count <= 100: literal = "\(text)"
             default: return nil
             }
-            let field: ShellCode = "\(name): \(literal)"
+            let isWord = !name.isEmpty && name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "_") }
+            let key: ShellCode = isWord ? ShellCode(stringLiteral: name) : "\(name)"
+            let field: ShellCode = "\(key): \(literal)"
             fields = fields.map { "\($0), \(field)" } ?? field
         }
         return fields.map { "{ \($0) }" }

@@ -24,16 +24,23 @@ extension ShardsScene {
     func commands(for segment: KeyAxis.Segment) -> [SceneCommand] {
         guard let namespace = data.namespace?.text else { return [] }
         let list = SceneCommand("List all chunks", "cluster.chunks(\(namespace))")
-        guard segment.move == nil, let low = ShardKeyText.code(segment.range.min.document) else { return [list] }
-        let others = data.shards.indices.filter { $0 != segment.shard && !data.shards[$0].isDraining }
-        let emptiest = others.sorted { data.shards[$0].documents < data.shards[$1].documents }
-        let moves = emptiest.prefix(Self.maxDestinations).map { index -> SceneCommand in
-            let name = data.shards[index].name
-            return SceneCommand(
+        let moves = moves(of: segment)
+        let emptiest = data.shards.filter { !$0.isDraining }.sorted { $0.documents < $1.documents }
+        return Array(emptiest.compactMap { moves[$0.name] }.prefix(Self.maxDestinations)) + [list]
+    }
+
+    /// The commands that move a chunk, by the name of each other shard.
+    func moves(of segment: KeyAxis.Segment) -> [String: SceneCommand] {
+        guard let namespace = data.namespace?.text, segment.move == nil,
+            let low = ShardKeyText.code(segment.range.min.document)
+        else { return [:] }
+        var moves: [String: SceneCommand] = [:]
+        for name in data.shards.map(\.name) where name != data.shards[segment.shard].name {
+            moves[name] = SceneCommand(
                 "Move \(segment.fitsOneMove ? "it" : "its first part") to \(name)",
                 "sh.moveRange(\(namespace), \(name), \(low))")
         }
-        return moves + [list]
+        return moves
     }
 
     var collectionCommands: [SceneCommand] {

@@ -8,7 +8,7 @@ import Wording
 /// Tests that a step's scene, goal and quantities show what the lab declares.
 extension StepWalk {
     var sceneResults: [ProofResult] {
-        (step.showsScene ? [layout] + parts + spotlights + goal : []) + quantities
+        (step.showsScene ? [layout] + parts + spotlights + goal : []) + decidingMoment + quantities
     }
 
     private var layout: ProofResult {
@@ -18,6 +18,22 @@ extension StepWalk {
             }
         }.first
         return result("layout", failure: problem)
+    }
+
+    private var decidingMoment: [ProofResult] {
+        guard let block = step.controls, let when = block.when else { return [] }
+        let start = entry.session.beforeControls
+        var settings = TrySettings(defaultsOf: block)
+        var stages: [Stage] = []
+        for chosen in [settings.chosen, block.controls.map(\.solution)] {
+            var session = start
+            settings.chosen = chosen
+            guard let moment = Playable.handle(settings.input, in: &session).playable?.decidingMoment else { continue }
+            stages.append(Stage(session, verdicts: session.currentVerdicts).at(moment))
+        }
+        let never = "`when` is never true while a try waits, with the default settings or with the `solution`."
+        let layout = stages.flatMap { $0.rendered().layoutProblems }.first.map { "\($0) at the deciding moment." }
+        return [result("deciding moment", line: when.line, failure: stages.isEmpty ? never : layout)]
     }
 
     private var parts: [ProofResult] {

@@ -28,6 +28,10 @@ final class LabPage {
     var isQueued = false
     /// An earlier step that is read again.
     var shownStep: Int?
+    /// The attempt as the learner left that step.
+    var endOfShownStep: LiveAttempt?
+    /// Whether the learner has asked for the end of a try instead of its deciding moment.
+    var showsEnd = false
     /// The sandbox after the author's solution.
     var goal: SessionState?
     /// A frame of the playback, to be shown instead of the present.
@@ -138,13 +142,22 @@ final class LabPage {
 
     private(set) lazy var tries: TryHistory = live.shown.session.tries(given: shownVerdicts)
 
-    private(set) lazy var stage = Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene)
+    /// The moment of the current try that the scene shows instead of the present.
+    var moment: DecidingMoment? {
+        showsEnd || still != nil || goal != nil || earlierStep != nil ? nil : live.shown.decidingMoment
+    }
+
+    private(set) lazy var stage: Stage =
+        endOfShownStep?.stage(kind: nil)
+        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene).at(moment)
 
     private(set) lazy var renderedScene: RenderedScene =
         still.map { stage.rendered($0.frame, sceneOptions) } ?? stage.rendered(sceneOptions, solved: goal)
 
     private var sceneOptions: RenderOptions {
-        isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)
+        var options: RenderOptions = isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)
+        options.hasMenus = earlierStep == nil
+        return options
     }
 
     private(set) lazy var links = PageLinks(self)

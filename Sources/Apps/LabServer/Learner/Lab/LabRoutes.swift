@@ -71,12 +71,16 @@ struct LabRoutes: Sendable {
         let showsGoal = query["show"] == "goal" && visit.attempt.key.limits.allowsHints
         do throws(HostingError) {
             let view = try await visit.attempt.view()
-            let goal = showsGoal ? try await visit.attempt.rerun { view.live.session.solvedState } : nil
-            let still = try await still(of: view.live, visit, query: query)
+            let earlier = await visit.attempt.end(ofStep: step, in: view.live)
+            let goal =
+                showsGoal && earlier == nil ? try await visit.attempt.rerun { view.live.session.solvedState } : nil
+            let still = earlier == nil ? try await still(of: view.live, visit, query: query) : nil
             return await page(view.live, visit) { page in
                 page.running = view.running
                 page.isQueued = view.running != nil && visit.attempt.isQueued
                 page.shownStep = step
+                page.endOfShownStep = earlier
+                page.showsEnd = query["show"] == "end"
                 page.goal = goal
                 page.still = still
                 page.draft = query["line"] ?? ""
@@ -120,7 +124,9 @@ struct LabRoutes: Sendable {
                 return .seeOther(visit.address.path() + action.fragment)
             }
             let knownParts = action.isContinued(by: outcome.live) ? request.headers[PartialReply.header] : nil
+            let earlier = await visit.attempt.end(ofStep: outcome.shownStep, in: outcome.live)
             return await page(outcome.live, visit) { page in
+                page.endOfShownStep = earlier
                 page.partialReply = knownParts.map(PartialReply.init)
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers

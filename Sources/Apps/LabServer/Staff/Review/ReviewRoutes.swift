@@ -67,6 +67,7 @@ struct ReviewRoutes: Sendable {
                 page.drafts = (try? countingDrafts(of: work, context)) ?? []
             }
             page.still = still
+            page.showsEnd = query["show"] == "end"
             page.sceneLayout = request.sceneLayout
             page.images = PageImages(ofLab: work.lab, from: .library(labs), packs: context.packs)
             return page.markup()

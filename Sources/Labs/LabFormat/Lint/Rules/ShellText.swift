@@ -94,6 +94,7 @@ private struct ShellReader {
                 reader.samples[name] = Substitution(samples).text(code)
             }
             _ = reader.program(MappedText(block.run, in: linted.source), declared: declared)
+            if let when = block.when { reader.expression(when, declared: prepared) }
         }
     }
 

@@ -28,6 +28,7 @@ struct PlayerView {
     let page: LabPage
 
     func markup() -> Markup {
+        guard page.earlierStep == nil else { return "<div id=\"player\" data-input=\"earlier\"></div>" }
         guard let playable = page.live.shown.playable(allowsSolutions: page.isReadOnly || page.limits.allowsSolutions)
         else {
             let idle: String =

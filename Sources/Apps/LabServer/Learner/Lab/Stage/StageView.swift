@@ -14,7 +14,8 @@ import Wording
 struct StageView {
     let page: LabPage
 
-    private var session: Session { page.live.shown.session }
+    private var session: Session { (page.endOfShownStep ?? page.live).shown.session }
+    private var isEditable: Bool { !page.isReadOnly && page.earlierStep == nil }
 
     /// What fills the stage: the scene, or the dashboard, chart or table that replaces it.
     private struct Content {
@@ -31,7 +32,7 @@ struct StageView {
         let content: Content = replacement ?? sceneContent
         let name: String = session.step.dashboard == nil ? "Scene" : "Dashboard"
         let frame = page.still?.frame
-        let seconds = frame?.time ?? session.state.now.inSeconds
+        let seconds = frame?.time ?? page.moment?.seconds ?? session.state.now.inSeconds
         return """
             <section id="sandbox" aria-label="\(label)">
               <div class="stage-bar">
@@ -42,7 +43,7 @@ struct StageView {
               </div>
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="\(name)">\(page.part(content.picture))</div>
               <div id="part-menus">\(page.part(content.menus))</div>
-              <div class="stage-controls">\(page.part(PlayerView(page: page).markup()))\(waitButtons.map(page.part))</div>
+              <div class="stage-controls">\(page.part(PlayerView(page: page).markup()))<p id="scene-note">\(note)</p>\(waitButtons.map(page.part))</div>
             </section>
             """
     }
@@ -52,12 +53,12 @@ struct StageView {
         let scene = frame?.scene ?? page.stage.scene
         return Content(
             caption: page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption,
-            picture: rendered.markup, tools: "\(chooser)\(if: !page.isReadOnly, "\(goalLink)\(copyButton)")",
+            picture: rendered.markup, tools: "\(chooser)\(if: isEditable, "\(goalLink)\(copyButton)")",
             table: table(of: scene), menus: "\(page.isReadOnly ? [] : rendered.parts.map(menu))")
     }
 
     private var replacement: Content? {
-        let tools: Markup = "\(if: !page.isReadOnly, "\(copyButton)")"
+        let tools: Markup = "\(if: isEditable, "\(copyButton)")"
         if let dashboard = StepDashboard(session) {
             let view = DashboardView(page: page, dashboard: dashboard)
             return Content(caption: view.caption, picture: view.markup(), tools: tools)
@@ -75,11 +76,28 @@ struct StageView {
         page.isReadOnly ? "The learner's sandbox" : page.isOnCopy ? "A copy of your sandbox" : "Your sandbox"
     }
 
+    /// Says so if the scene and the shell are at different times.
+    private var note: Markup? {
+        if page.earlierStep != nil {
+            let current = page.live.session.stepNumber
+            guard page.endOfShownStep != nil else { return "The scene and the shell are at step \(current)." }
+            return "This is how step \(session.stepNumber) ended. The shell is at step \(current)."
+        }
+        guard let moment = page.live.shown.decidingMoment, page.still == nil, page.goal == nil else { return nil }
+        let time = Figure.clock(seconds: Int64(moment.seconds))
+        let end = Figure.clock(seconds: Int64(session.state.now.inSeconds))
+        guard page.moment != nil else {
+            return "This is the end of the try. <a href=\"\(url: page.address.path())\" data-end>Show \(time)</a>"
+        }
+        let path = page.address.path("", [("show", "end")])
+        return "This is the try at \(time). The shell is at its end, \(end). <a href=\"\(url: path)\">Show the end</a>"
+    }
+
     private static let goalCaption = "The dashed outlines show where the solution leads."
 
     /// The scene menu. Nil if the step sets the scene, or no other scene is available.
     private var chooser: Markup? {
-        guard session.step.scene == nil else { return nil }
+        guard session.step.scene == nil, page.earlierStep == nil else { return nil }
         let current = page.stage.scene.kind
         let scenes = SceneRegistry.available(in: session.state.sandbox)
         guard scenes.contains(where: { $0.kind != current }) else { return nil }
@@ -143,9 +161,18 @@ struct StageView {
         return """
             <div id="menu-\(part.id)" class="part-menu popup" role="group" aria-label="\(part.label)" tabindex="-1">
               <ul role="list">\(entries)</ul>
-              <a class="close" href="#\(part.id)">Close</a>
+              <a class="close" href="#\(part.id)">Close</a>\(drops(of: part))
             </div>
             """
+    }
+
+    /// The commands for dragging.js, each with the id of its target. Only the present can be changed.
+    private func drops(of part: Part) -> [Markup] {
+        guard !part.drops.isEmpty, page.moment == nil, page.still == nil else { return [] }
+        return page.renderedScene.parts.compactMap { target -> Markup? in
+            guard let command = part.drops[target.name] else { return nil }
+            return "<data value=\"\(target.id)\" hidden>\(command.code)</data>"
+        }
     }
 
     private var waitButtons: Markup? {

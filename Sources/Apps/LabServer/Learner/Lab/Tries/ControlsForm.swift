@@ -16,7 +16,8 @@ struct ControlsForm {
         self.page = page
         self.block = block
         self.isCurrent = isCurrent
-        settings = (isCurrent ? page.live.shown.session.settings : nil) ?? TrySettings(defaultsOf: block)
+        settings =
+            (isCurrent ? page.live : page.endOfShownStep)?.shown.session.settings ?? TrySettings(defaultsOf: block)
     }
 
     /// The session validates the values. A switch that is on sends two values, and the first one wins.
@@ -69,13 +70,14 @@ struct ControlsForm {
         option.code.map { " data-code=\"\(page.replaced($0))\"" }
     }
 
+    /// Without `autocomplete="off"`, going back to the page would restore values that are not those of the current try.
     private func field(_ control: Control, value: String) -> Markup {
         let (name, label): (String, String) = (Self.fieldPrefix + control.name, page.replaced(control.label))
         switch control.kind {
         case .choice:
             let options: [Markup] = control.options.map { option -> Markup in
                 """
-                <label><input type="radio" name="\(name)" value="\(option.value)"\(code(option))\(if: option.value == value, " checked")>
+                <label><input autocomplete="off" type="radio" name="\(name)" value="\(option.value)"\(code(option))\(if: option.value == value, " checked")>
                   \(page.replaced(option.label))</label>
                 """
             }
@@ -91,13 +93,13 @@ struct ControlsForm {
             // Without a script a slider cannot show its value, so a number field takes its place.
             return """
                 <div class="slider"><span id="\(name)">\(label)</span>
-                  <input type="range" \(limits)><input type="number" name="\(name)" \(limits) required>
+                  <input autocomplete="off" type="range" \(limits)><input autocomplete="off" type="number" name="\(name)" \(limits) required>
                   <b><span class="shown-value">\(value)</span> \(control.unit.count > 3 ? "" : control.unit)</b></div>
                 """
         case .toggle:
             return """
                 <label class="switch"><span>\(label)</span>
-                  <input type="checkbox" role="switch" name="\(name)" value="true"\(code(control.options[1]))\(if: value == "true", " checked")></label>
+                  <input autocomplete="off" type="checkbox" role="switch" name="\(name)" value="true"\(code(control.options[1]))\(if: value == "true", " checked")></label>
                 <input type="hidden" name="\(name)" value="false"\(code(control.options[0]))>
                 """
         }

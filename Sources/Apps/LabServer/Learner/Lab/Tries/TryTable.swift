@@ -21,7 +21,7 @@ struct TryTable {
     }
 
     func markup() -> Markup {
-        guard let best else { return "<section id=\"tries\" hidden></section>" }
+        guard let best, page.earlierStep == nil else { return "<section id=\"tries\" hidden></section>" }
         let heads: [Markup] = columns.map { "<th scope=\"col\" class=\"number\">\($0.label)</th>" }
         let rows: [Markup] = tries.results.map(row)
         let table: Markup = """

@@ -1,0 +1,86 @@
+// Dropping a part of the scene on another, such as a chunk on a shard, runs the command that its menu has for that target.
+import { closeMenu } from './part-menus.js'
+
+const MIN_DISTANCE = 6
+
+const byId = (id) => document.getElementById(id)
+const scene = byId('scene')
+const isIdle = () => byId('sandbox').dataset.state === 'now' && !document.body.classList.contains('busy')
+const dropsOf = (part) => part && isIdle() ? [...byId(`menu-${part.id}`)?.querySelectorAll('data') ?? []] : []
+
+// `ghost` is the copy that follows the pointer, once that has moved.
+let drag = null
+let hasDragged = false
+
+function dropAt({ clientX: x, clientY: y }) {
+  return drag.drops.find((drop) => {
+    const { left, right, top, bottom } = byId(drop.value).getBoundingClientRect()
+    return x >= left && x <= right && y >= top && y <= bottom
+  })
+}
+
+function lift() {
+  closeMenu()
+  hasDragged = true
+  drag.ghost = document.createElementNS(drag.part.namespaceURI, 'g')
+  drag.ghost.append(...drag.part.cloneNode(true).children)
+  for (const shape of drag.ghost.querySelectorAll('[id]')) shape.removeAttribute('id')
+  drag.ghost.classList.add('ghost')
+  scene.firstElementChild.append(drag.ghost)
+  scene.setPointerCapture(drag.start.pointerId)
+  drag.part.dataset.drag = 'source'
+}
+
+function cancel() {
+  if (!drag) return
+  drag.ghost?.remove()
+  for (const part of scene.querySelectorAll('[data-drag]')) delete part.dataset.drag
+  drag = null
+}
+
+// A form of its own leaves the text in the command field alone.
+function run(line) {
+  const form = Object.assign(document.createElement('form'), { method: 'post', action: byId('command').form.action })
+  for (const [name, value] of Object.entries({ do: 'line', line })) form.append(Object.assign(document.createElement('input'), { name, value }))
+  document.body.append(form)
+  form.requestSubmit()
+  form.remove()
+}
+
+scene.addEventListener('pointerdown', (start) => {
+  cancel()
+  hasDragged = false
+  const part = start.target.closest('.part')
+  const drops = dropsOf(part)
+  if (drops.length && start.isPrimary && start.button === 0) drag = { part, drops, start }
+})
+
+scene.addEventListener('pointermove', (event) => {
+  if (!drag) return scene.classList.toggle('can-drag', dropsOf(event.target.closest('.part')).length > 0)
+  const [x, y] = [event.clientX - drag.start.clientX, event.clientY - drag.start.clientY]
+  if (!drag.ghost && Math.hypot(x, y) < MIN_DISTANCE) return
+  if (!drag.ghost) lift()
+  const scale = scene.firstElementChild.getScreenCTM().a
+  drag.ghost.setAttribute('transform', `translate(${x / scale} ${y / scale})`)
+  const over = dropAt(event)
+  for (const drop of drag.drops) byId(drop.value).dataset.drag = drop === over ? 'over' : 'target'
+})
+
+document.addEventListener('pointerup', (event) => {
+  const drop = drag?.ghost && dropAt(event)
+  cancel()
+  if (drop) run(drop.textContent)
+})
+
+// The click that ends a drag opens no menu.
+scene.addEventListener('click', (event) => {
+  if (!hasDragged || event.detail === 0) return
+  event.preventDefault()
+  event.stopPropagation()
+})
+// Browsers differ in whether `touch-action` applies within an SVG.
+for (const type of ['touchmove', 'dragstart', 'selectstart', 'contextmenu']) {
+  scene.addEventListener(type, (event) => drag && event.preventDefault(), { passive: false })
+}
+for (const type of ['pointercancel', 'stage:change']) document.addEventListener(type, cancel)
+document.addEventListener('keydown', ({ key }) => key === 'Escape' && cancel())

@@ -1,0 +1,134 @@
+"""Dragging a chunk to another shard."""
+
+import pytest
+from support.accessibility import findings
+from support.program import Program
+
+from .samples import MOMENTS_LAB, SHARED, serve, write_lab
+
+PATH = "/labs/shop/first"
+CHUNK = "#scene [aria-label^=Chunk][aria-label$=' 10 documents']"
+
+
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("dragging")
+    write_lab(folder, MOMENTS_LAB)
+    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
+        yield server
+
+
+@pytest.fixture
+def person(learner):
+    person = learner()
+    person.open(PATH)
+    yield person
+    assert not person.faults
+
+
+def shard(number: int) -> str:
+    return f"#s-shard-0{number}"
+
+
+def centre(person, selector: str) -> dict[str, float]:
+    box = person.page.locator(selector).bounding_box()
+    return {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}
+
+
+def hold_over(person, target: str, chunk: str = CHUNK) -> None:
+    person.page.mouse.move(**centre(person, chunk))
+    person.page.mouse.down()
+    person.page.mouse.move(**centre(person, target), steps=3)
+
+
+def drag(person, target: str, chunk: str = CHUNK) -> None:
+    hold_over(person, target, chunk)
+    person.page.mouse.up()
+    person.wait()
+    person.wait_for_scene()
+
+
+def owner(person) -> str:
+    return person.page.locator(CHUNK).get_attribute("aria-label").split(" on ")[1].split(",")[0]
+
+
+def test_with_a_mouse(person, screenshot):
+    person.field("Command").fill("db.it")
+    # The menu lists only the first three of the other shards.
+    hold_over(person, shard(5))
+    screenshot(person, "dragging")
+    assert not findings(person)
+    person.page.mouse.up()
+    person.wait()
+    assert owner(person) == "shard-05"
+    assert person.answers[-1].startswith('sh.moveRange("shop.items", "shard-05", { n: MinKey')
+    assert person.field("Command").input_value() == "db.it"
+    assert not person.page.locator(".ghost, [data-drag], .part-menu.open").count()
+    person.press("Undo")
+    assert owner(person) == "shard-01"
+
+
+@pytest.mark.parametrize("width", [390, 1280])
+def test_with_a_finger(learner, width):
+    person = learner(width=width, height=700, has_touch=True, is_mobile=True)
+    page = person.page
+    person.open(PATH)
+    page.locator(".scene.narrow" if width < 760 else ".scene:not(.narrow)").wait_for()
+    page.locator("#scene").evaluate("scene => scene.scrollIntoView({ block: 'center' })")
+    start, end = centre(person, CHUNK), centre(person, shard(3))
+    devtools = person.context.new_cdp_session(page)
+    for kind, points in [("Start", [start]), ("Move", [{**start, "y": end["y"]}]), ("Move", [end]), ("End", [])]:
+        devtools.send("Input.dispatchTouchEvent", {"type": f"touch{kind}", "touchPoints": points})
+    page.locator(f"{CHUNK}[aria-label*='on shard-03']").tap()
+    page.locator(".part-menu.open").wait_for()
+    assert not findings(person) + person.faults
+
+
+def test_other_drops_do_nothing(person):
+    for target in (shard(1), "#s-router", "#text"):
+        drag(person, target)
+    hold_over(person, shard(2))
+    person.page.keyboard.press("Escape")
+    person.page.mouse.up()
+    person.wait()
+    assert not person.answers
+    assert not person.page.locator(".ghost, [data-drag], .part-menu.open").count()
+    person.page.locator(CHUNK).press("Enter")
+    assert "Move it to shard-02" in person.page.locator(".part-menu.open").inner_text()
+
+
+def test_a_refused_move_shows_its_error(person):
+    person.type('for (const member of ["a", "b", "c"]) faults.kill("shard-02-" + member)')
+    drag(person, shard(2))
+    assert "sh.moveRange" in person.answers[-1]
+    assert person.sees(person.page.locator("#entries > :last-child .error"))
+    assert owner(person) == "shard-01"
+
+
+def test_only_the_present_can_be_changed(person):
+    chunk = "#" + person.page.locator(CHUNK).get_attribute("id")
+    person.type(":try count=7")
+    drag(person, shard(2), chunk)
+    person.type('wait("1m")')
+    person.wait_for_scene()
+    person.press("Previous event")
+    drag(person, shard(2), chunk)
+    assert "moveRange" not in "".join(person.answers)
+    person.type(":next")
+    person.open(f"{PATH}?step=1")
+    drag(person, shard(2), chunk)
+    assert not person.answers
+
+
+def test_staff_cannot_drag_in_a_review(program, browser):
+    write_lab(program.folder, MOMENTS_LAB)
+    with serve(program, *SHARED) as server:
+        person, staff = browser.person(server.address, "Learner 1"), browser.person(server.address)
+        person.open(PATH)
+        person.type("1")
+        staff.open(server.instructor_link)
+        staff.page.get_by_role("link", name="Learner 1").first.click()
+        drag(staff, shard(2), "#" + person.page.locator(CHUNK).get_attribute("id"))
+        person.page.reload()
+        assert owner(person) == "shard-01"
+        assert len(staff.answers) == 1
