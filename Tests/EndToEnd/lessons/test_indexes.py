@@ -1,4 +1,4 @@
-"""mongodb/queries: the order of an index's fields decides how much a sharded query reads."""
+"""mongodb/queries and on-call/slow-queries: the indexes decide how much a sharded query reads."""
 
 import pymongo
 import pytest
@@ -54,3 +54,19 @@ def test_equality_sort_range_reads_the_least(orders):
 def test_narrow_range_is_better_before_the_sort(orders):
     query = pack_next(orders, 498)
     assert examined(query, ["status", "total", "placed"]) < 0.1 * examined(query, ["status", "placed", "total"])
+
+
+def test_index_that_lacks_the_sort_reads_all_matches(orders):
+    query = orders.find({"status": "open", "total": {"$gte": 50}}).sort("customer").limit(10)
+    assert 1600 < examined(query, ["status", "placed", "total"]) < 1900
+    assert examined(query, ["status", "customer", "total"]) < 50
+
+
+def test_hidden_index_is_used_as_soon_as_it_is_visible_again(orders):
+    name = orders.create_index("parcel")
+    documents = []
+    for hidden in (True, False):
+        orders.database.command("collMod", "orders", index={"name": name, "hidden": hidden})
+        documents.append(orders.find({"parcel": "P7"}).explain()["executionStats"]["totalDocsExamined"])
+    orders.drop_index(name)
+    assert documents == [6000, 1]

@@ -44,7 +44,7 @@ PREPARATIONS = {
     r"post\.parcels": 'sh.shardCollection("post.parcels", { depot: 1 }); '
     'db.getSiblingDB("post").parcels.createIndex({ depot: 1, parcel: 1 })',
     r"post\.rates|movePrimary": 'sh.enableSharding("post", "shard-02"); db.getSiblingDB("post").rates.insertOne({})',
-    r"orders\.hideIndex|\$indexStats": "db.orders.createIndex({ parcel: 1 })",
+    r"orders\.(hideIndex|unhideIndex|getIndexes)|\$indexStats": "db.orders.createIndex({ parcel: 1 })",
     r"\bconf\b": "var conf = rs.conf()",
 }
 
