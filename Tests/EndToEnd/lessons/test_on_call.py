@@ -13,6 +13,8 @@ pytestmark = pytest.mark.quick
 # Each lab's main collection.
 LABS = {
     "full-disk": "receipts",
+    "slow-queries": "orders",
+    "slow-writes": "orders",
 }
 COMMANDS = Path(__file__).with_name("first_commands.js").read_text()
 
