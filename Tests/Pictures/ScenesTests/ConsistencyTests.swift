@@ -91,5 +91,11 @@ struct ConsistencyTests {
         options.isThumbnail = true
         let source: String = RenderedScene(playground.scene(ShardsScene.self), options: options).markup.source
         #expect(source.contains(">Router<") && source.contains(">shard-02<") && !source.contains("customer"))
+        for code in ["db.a.insertOne({ customer: 1 })", "wait('5s'); db.adminCommand({ removeShard: 'shard-01' })"] {
+            try playground.run(code)
+            let closeUp = RenderedScene(playground.scene(ShardsScene.self), options: options).markup.source
+            #expect(!closeUp.contains(">Router<"))
+            #expect(closeUp.contains("solid k1"))
+        }
     }
 }

@@ -133,6 +133,36 @@ import Testing
         #expect(selected.count == 1 && selected[0].contains(">default: round robin<"))
     }
 
+    @Test(arguments: ["ROUND_ROBIN", "CONSISTENT_HASHING"]) func onlyTheRemovalCountsAsMoved(strategy: String) throws {
+        var playground = try store()
+        try playground.run("rebalancer.configure({ partitions: 240 }); rebalancer.insert({ keys: 2000 })")
+        try playground.run("rebalancer.configure({ strategy: '\(strategy)', virtualNodes: 40 })")
+        try playground.run("rebalancer.run({ force: true })")
+        #expect(try events(&playground, seconds: 20, "removals") == [])
+        #expect(playground.scene(RingScene.self, parts: ["removals"]).headlines.map(\.label) == ["Imbalance"])
+        let share = try #require(
+            try playground.run("nodes.remove('n2'); wait('1m'); rebalancer.status().last.share").double)
+        let scene = playground.scene(RingScene.self, parts: ["removals"])
+        let received = try #require(scene.ring).received.values.reduce(0, +)
+        #expect(abs(received / 300 - share) < 1e-3)
+        #expect(scene.caption.hasPrefix("n1, n3 and n4 have received"))
+        #expect(RenderedScene(scene).parts.contains { $0.label == "The ring" } == (strategy != "ROUND_ROBIN"))
+        playground.expectUsable(scene)
+    }
+
+    @Test func nodesShowHowTheirOutagesEnded() throws {
+        var playground = try store()
+        try playground.run("nodes.kill('n1'); nodes.pause('n2', '5s'); nodes.pause('n3'); wait('10s')")
+        try playground.run("nodes.restart('n1'); nodes.restart('n3'); wait('20s')")
+        var focus = Focus(["heartbeats"])
+        let scene = RingScene(playground.sandbox, focus: focus)
+        let shown = RenderedScene(scene).texts.map(\.text).joined(separator: "|")
+        #expect(shown.contains("n1|was down 15 s|n2|paused, resumed|n3|paused, restarted|n4|active"))
+        #expect(scene.caption == "n3 was only paused, but got restarted.")
+        focus.start = playground.sandbox.now
+        #expect(RingScene(playground.sandbox, focus: focus).caption.hasPrefix("Every node"))
+    }
+
     @Test func readingLeavesTheHashAlone() throws {
         var playground = try store(keys: 100)
         let before = playground.sandbox.contentsHash()

@@ -103,6 +103,31 @@ struct ShardKeySceneTests {
         #expect(KeyLabels(pattern: axis.pattern).labels(of: axis.segments[1].range).first == [label])
     }
 
+    @Test(arguments: [
+        ("{ room: 1 }", "{ room: 'books' }", ["art", "books"]),
+        ("{ floor: 1 }", "{ floor: 2 }", ["floor 1", "2 \u{2013} MaxKey"]),
+        (
+            "{ floor: 1, n: 'hashed' }", "{ floor: 1, n: NumberLong(0) }",
+            ["part of floor 1", "floor 1 \u{2013} MaxKey"]
+        ),
+    ])
+    func aChunkWithOneValueIsLabelledWithIt(key: String, bound: String, labels: [String]) throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            sh.shardCollection("shop.c", \(key)); sh.splitAt("shop.c", \(bound))
+            db.c.insertMany(Array.from({ length: 60 }, (_, n) => ({ n, room: n % 2 ? "art" : "books", floor: 1 + n % 3 })))
+            """)
+        let axis = try #require(playground.scene(ShardsScene.self).data.axis)
+        #expect(axis.segments.map { KeyLabels(pattern: axis.pattern).labels(of: $0)[0][0] } == labels)
+    }
+
+    @Test func equalKeysLandInOnePlace() throws {
+        let arrivals = try #require(try tried("{ status: 1 }").scene(ShardsScene.self).data.axis).arrivals
+        #expect(arrivals.count > 10)
+        #expect(arrivals.allSatisfy { abs($0.share - 0.5) < 0.03 })
+    }
+
     @Test func everyKindOfFilterFits() throws {
         var playground = try tried(#"{ status: 1, zip: "hashed" }"#)
         let filters: [(String, String)] = [

@@ -49,6 +49,47 @@ import Testing
         #expect(puzzle.caption == "shard-01 is draining, but nothing is moving.")
         let everything: String = RenderedScene(puzzle).markup.source + puzzle.lines(on: Surface(width: 120)).joined()
         #expect(!everything.contains("jumbo") && !everything.contains("no-flags"))
+        #expect(texts(playground.scene(ShardsScene.self, parts: ["no-flags", "jumbo"])).contains("jumbo"))
+    }
+
+    @Test func aDrainChartsAllCollections() throws {
+        var playground = try shop(shards: 2)
+        try playground.run("db.orders.insertMany(orders(0, 5)); db.rates.insertMany([{}, {}])")
+        try playground.run("db.adminCommand({ removeShard: 'shard-01' })")
+        let recorder = PlaybackRecorder(FrameRecorder(ShardsScene.self, focus: .everything, span: 60), goals: nil) {
+            _ in false
+        }
+        recorder.note(playground.sandbox)
+        try playground.run("wait('1m')")
+        recorder.note(playground.sandbox)
+        try playground.run("db.adminCommand({ movePrimary: 'shop', to: 'shard-02' }); wait('20m')")
+        try playground.run("db.adminCommand({ removeShard: 'shard-01' })")
+        let playback = recorder.finish(playground.sandbox)
+        #expect(playback.samples.map(\.level.value) == [7, 2, 5])
+        #expect(playback.mainLevel?.value == 2)
+    }
+
+    @Test func aStepChoosesWhatIsCharted() throws {
+        var playground = try shop(shards: 2, key: "{ key: 1 }")
+        try playground.run("load.start({ namespace: 'shop.orders', clients: 3 }); wait('90s')")
+        let levels = [[], ["batchTime"], ["share"]].map { playground.scene(ShardsScene.self, parts: $0).level }
+        #expect(levels.map { $0?.measure } == ["throughput", "batchTime", "share"])
+        let share = "100 * Math.min(...Object.values(cluster.where('shop.orders'))) / db.orders.countDocuments()"
+        let expected = try #require(try playground.run(share).double)
+        #expect(abs((levels[2]?.value ?? -1) - expected) < 0.01)
+        #expect(playground.scene(ReplicasScene.self).view?.clients.first?.writes == levels[0]?.value)
+        playground.expectUsable(playground.scene(ShardsScene.self, parts: ["batchTime"]))
+    }
+
+    @Test(arguments: [0.4, 0.6]) func aChunkAboveTheGoalIsMarked(limit: Double) throws {
+        var playground = try shop()
+        try playground.run("db.orders.insertMany(orders(0, 100)); wait('5s')")
+        var options = RenderOptions()
+        options.goals = [
+            SceneGoal(figure: nil, label: "", limitText: "", limit: limit, isMet: false, measure: "chunkSize")
+        ]
+        let shown = RenderedScene(playground.scene(ShardsScene.self), options: options).texts.map(\.text)
+        #expect(shown.contains("too big") == (limit < 0.5))
     }
 
     @Test func theCollectionThatHoldsUpADrainIsDrawn() throws {

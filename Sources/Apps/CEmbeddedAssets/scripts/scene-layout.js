@@ -9,3 +9,22 @@ export function fetchScenes(address, options = {}) {
   const headers = { ...options.headers, 'X-Scene-Layout': narrowWindow.matches ? 'narrow' : 'wide' }
   return fetch(address, { ...options, headers })
 }
+
+/** Shows a wide scene's headlines in its footer whenever that makes the drawing larger. */
+export function keepFitted(panel) {
+  const fit = () => {
+    const footer = panel.querySelector('.scene > .footer')
+    const svg = footer?.parentElement
+    const scale = box => {
+      const [, , width, height] = box.split(' ')
+      return Math.min(svg.parentElement.clientWidth / width, svg.parentElement.clientHeight / height)
+    }
+    if (!footer) return
+    const hasFooter = scale(footer.dataset.with) > scale(footer.dataset.without)
+    const box = hasFooter ? footer.dataset.with : footer.dataset.without
+    svg.toggleAttribute('data-footer', hasFooter)
+    if (svg.getAttribute('viewBox') !== box) svg.setAttribute('viewBox', box)
+  }
+  new ResizeObserver(fit).observe(panel)
+  new MutationObserver(fit).observe(panel, { subtree: true, childList: true, attributeFilter: ['viewBox'] })
+}

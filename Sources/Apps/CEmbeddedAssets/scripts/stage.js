@@ -4,7 +4,7 @@
 import { morph } from './morph.js'
 import { closeMenu } from './part-menus.js'
 import { loadPlayback, Player } from './player.js'
-import { fetchScenes, fitsWindow, narrowWindow } from './scene-layout.js'
+import { fetchScenes, fitsWindow, keepFitted, narrowWindow } from './scene-layout.js'
 import { reducedMotion, showScene } from './tween.js'
 
 const CHANGE_MS = 350
@@ -263,3 +263,4 @@ if (stage && !stage.querySelector('#timeline form')) {
 } else if (stage) {
   document.addEventListener('page:update', () => location.assign(byId('now').href))
 }
+keepFitted(stage)

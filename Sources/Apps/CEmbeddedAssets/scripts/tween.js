@@ -12,7 +12,7 @@ const animations = new WeakMap()
 export function showScene(container, target, duration = 0) {
   cancelAnimationFrame(animations.get(container))
   const current = container.firstElementChild
-  if (['data-scene', 'viewBox'].some(name => current?.getAttribute(name) !== target.getAttribute(name))) {
+  if (['data-scene', 'class'].some(name => current?.getAttribute(name) !== target.getAttribute(name))) {
     container.replaceChildren(document.importNode(target, true))
     return
   }

@@ -40,19 +40,35 @@ package struct RenderedScene: Sendable {
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
         let canvas = Canvas(options)
         scene.draw(on: canvas, anyTarget: options.target)
+        let entries = HeadlineEntry.all(scene.headlines, goals: options.goals)
         if !options.isThumbnail {
-            let entries: [HeadlineEntry] = HeadlineEntry.all(scene.headlines, goals: options.goals)
             switch options.layout {
             case .wide: HeadlineColumn(entries).draw(on: canvas)
             case .narrow: HeadlineRow(entries).draw(on: canvas)
             }
         }
-        (parts, texts, content) = (canvas.parts, canvas.texts, canvas.markup)
+        parts = canvas.parts
+        texts = canvas.texts
+        content = "\(canvas.markup)\(Self.footer(entries, options))"
         names = canvas.names
         kind = scene.kind
         // A thumbnail shows a solved step, so its caption could give an answer away.
         label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
         self.options = options
+    }
+
+    private static func footer(_ entries: [HeadlineEntry], _ options: RenderOptions) -> Markup {
+        guard options.isInteractive, options.layout == .wide else { return "" }
+        let canvas = Canvas(options)
+        HeadlineRow(entries).drawFooter(on: canvas)
+        return """
+            <g class="footer" display="none" data-part="figures" data-without="\(numbers(of: options.layout.viewBox))"
+              data-with="\(numbers(of: SceneLayout.viewBoxWithFooter))">\(canvas.markup)</g>
+            """
+    }
+
+    private static func numbers(of box: Rect) -> Markup {
+        "\(px: box.x) \(px: box.y) \(px: box.width) \(px: box.height)"
     }
 
     /// An element for a page that includes `Theme.colours` and `Theme.scenes`.
@@ -71,7 +87,7 @@ package struct RenderedScene: Sendable {
         let box = options.isThumbnail ? options.layout.bounds.inset(-4, -4) : options.layout.viewBox
         return """
             <svg xmlns="http://www.w3.org/2000/svg" class="scene\(options.layout.pick("", narrow: " narrow"))" data-scene="\(kind)"
-              viewBox="\(px: box.x) \(px: box.y) \(px: box.width) \(px: box.height)"
+              viewBox="\(Self.numbers(of: box))"
               role="\(options.isInteractive ? "group" : "img")" aria-label="\(label)">
               \(style)
               <defs>

@@ -28,6 +28,12 @@ package struct Playback: Sendable {
     /// The time of the event that decides a prediction, by the number of its question.
     package var decidingTimes: [Int: Double] = [:]
 
+    /// A scene may change what it measures. This is a level of the measure that it had for longest.
+    package var mainLevel: Level? {
+        let counts = Dictionary(samples.map { ($0.level.title, 1) }, uniquingKeysWith: +)
+        return samples.last { counts[$0.level.title] == counts.values.max() }?.level
+    }
+
     package var start: Double { frames[0].time }
     package var end: Double { frames[frames.count - 1].time }
 }

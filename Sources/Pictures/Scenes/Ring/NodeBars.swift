@@ -79,7 +79,13 @@ struct NodeBars {
     private func drawSize(of member: StoreSnapshot.Member, in row: Rect, on canvas: Canvas) {
         let ink: Ink = store.hasData && member.process != .running ? .failure : member.ink
         let staying = member.size - (ring.moves?.leaving[member.id] ?? 0)
-        canvas.rect(bar(0, member.size, in: row), .solid, ink, radius: 5, key: "bar")
+        let received = scene.ownRun == nil || ring.moves?.isPreview == true ? 0 : ring.received[member.id] ?? 0
+        if received > 0 { canvas.rect(bar(0, member.size, in: row), .shade, ink, radius: 5, key: "received") }
+        canvas.rect(bar(0, staying - received, in: row), .solid, ink, radius: 5, key: "bar")
+        let moved = bar(staying - received, staying, in: row)
+        if moved.width > 52, moved.height >= 14, !ring.large.contains(where: { $0.mark.node == member.id }) {
+            canvas.textIfFree("moved", at: moved.left.moved(6, 0), .small, .text, key: "moved")
+        }
         if staying < member.size {
             canvas.rect(bar(staying, member.size, in: row), .hatched, ink, radius: 0, key: "leaving")
         }

@@ -1,6 +1,7 @@
 import CloudPlatform
 import ElasticModel
 import LabViews
+import Wording
 
 /// The nodes in a circle, with their heartbeats to the monitor or their gossip with each other. Many nodes form a grid.
 struct NodeCircle {
@@ -25,7 +26,11 @@ struct NodeCircle {
             part(member, on: canvas) {
                 let place = place(seat)
                 drawDisc(member, at: place, radius: discRadius, on: canvas)
-                drawLabels(member.name, detail(of: member), member.condition.ink, beside: place, on: canvas)
+                let note = history(of: member) ?? (text: detail(of: member), ink: member.condition.ink)
+                if member.process == .running, note.ink == .warning {
+                    canvas.stroke(.arc(place, radius: discRadius * 1.33, from: 0, to: 1), .warning, .dashed, width: 4)
+                }
+                drawLabels(member.name, note.text, note.ink, beside: place, on: canvas)
             }
         }
         for (index, name) in scene.planned.enumerated() {
@@ -68,6 +73,13 @@ struct NodeCircle {
         if showsGossip || member.process == .starting { return member.state }
         let verdict: String = member.isActive ? "silent \(member.silence)" : "inactive"
         return layout == .narrow && seats > 6 ? verdict : "\(member.state), \(verdict)"
+    }
+
+    private func history(of member: Member) -> (text: String, ink: Ink)? {
+        guard !showsGossip, let outage = scene.pastOutage(of: member) else { return nil }
+        guard outage.beganAsPause else { return ("was down \(Figure.span(seconds: outage.seconds.rounded()))", .text) }
+        let cause = layout.pick("paused, ", narrow: "")
+        return outage.wasRestarted ? (cause + "restarted", .warning) : (cause + "resumed", .dim)
     }
 
     private func drawLabels(_ title: String, _ detail: String, _ ink: Ink, beside place: Point, on canvas: Canvas) {

@@ -25,7 +25,7 @@ struct PartitionRows {
             min(count, Self.maxRows), gap: canvas.pick(count > 6 ? 4 : 10, narrow: 3), maxHeight: 46)
         let indent: Double = canvas.pick(96, narrow: 50)
         let longest: Int = shown.map { numbers(on: $0).count }.max() ?? 0
-        let pitch: Double = min((canvas.bounds.width - indent - 4) / Double(max(longest, 1)), 41)
+        let pitch: Double = min((canvas.bounds.width - indent - 4) / Double(max(longest, 1)), 78)
         for (member, row) in zip(shown, rows) { draw(member, in: row, nameWidth: indent, on: canvas) }
         // The tiles are outside the rows' groups, so that the playback can move them from row to row.
         for (member, row) in zip(shown, rows) {
@@ -65,12 +65,26 @@ struct PartitionRows {
             maxWidth: box.width, key: "number-\(number)")
     }
 
+    /// Replaces the ring while modulo places the data.
+    func drawGrid(on canvas: Canvas) {
+        let area = canvas.pick(Rect(0, 48, 290, 220), narrow: Rect(0, 38, 172, 150))
+        let cells = area.rows(8, gap: 3).flatMap { $0.columns(8, gap: 3) }
+        canvas.part("ring", label: "The first partitions", commands: RingMenus(scene.store).ring) {
+            let start = Point(0, canvas.pick(20, narrow: 15))
+            canvas.labels("Modulo (round robin)", "the first partitions; no ring", at: start, maxWidth: area.width)
+            for (number, cell) in zip(ring.firstPartitions.indices, cells) {
+                canvas.rect(cell, .solid, .storeNode(ring.firstPartitions[number].node))
+                canvas.text("\(number)", at: cell.centre, .small, .card, anchor: .middle, maxWidth: cell.width)
+            }
+        }
+    }
+
     var caption: String {
         let shown: Int = ring.firstPartitions.count
         let moved: Int = (0..<shown).count(where: hasMoved)
         guard moved > 0 else { return "Each tile is one of the first \(counted(shown, "partition"))." }
         return "\(moved) of these \(shown) partitions \(moved == 1 ? "has" : "have") moved. "
-            + "A filled tile has the colour of the node that it came from."
+            + "Filled tiles have their former node's colour."
     }
 
     var table: SceneTable {

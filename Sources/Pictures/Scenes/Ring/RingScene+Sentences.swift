@@ -13,6 +13,7 @@ extension RingScene {
 
     private func caption(of ring: RingSnapshot) -> String {
         if let moves = ring.moves {
+            if isPreparing, !moves.isPreview { return "First, the store arranges its data by the new rule." }
             let count = "\(Figure.whole(moves.count)) \(inflected("partition", for: moves.count))"
             let strategy = capitalised(plainWords(moves.strategy))
             guard moves.isPreview else { return "\(strategy) still has \(count) to move. They are striped." }
@@ -35,11 +36,16 @@ extension RingScene {
         if let empty = store.members.first(where: { $0.partitions == 0 && !$0.isJoining }), store.hasData {
             return "\(empty.name) is a member, but holds nothing until a rebalance moves data to it."
         }
+        if let run = ownRun, run.share > 0 {
+            let receivers = names(store.members.filter { ring.received[$0.id] != nil }, "has", "have")
+            return "\(receivers) received \(Figure.percent(run.share)) of the keys. Moved data is lighter in the bars."
+        }
         if let large = ring.large.first {
             let size = Figure.percent(large.size / 100)
             return
                 "The partition of \(large.name) on \(name(of: large.mark.node)) is \(size) as large as an average node."
         }
+        if isModulo { return "Each tile is a partition, in the colour of the node that holds it." }
         return ring.followsPoints
             ? "An arc belongs to the node whose point is at its end."
             : "Each slice of the ring is a partition, in the colour of the node that holds it."
@@ -50,8 +56,10 @@ extension RingScene {
         let unnoticed = store.members.filter { $0.isActive && $0.process != .running }
         if !unnoticed.isEmpty { return "\(names(unnoticed, "is", "are")) silent, but the monitor is still waiting." }
         let inactive = store.members.filter { !$0.isActive && !$0.isJoining }
-        if inactive.isEmpty { return "Every node sends its heartbeats to the monitor." }
-        return "\(names(inactive, "is", "are")) inactive. The store is still healthy."
+        if !inactive.isEmpty { return "\(names(inactive, "is", "are")) inactive. The store is still healthy." }
+        let restarted = store.members.filter { pastOutage(of: $0).map { $0.beganAsPause && $0.wasRestarted } == true }
+        if restarted.isEmpty { return "Every node sends its heartbeats to the monitor." }
+        return "\(names(restarted, "was", "were")) only paused, but got restarted."
     }
 
     private var gossipCaption: String {
@@ -92,7 +100,7 @@ extension RingScene {
     }
 
     private func runEvents(since earlier: StoreSnapshot.Run?) -> [SceneEvent] {
-        guard let run = store.lastRun else { return [] }
+        guard let run = store.lastRun, !isPreparing || run.failure != nil else { return [] }
         let isNew = run.number != earlier?.number
         if run.isInProgress {
             let total = counted(run.planned, "partition")

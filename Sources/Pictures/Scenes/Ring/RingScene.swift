@@ -24,19 +24,27 @@ package struct RingScene: Scene {
     /// Nodes that the step names and that do not exist yet.
     let planned: [String]
     /// The last rebalance, unless it is over and began before the end of the step's setup.
-    private let ownRun: StoreSnapshot.Run?
+    let ownRun: StoreSnapshot.Run?
+    /// Whether the last rebalance only prepares for the removal that the step measures.
+    let isPreparing: Bool
+    private let stepStart: Int64
+
+    private static let removalsPart = "removals"
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.elastic.nodeNames }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         store = sandbox.platform.elastic.storeSnapshot()
-        ownRun = store.lastRun.flatMap { $0.isInProgress || $0.start >= focus.start ? $0 : nil }
+        stepStart = focus.start
+        isPreparing = focus.names.contains(Self.removalsPart) && store.lastRun?.isRemoval == false
+        ownRun = isPreparing ? nil : store.lastRun.flatMap { $0.isInProgress || $0.start >= focus.start ? $0 : nil }
         aspect = focus.names.lazy.compactMap(Aspect.init).first ?? Self.aspect(for: store)
         ring = aspect == .data || aspect == .partitions ? sandbox.platform.elastic.ringSnapshot() : nil
-        planned = Array(focus.missing(from: store.members.map(\.name)).filter { Aspect(rawValue: $0) == nil }.prefix(2))
+        let known = store.members.map(\.name) + [Self.removalsPart]
+        planned = Array(focus.missing(from: known).filter { Aspect(rawValue: $0) == nil }.prefix(2))
     }
 
-    package var extraParts: [String] { [aspect.rawValue] }
+    package var extraParts: [String] { [aspect.rawValue, Self.removalsPart] }
 
     private static func aspect(for store: StoreSnapshot) -> Aspect {
         if store.rumour?.isSpreading == true { return .gossip }
@@ -53,8 +61,12 @@ package struct RingScene: Scene {
         }
         guard let ring else { return NodeCircle(scene: self, layout: canvas.layout).draw(on: canvas) }
         if aspect == .partitions { return PartitionRows(scene: self, ring: ring).draw(on: canvas) }
-        RingWheel(store: store, ring: ring, unavailable: isDataMissing ? unavailable : 0, layout: canvas.layout).draw(
-            on: canvas)
+        if isModulo {
+            PartitionRows(scene: self, ring: ring).drawGrid(on: canvas)
+        } else {
+            RingWheel(store: store, ring: ring, unavailable: isDataMissing ? unavailable : 0, layout: canvas.layout)
+                .draw(on: canvas)
+        }
         let extent: Double = canvas.extent(of: .nodeSize, needed: largest)
         NodeBars(scene: self, ring: ring, target: target?.store, extent: extent, layout: canvas.layout).draw(on: canvas)
         if store.hasData { StrategyChips(store: store, ring: ring).draw(on: canvas) }
@@ -62,6 +74,12 @@ package struct RingScene: Scene {
 
     func name(of id: Int) -> String { store.members.first { $0.id == id }?.name ?? "a node that has left" }
 
+    /// A running node's last outage, if it began in this step.
+    func pastOutage(of member: Member) -> Node.Outage? {
+        member.lastOutage.flatMap { member.process == .running && $0.start >= stepStart ? $0 : nil }
+    }
+
+    var isModulo: Bool { (store.lastRun?.strategy ?? store.strategy) == "ROUND_ROBIN" && ring?.followsPoints == false }
     var largest: Double { store.members.map(\.size).max() ?? 0 }
     var joinedCount: Int { store.members.count { !$0.isJoining } }
     /// The number of unavailable partitions, including those on nodes whose failure the monitor has not detected yet.

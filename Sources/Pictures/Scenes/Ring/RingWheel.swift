@@ -23,6 +23,7 @@ struct RingWheel {
     /// Up to this many points are labelled with their nodes.
     private static let maxNamedPoints: Int = 10
 
+    private var pointCount: String { grouped(store.virtualNodes * store.activeCount, "point") }
     private var hasFewPoints: Bool { ring.points.count <= Self.maxNamedPoints }
 
     func draw(on canvas: Canvas) {
@@ -36,6 +37,8 @@ struct RingWheel {
             guard unavailable == 0 || ring.moves != nil || lookup != nil else { return drawOutage(on: canvas) }
             let (title, detail) = labels
             canvas.labels(title, detail, at: centre, anchor: .middle, maxWidth: textWidth)
+            guard store.hasData, ring.points.isEmpty, ring.moves == nil, lookup == nil else { return }
+            canvas.textIfFree(pointCount, at: centre.moved(0, 26), .bold, anchor: .middle)
         }
     }
 
@@ -71,7 +74,7 @@ struct RingWheel {
         }
         guard store.hasData else {
             return (
-                grouped(store.virtualNodes * store.activeCount, "point"),
+                pointCount,
                 "\(Figure.grouped(Double(store.virtualNodes))) " + layout.pick("for each node", narrow: "per node")
             )
         }

@@ -67,7 +67,8 @@ struct KeyAxisDrawing {
                 // The marks of requests mean little without the chunks below them.
                 canvas.named(scene.names(of: segment) + scene.requestParts) {
                     canvas.rect(
-                        box.inset(min(1.25, box.width / 8), 0), segment.move == nil ? .solid : .hatched,
+                        box.inset(min(1.25, box.width / 8), 0),
+                        segment.move == nil && !segment.isJumbo ? .solid : .hatched,
                         scene.ink(ofShard: segment.shard), radius: 3,
                         key: axis.isSample ? nil : ShardKeyText.id(of: segment))
                 }
@@ -109,6 +110,13 @@ struct KeyAxisDrawing {
             if label(labels.text(of: example), at: foot.x) { canvas.stroke(.line(foot, foot.moved(0, 5)), .dim) }
         }
         guard axis.examples.isEmpty else { return }
+        let filled = zip(axis.segments, layout.boxes).filter { $0.0.documents > 0 }
+        let single = filled.filter { $0.0.commonValues.count == axis.pattern.fields.count }
+        let hasOnlySingleValues = single.count > 1 && single.count == filled.count
+        for (segment, box) in single where hasOnlySingleValues || box.width > bar.width / 3 {
+            _ = label((hasOnlySingleValues ? "" : "only ") + labels.text(of: segment.commonValues), at: box.centre.x)
+        }
+        if hasOnlySingleValues { return }
         _ = (label("MinKey", at: bar.x, anchor: .start), label("MaxKey", at: bar.maxX, anchor: .end))
         var free: Double = bar.x
         for (segment, box) in zip(axis.segments, layout.boxes).dropFirst() where box.x >= free {

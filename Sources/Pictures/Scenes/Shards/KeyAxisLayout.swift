@@ -15,10 +15,10 @@ struct KeyAxisLayout {
     /// - Parameter titleWidth: The room that the wide layout needs to the left of the axis.
     init(_ segments: [KeyAxis.Segment], titleWidth: Double, layout: SceneLayout) {
         var left: Double = layout.pick(min(max(titleWidth, 36), Self.maxTitleWidth) + 10, narrow: 0)
-        bar = layout.pick(Rect(left, 240, 720 - left, 20), narrow: Rect(0, 199, 352, 13))
-        dotLine = layout.pick(227, narrow: 191)
-        boundLine = layout.pick(273, narrow: 224.5)
-        queryLine = layout.pick(292, narrow: boundLine)
+        bar = layout.pick(Rect(left, 244, 720 - left, 20), narrow: Rect(0, 199, 352, 13))
+        dotLine = layout.pick(231, narrow: 191)
+        boundLine = layout.pick(276, narrow: 224.5)
+        queryLine = layout.pick(293, narrow: boundLine)
         let count = Double(segments.count)
         let total = Double(segments.reduce(0) { $0 + $1.documents })
         let minWidth: Double = total == 0 ? bar.width / count : min(14, bar.width / count / 3)

@@ -28,6 +28,23 @@ struct KeyLabels {
         return values[1] == .maxKey ? "after " + first : first + Self.separator + text(values[1], at: 1)
     }
 
+    func text(of values: [BSONValue]) -> String {
+        values.prefix(2).map(ShardKeyText.plain).joined(separator: Self.separator)
+    }
+
+    /// A chunk whose documents share a value is labelled with that value instead of its bounds.
+    func labels(of segment: KeyAxis.Segment) -> [[String]] {
+        guard let first = segment.commonValues.first else { return labels(of: segment.range) }
+        let isDivided = [segment.range.min, segment.range.max].contains { bound in
+            let values = bound.document.map(\.value)
+            return values.count > 1 && values[0] == first && values[1] != .minKey && values[1] != .maxKey
+        }
+        let value = text(of: isDivided ? segment.commonValues : [first])
+        let part = isDivided && segment.commonValues.count == 1 ? "part of " : ""
+        let field = first.string == nil ? pattern.fields[0].name + " " : ""
+        return [[part + field + value], [part + value]]
+    }
+
     /// Labels of one or two lines for a chunk, the most complete first.
     func labels(of range: ShardKeyRange) -> [[String]] {
         let low: [BSONValue] = range.min.document.prefix(2).map(\.value)
@@ -39,8 +56,13 @@ struct KeyLabels {
             return [[first + Self.separator + second[0]]] + second.map { [first, $0] }
         }
         if pattern.fields[0].hashed { return intervals(low[0], high[0], at: 0).map { [$0] } }
-        let (start, end) = (text(of: range.min), text(of: range.max))
-        let open: String = low[0] == .minKey ? "\u{2026}" + end : start + "\u{2026}"
+        if pattern.isHashed {
+            let values = "\(text(low[0], at: 0)) \u{2013} \(text(high[0], at: 0))"
+            return [["\(fields[0]) \(values)"], [values]]
+        }
+        let start = text(of: range.min)
+        let end = text(of: range.max)
+        let open = low[0] == .minKey ? "< " + end : start + " \u{2013}"
         return [["\(start) \u{2013} \(end)"], [start + " \u{2013}", end], [open]]
     }
 
@@ -52,8 +74,8 @@ struct KeyLabels {
             return ["hashes " + shares, shares]
         }
         let (start, end) = (text(low, at: index), text(high, at: index))
-        if low == .minKey { return ["below " + end, "\u{2026}" + end] }
-        return [high == .maxKey ? "from " + start : "\(start) \u{2013} \(end)", start + "\u{2026}"]
+        if low == .minKey { return ["below " + end, "< " + end] }
+        return [high == .maxKey ? "from " + start : "\(start) \u{2013} \(end)", start + " \u{2013}"]
     }
 
     private func text(_ value: BSONValue, at index: Int) -> String {

@@ -1,3 +1,4 @@
+import BSON
 import LabViews
 import ShardCluster
 import Wording
@@ -140,11 +141,15 @@ struct RangesDrawing {
         part(for: segment) {
             let fill: Fill = segment.isJumbo ? .hatched : slot.isEmpty ? .tinted : .solid
             canvas.rect(box, fill, ink, radius: min(4, box.width / 2), key: "r")
+            let isTooLarge = Double(segment.bytes) / 0x1p20 > canvas.goal(for: "chunkSize")?.limit ?? .infinity
+            if isTooLarge { canvas.rect(box.inset(-2, -2), .dashed, .warning, radius: 6, key: "large") }
             guard isLabelled else { return }
-            guard segment.isJumbo else { return label(labels(of: segment), in: box, slot.isEmpty ? ink : .card) }
+            guard segment.isJumbo || isTooLarge else {
+                return label(labels(of: segment), in: box, slot.isEmpty ? ink : .card)
+            }
             guard box.width > 54, box.height >= 15 else { return }
-            canvas.rect(Rect(centre: box.centre, 50, 15), .wash, .warning, radius: 7.5, key: "j")
-            label([["jumbo"]], in: box, .warning)
+            canvas.rect(Rect(centre: box.centre, 52, 15), .wash, .warning, radius: 7.5, key: "j")
+            label([[segment.isJumbo ? "jumbo" : "too big"]], in: box, .warning)
         }
     }
 
@@ -163,12 +168,15 @@ struct RangesDrawing {
     private func labels(of segment: KeyAxis.Segment) -> [[String]] {
         guard let axis = scene.data.axis else { return [] }
         guard axis.segments.count > 1 else { return [["all keys"]] }
-        let keys: [[String]] = KeyLabels(pattern: axis.pattern).labels(of: segment.range)
+        let keys = KeyLabels(pattern: axis.pattern).labels(of: segment)
         // After an insert, a chunk is drawn without its new documents.
         guard axis.inserted == nil, segment.documents > 0 else { return keys }
         let count: String = ShardRowsDrawing.count(segment.documents)
-        let counted: [[String]] = keys.filter { $0.count == 1 }.map { $0 + [count + " docs"] }
-        return (axis.pattern.fields.count > 1 ? counted.prefix(1) + keys : counted + [[count, "docs"]] + keys)
+        let counted = keys.filter { $0.count == 1 }.flatMap { [$0 + [count + " docs"], $0 + [count]] }
+        // Two bare numbers would be ambiguous.
+        let clear = counted.filter { $0[1] != count || segment.commonValues.first?.string != nil }
+        if !segment.commonValues.isEmpty { return clear + keys }
+        return axis.pattern.fields.count > 1 ? clear.prefix(1) + keys : clear + [[count, "docs"]] + keys
     }
 
     /// Draws the first of the labels that fits.

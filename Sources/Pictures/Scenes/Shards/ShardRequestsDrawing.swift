@@ -9,9 +9,9 @@ struct ShardRequestsDrawing {
     let rows: [ShardRow]
     let canvas: Canvas
 
-    private var app: Rect { canvas.pick(Rect(0, 77, 100, 52), narrow: Rect(0, 20, 88, 37)) }
-    private var router: Rect { canvas.pick(Rect(134, 77, 82, 52), narrow: Rect(0, 76, 88, 37)) }
-    private var balancer: Rect { canvas.pick(Rect(0, 174, 216, 26), narrow: Rect(0, 132, 88, 37)) }
+    private var app: Rect { canvas.pick(Rect(0, 22, 112, 44), narrow: Rect(0, 20, 88, 37)) }
+    private var router: Rect { canvas.pick(Rect(0, 91, 112, 44), narrow: Rect(0, 76, 88, 37)) }
+    private var balancer: Rect { canvas.pick(Rect(0, 162, 112, 44), narrow: Rect(0, 132, 88, 37)) }
 
     func draw() {
         canvas.named(["collection"], drawTitle)
@@ -27,9 +27,11 @@ struct ShardRequestsDrawing {
         guard let namespace = scene.data.namespace else { return }
         let key = scene.data.axis.map { "key " + ShardKeyText.document($0.key) } ?? "not sharded"
         canvas.group("collection") {
-            guard canvas.isNarrow else { return canvas.labels(namespace.text, key, at: Point(0, 18), maxWidth: 232) }
-            let name: Rect = canvas.text(namespace.text, at: Point(0, 7), .bold, maxWidth: 150, key: "title")
-            canvas.text(key, at: name.right.moved(6, 0), .small, maxWidth: 346 - name.maxX, key: "detail")
+            let name: Rect = canvas.text(
+                namespace.text, at: Point(0, 7), .bold, maxWidth: canvas.pick(240, narrow: 150), key: "title")
+            canvas.text(
+                key, at: name.right.moved(6, 0), .small, maxWidth: canvas.pick(560, narrow: 346) - name.maxX,
+                key: "detail")
         }
     }
 
@@ -52,7 +54,7 @@ struct ShardRequestsDrawing {
     }
 
     private func drawApp() {
-        let link: Path = canvas.pick(.line(app.right, router.left), narrow: .line(app.bottom, router.top))
+        let link = Path.line(app.bottom, router.top)
         let isAsking = scene.data.axis?.query != nil
         canvas.stroke(link, isAsking ? .accent : .rule, width: isAsking ? 2.5 : 1.5, key: "link")
         if scene.hottest != nil { canvas.flow(link, spacing: 12, key: "requests") }
@@ -73,6 +75,9 @@ struct ShardRequestsDrawing {
         }
         if scene.data.axis?.query != nil { return "1 query" }
         guard scene.isLoaded else { return "idle" }
+        if scene.options.contains(.batchTime), let seconds = scene.load?.lastBatchSeconds {
+            return Figure.decimal(seconds, places: 1) + canvas.pick(" s per batch", narrow: " s/batch")
+        }
         return scene.load?.documentsPerSecond.map { "\(Figure.compact($0.rounded())) docs/s" } ?? "inserting"
     }
 
@@ -106,12 +111,7 @@ struct ShardRequestsDrawing {
         let box = balancer
         canvas.part("balancer", label: "Balancer, \(word)", commands: scene.balancerCommands) {
             canvas.rect(box, .wash, ink, radius: 13, key: "box")
-            guard !canvas.isNarrow else {
-                return canvas.labels("Balancer", word, at: box.centre, detailInk: ink, anchor: .middle, maxWidth: 84)
-            }
-            canvas.circle(box.left.moved(15, 0), radius: 4, ink == .accent ? .solid : .outline, ink, key: "lamp")
-            canvas.text("Balancer", at: box.left.moved(27, 0), .bold, maxWidth: 70, key: "title")
-            canvas.text(word, at: box.right.moved(-13, 0), .small, ink, anchor: .end, maxWidth: 104, key: "state")
+            canvas.labels("Balancer", word, at: box.centre, detailInk: ink, anchor: .middle, maxWidth: box.width - 4)
         }
     }
 }

@@ -40,9 +40,9 @@ struct ShardRow {
     var track: Rect {
         if isStacked { return Rect(box.x + 6, box.y + 19, box.width - 12, box.height - (hasFootnote ? 37 : 23)) }
         if layout == .narrow { return Rect(box.x + 80, box.y + 4, box.width - 158, box.height - 8) }
-        if hasFootnote { return Rect(box.x + 102, box.y + 5, box.width - 188, min(32, box.height - 23)) }
-        let height = min(32, box.height - (isTall ? 12 : 8))
-        return Rect(box.x + 102, box.centre.y - height / 2, box.width - 188, height)
+        if hasFootnote { return Rect(box.x + 102, box.y + 5, box.width - 204, min(40, box.height - 23)) }
+        let height = min(48, box.height - (isTall ? 10 : 8))
+        return Rect(box.x + 102, box.centre.y - height / 2, box.width - 204, height)
     }
 
     static func all(of scene: ShardsScene, target: ShardsScene?, layout: SceneLayout) -> [ShardRow] {
@@ -55,9 +55,9 @@ struct ShardRow {
         }
         future = Array(future.prefix(max(2, maxRows - scene.data.shards.count)))
         var rows = present(in: scene, room: maxRows - future.count) + future
-        let area: Rect = layout.pick(Rect(272, 6, 448, 194), narrow: Rect(110, 19, 242, 149))
-        let gap: Double = layout.pick(rows.count <= 3 ? 14 : rows.count == 4 ? 10 : 5, narrow: rows.count <= 3 ? 6 : 4)
-        let boxes = area.rows(rows.count, gap: gap, maxHeight: 64)
+        let area: Rect = layout.pick(Rect(160, 20, 560, 186), narrow: Rect(110, 19, 242, 149))
+        let gap: Double = layout.pick(rows.count <= 3 ? 12 : rows.count == 4 ? 8 : 3, narrow: rows.count <= 3 ? 6 : 4)
+        let boxes = area.rows(rows.count, gap: gap, maxHeight: layout.pick(78, narrow: 64))
         for index in rows.indices {
             rows[index].box = boxes[index]
             rows[index].layout = layout

@@ -1,3 +1,4 @@
+import CloudPlatform
 import LabViews
 import ShardCluster
 import Wording
@@ -19,7 +20,7 @@ struct ShardRowsDrawing {
         static let narrowName = 70.0
         /// The state or size that follows the name in a heading.
         static let detail = 82.0
-        static let count = 73.0
+        static let count = 88.0
         /// The state or tags in place of the count.
         static let state = 76.0
         /// The note in the row of a shard that does not exist yet.
@@ -86,8 +87,10 @@ struct ShardRowsDrawing {
             shard.name, label: label.joined(separator: ", "), ink: scene.ink(ofShard: index),
             commands: scene.commands(forShard: shard.name)
         ) {
-            if shard.hasPrimary, scene.isQueried(row) {
-                canvas.rect(row.box, .tinted, .accent, radius: cornerRadius(of: row), key: "box")
+            let maxSeconds = canvas.goal(for: "batchTime")?.limit ?? .infinity
+            let isSlow = state?.ink == .warning && scene.load?.lastBatchSeconds ?? 0 > maxSeconds
+            if shard.hasPrimary, isSlow || scene.isQueried(row) {
+                canvas.rect(row.box, .tinted, isSlow ? .warning : .accent, radius: cornerRadius(of: row), key: "box")
             } else {
                 canvas.frame(row.box, shard.hasPrimary ? .normal : .down)
             }
@@ -134,8 +137,10 @@ struct ShardRowsDrawing {
         let shard = scene.data.shards[index]
         if !shard.hasPrimary { return ("no primary", .failure) }
         if shard.isDraining { return ("draining", .warning) }
-        guard let share = scene.utilisation[shard.name], share >= Self.busy else { return nil }
-        return ("\(Figure.percent(min(share, 1))) busy", .warning)
+        guard let share = scene.utilisation[shard.name], share >= Self.busy || scene.options.contains(.batchTime) else {
+            return nil
+        }
+        return ("\(Figure.percent(min(share, 1))) busy", share >= Self.busy ? .warning : .dim)
     }
 
     /// What the last requests did to the shards of a row.
@@ -245,7 +250,7 @@ struct ShardRowsDrawing {
         }
         guard !showsNewBesideChunks(row) else { return }
         guard row.isTall else {
-            canvas.text(new ?? documents(in: row), at: point, .small, anchor: .end, maxWidth: Width.count, key: "n")
+            canvas.text(new ?? documents(in: row), at: point, .small, anchor: .end, maxWidth: Width.state, key: "n")
             return
         }
         canvas.text(

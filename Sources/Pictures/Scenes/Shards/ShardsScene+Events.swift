@@ -30,7 +30,7 @@ extension ShardsScene {
         if let move = data.lastMove, let error = move.error, move.number != earlier.data.lastMove?.number {
             let detail =
                 error == "ChunkTooBig" ? "A chunk is too large to move (\(error))" : "A move failed with \(error)"
-            let cause = hidesFlags ? "A move has failed" : detail
+            let cause = options.contains(.noFlags) ? "A move has failed" : detail
             sentences.append("\(cause), so \(data.shards[move.from].name) keeps the chunk.")
         }
         if let load, load.failedBatches > 0, earlier.load?.failedBatches == 0 {

@@ -10,7 +10,15 @@ extension ShardsScene {
             return atlas == nil
                 ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
         }
-        return trouble ?? request ?? movement ?? rest
+        return trouble ?? request ?? workload ?? movement ?? rest
+    }
+
+    private var workload: String? {
+        guard options.contains(.batchTime), let load, load.isRunning else { return nil }
+        let shards = counted(data.shards.count { $0.chunks > 0 }, "shard")
+        let start = "\(counted(load.clients, "client")) \(load.clients == 1 ? "writes" : "write") to \(shards)"
+        if data.balancer == .working { return start + ", while the balancer is still moving chunks." }
+        return start + (atlas?.pending.first.map { ", while Atlas is still starting \($0)." } ?? ".")
     }
 
     private var trouble: String? {
@@ -123,11 +131,17 @@ extension ShardsScene {
 
     package var level: Level? {
         if let hosts { return hosts.level }
-        guard let load else {
-            guard data.documents > 0, let most = data.shards.map(\.documents).max() else { return nil }
-            return Level("Documents on the fullest shard", Double(most), measure: "documents")
+        if options.contains(.share) {
+            let share = Double(data.shards.map(\.documents).min() ?? 0) / Double(max(data.documents, 1))
+            return Level("Share of the emptiest shard", 100 * share, unit: "%", measure: "share")
         }
-        if load.clients > 1 {
+        guard let load else {
+            if let change = data.resharding { return Level("Progress of resharding", 100 * change.progress, unit: "%") }
+            if let documentsToDrain { return Level("All documents left to drain", Double(documentsToDrain)) }
+            guard data.documents > 0, let name = data.namespace?.collection else { return nil }
+            return Level("Documents of \(name) on the fullest shard", maxDocuments, measure: "documents")
+        }
+        if load.clients > 1, !options.contains(.batchTime) {
             return load.documentsPerSecond.map {
                 Level("Documents per second", $0, isFailing: load.isFailing, measure: "throughput")
             }

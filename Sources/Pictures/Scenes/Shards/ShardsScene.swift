@@ -5,6 +5,13 @@ import SimKernel
 
 /// A collection's chunks on their shards, the key axis, and the requests that use them.
 package struct ShardsScene: Scene {
+    /// The names in `parts` that change what is shown.
+    enum Option: String, Sendable {
+        case databases, jumbo, batchTime, share
+        /// Learners have to find out for themselves why the balancer skips a chunk.
+        case noFlags = "no-flags"
+    }
+
     package static let kind = "shards"
     package static let title = "Shards and keys"
     package static let keywords = [
@@ -25,12 +32,11 @@ package struct ShardsScene: Scene {
     let otherData: [String: OtherData]
     /// A draining shard whose chunks the balancer does not move.
     let stalledShard: Int?
-    /// Whether the step lets learners find out for themselves why the balancer skips a chunk.
-    let hidesFlags: Bool
+    let options: [Option]
+    /// The documents of all collections on draining shards; nil if no shard is draining.
+    let documentsToDrain: Int?
 
-    private static let databasesPart: String = "databases"
-    private static let noFlagsPart: String = "no-flags"
-    private static let maxComparedCollections = 32
+    private static let maxCollections = 32
     /// A shard is not called hot because of fewer new documents than this.
     private static let minHotDocuments = 20
 
@@ -42,15 +48,20 @@ package struct ShardsScene: Scene {
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         let families = HostPlan.families(of: sandbox.cluster.servers.hosts)
-        let names = focus.names.filter { !families.contains($0) && $0 != Self.databasesPart && $0 != Self.noFlagsPart }
+        let names = focus.names.filter { !families.contains($0) && Option(rawValue: $0) == nil }
+        options = focus.names.compactMap(Option.init)
         let wanted = names.filter { $0.contains(".") }.compactMap { try? Namespace(parsing: $0) }
-        let namespace = Self.namespace(among: wanted, in: sandbox)
+        let draining = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
+        let namespace = Self.namespace(among: wanted, draining: draining, in: sandbox)
         load = namespace.flatMap(sandbox.platform.insertLoadSnapshot)
         var data = sandbox.cluster.shardingSnapshot(of: namespace, arriving: load?.sample ?? [], since: focus.start)
         stalledShard = Self.stalledShard(in: data)
-        hidesFlags = focus.names.contains(Self.noFlagsPart)
-        if hidesFlags {
-            for index in (data.axis?.segments ?? []).indices { data.axis?.segments[index].isJumbo = false }
+        documentsToDrain =
+            draining.isEmpty ? nil : Self.sizes(on: draining, in: sandbox.cluster).reduce(0) { $0 + $1.count }
+        if options.contains(.noFlags) {
+            for index in (data.axis?.segments ?? []).indices where !options.contains(.jumbo) {
+                data.axis?.segments[index].isJumbo = false
+            }
             if data.balancer == .offForCollection || data.balancer == .working && stalledShard != nil {
                 data.balancer = .idle
             }
@@ -64,13 +75,13 @@ package struct ShardsScene: Scene {
         hosts = families.isEmpty || !wanted.isEmpty ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
         var otherData: [String: OtherData] = [:]
         for (id, shard) in zip(sandbox.cluster.activeShards, data.shards)
-        where focus.names.contains(Self.databasesPart) || shard.isDraining && shard.chunks == 0 {
+        where options.contains(.databases) || shard.isDraining && shard.chunks == 0 {
             otherData[shard.name] = OtherData(on: id, in: sandbox.cluster, besides: namespace)
         }
         self.otherData = otherData
     }
 
-    package var extraParts: [String] { [Self.databasesPart, Self.noFlagsPart] }
+    package var extraParts: [String] { options.map(\.rawValue) }
 
     private static func stalledShard(in data: ShardingSnapshot) -> Int? {
         guard data.moves.isEmpty, let segments = data.axis?.segments else { return nil }
@@ -81,14 +92,15 @@ package struct ShardsScene: Scene {
 
     /// The collection that was used last. If none of the wanted ones has been used, the first of them.
     /// If nothing is wanted or sharded, the largest one. Those with chunks on a draining shard come first.
-    private static func namespace(among wanted: [Namespace], in sandbox: Sandbox) -> Namespace? {
+    private static func namespace(among wanted: [Namespace], draining: [ShardID], in sandbox: Sandbox) -> Namespace? {
         let loads = sandbox.platform.loadTargets
         let candidates = wanted.isEmpty ? sandbox.cluster.shardedNamespaces + loads.map(\.namespace) : wanted
         func lastUse(_ name: Namespace) -> Micros {
             max(sandbox.cluster.lastUse(of: name) ?? .min, loads.last { $0.namespace == name }?.began ?? .min)
         }
-        guard !candidates.isEmpty else { return largestCollection(in: sandbox.cluster) }
-        let draining: [ShardID] = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
+        guard !candidates.isEmpty else {
+            return sizes(on: sandbox.cluster.activeShards, in: sandbox.cluster).max { $0.count < $1.count }?.name
+        }
         let leaving: [Namespace] = candidates.filter { name in
             draining.contains { shard in
                 sandbox.cluster.catalog.collections.read(name) { $0.chunks.count(on: shard) > 0 } == true
@@ -98,20 +110,22 @@ package struct ShardsScene: Scene {
             .name
     }
 
-    private static func largestCollection(in cluster: Cluster) -> Namespace? {
-        let sizes: [(name: Namespace, count: Int)] = cluster.activeShards.flatMap { shard in
-            cluster[shard].collections.names.prefix(maxComparedCollections).map {
-                ($0, cluster.ownedDocuments(of: $0, on: shard))
-            }
+    private static func sizes(on shards: [ShardID], in cluster: Cluster) -> [(name: Namespace, count: Int)] {
+        shards.flatMap { shard in
+            let names = cluster[shard].collections.names.filter { !["admin", "config", "local"].contains($0.database) }
+            return names.prefix(maxCollections).map { (name: $0, count: cluster.ownedDocuments(of: $0, on: shard)) }
         }
-        return sizes.filter { !["admin", "config", "local"].contains($0.name.database) }.max { $0.count < $1.count }?
-            .name
     }
 
     package var extents: [Scale: Double] { [.shardDocuments: maxDocuments, .totalDocuments: Double(data.documents)] }
 
     package func draw(on canvas: Canvas, target: ShardsScene?) {
         if let hosts { return HostPlanDrawing(plan: hosts, data: data, canvas: canvas).draw() }
+        if canvas.options.isThumbnail, let axis = data.axis {
+            let source = data.shards.firstIndex(where: \.isDraining)
+            if let source { return drawDrain(from: source, of: axis, on: canvas) }
+            if axis.inserted != nil { return drawInsert(into: axis, on: canvas) }
+        }
         let rows = ShardRow.all(of: self, target: target, layout: canvas.layout)
         guard !rows.isEmpty else { return canvas.placeholder("There is no cluster yet.") }
         // A step's text may point at what only a try or a playback shows.

@@ -111,6 +111,10 @@ extension Platform {
         let cycle = max(load.specification.thinkTime.inSeconds + (client.latency ?? 0), 0.001)
         let rate = Double(load.specification.batch) * Double(load.specification.clients) / cycle
         (client.reads, client.writes) = (rate * load.specification.reads, rate * (1 - load.specification.reads))
+        if load.specification.reads == 0, loads.loads.count(where: \.running) == 1 {
+            // This agrees with `load.throughput`, whereas the last batch is only one sample.
+            client.writes = insertLoadSnapshot(of: load.specification.namespace)?.documentsPerSecond ?? rate
+        }
         client.targets = primary
         client.status = primary.isEmpty ? .waiting : .served
         (client.answered, client.failed) = (Int(load.finished), Int(loads.failed))

@@ -11,6 +11,15 @@ package struct Node: Sendable {
         case down = "DOWN"
     }
 
+    /// An interval in which the process was not running. Only scenes read it.
+    package struct Outage: Sendable, Equatable {
+        /// In virtual microseconds.
+        package let start: Int64
+        package let beganAsPause: Bool
+        package var seconds = 0.0
+        package var wasRestarted = false
+    }
+
     /// Unique, and never reused.
     package let id: Int
     package let name: String
@@ -22,6 +31,7 @@ package struct Node: Sendable {
     package var process = Process.running
     /// Increases when the process changes state, which invalidates its scheduled events.
     var incarnation = 0
+    var lastOutage: Outage?
     /// Whether the monitor considers it alive.
     package var isActive = true
     var lastHeartbeat: Micros

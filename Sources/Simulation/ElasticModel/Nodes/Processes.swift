@@ -40,6 +40,12 @@ extension ElasticStore {
         let before = nodes.nodes[index].process
         nodes.nodes[index].process = process
         nodes.nodes[index].incarnation += 1
+        let new = Node.Outage(start: now, beganAsPause: process == .paused)
+        if var outage = before == .running ? new : nodes.nodes[index].lastOutage {
+            outage.seconds = (now - outage.start).inSeconds
+            if process == .starting { outage.wasRestarted = true }
+            nodes.nodes[index].lastOutage = outage
+        }
         notify(
             .nodeProcess,
             [

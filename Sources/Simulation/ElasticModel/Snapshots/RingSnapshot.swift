@@ -57,6 +57,8 @@ package struct RingSnapshot: Sendable, Equatable {
     package let moves: Moves?
     /// The partitions with the lowest numbers, in order.
     package let firstPartitions: [Placement]
+    /// What each node has received since the latest rebalance began, in percent of the average node.
+    package let received: [Int: Double]
 
     package static let sliceCount = 240
     fileprivate static let maxPoints = 200
@@ -88,7 +90,18 @@ extension ElasticStore {
         return RingSnapshot(
             points: points, followsPoints: followsPoints,
             arcs: followsPoints ? Self.arcs(endingAt: points) : Self.arcs(of: slices.map { data.owners[$0] }),
-            large: largePartitions(), lookup: lookup, moves: pendingMoves(slices), firstPartitions: firstPartitions())
+            large: largePartitions(), lookup: lookup, moves: pendingMoves(slices), firstPartitions: firstPartitions(),
+            received: receivedSizes())
+    }
+
+    private func receivedSizes() -> [Int: Double] {
+        let unit = sizeUnit
+        var sizes: [Int: Double] = [:]
+        for (index, origin) in zip(data.owners.indices, rebalancing.notes.earlierOwners)
+        where origin != data.owners[index] {
+            sizes[data.owners[index], default: 0] += unit.size(of: data.partitions[index])
+        }
+        return sizes.mapValues { [mean = meanNodeSize] in 100 * $0 / mean }
     }
 
     private func firstPartitions() -> [RingSnapshot.Placement] {

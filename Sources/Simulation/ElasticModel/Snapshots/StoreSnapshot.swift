@@ -14,6 +14,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         package let bytes: Int64
         /// In percent of the average active node.
         package let size: Double
+        package let lastOutage: Node.Outage?
     }
 
     /// How a node's size is measured.
@@ -33,6 +34,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         package let start: Int64
         package let isInProgress: Bool
         package let failure: String?
+        package let isRemoval: Bool
     }
 
     package struct Link: Sendable, Hashable {
@@ -79,7 +81,7 @@ extension ElasticStore {
                 id: node.id, name: node.name, process: node.process, isActive: node.isActive,
                 isJoining: node.isJoining, isLeaving: node.isLeaving,
                 silentSeconds: (now - node.lastHeartbeat).inSeconds, partitions: held.partitions, bytes: held.bytes,
-                size: 100 * unit.size(of: held) / mean)
+                size: 100 * unit.size(of: held) / mean, lastOutage: node.lastOutage)
         }
         return StoreSnapshot(
             members: members, activeCount: nodes.activeCount, neededCount: nodes.needed, isHealthy: nodes.isHealthy,
@@ -109,7 +111,7 @@ extension ElasticStore {
             number: run.number, strategy: run.strategy.rawValue, planned: run.planned, moved: run.moved,
             share: Double(run.movedKeys) / Double(max(run.allKeys, 1)),
             seconds: ((run.endedAt ?? now) - run.startedAt).inSeconds, start: run.startedAt,
-            isInProgress: run.status == .inProgress, failure: run.failure)
+            isInProgress: run.status == .inProgress, failure: run.failure, isRemoval: run.because.hasPrefix("removal"))
     }
 
     private var rumour: StoreSnapshot.Rumour? {

@@ -10,11 +10,14 @@ package struct KeyAxis: Sendable, Equatable {
         /// An index into `ShardingSnapshot.shards`.
         package let shard: Int
         package let documents: Int
+        package let bytes: Int64
         /// Whether it is no larger than the chunk size, so that one migration takes all of it.
         package let fitsOneMove: Bool
         package var isJumbo: Bool
         /// The number of the migration that is moving it.
         package let move: UInt32?
+        /// The leading values of the key, before hashing, that all its documents share. Empty for generated documents.
+        package var commonValues: [BSONValue] = []
     }
 
     /// The position of a key: its segment, and the fraction of that segment's documents that come before it.
@@ -56,6 +59,7 @@ package struct KeyAxis: Sendable, Equatable {
 
     package static let maxSegments = 96
     static let maxExamples = 6
+    static let maxLabelledSegments = 32
     static let maxZones = 12
     /// For how long a request of the shell is shown.
     static let requestSpan: Micros = .seconds(3)
@@ -74,6 +78,9 @@ extension Cluster {
         }
         guard !axis.segments.isEmpty else { return axis }
         let ruler = KeyRuler(entry: entry, shards: ids, segments: axis.segments, counters: counters)
+        for index in axis.segments.indices where count <= KeyAxis.maxLabelledSegments {
+            axis.segments[index].commonValues = commonValues(in: ruler.segments[index], on: ruler)
+        }
         axis.zones = catalog.zones(of: entry.namespace).prefix(KeyAxis.maxZones).map {
             KeyAxis.Zone(name: $0.zone, span: span(from: $0.range.min.key, to: $0.range.max.key, on: ruler))
         }
@@ -118,7 +125,7 @@ extension Cluster {
             let range = ShardKeyRange(min: low, max: high)
             let totals = counters[shard]?.totals(in: entry.pattern.keyRange(range)) ?? DocumentTotals()
             return KeyAxis.Segment(
-                range: range, shard: shard, documents: totals.count,
+                range: range, shard: shard, documents: totals.count, bytes: totals.bytes,
                 fitsOneMove: totals.bytes <= catalog.rangeSizeBytes(entry),
                 isJumbo: chunk.jumbo, move: moving?.range == range ? moving?.id.number : nil)
         }

@@ -25,17 +25,32 @@ extension Cluster {
             to: KeyAxis.Place(segment: last, share: share(before: high, in: last, ruler)))
     }
 
-    /// The positions of documents with these keys. Those with the same key are spread over the width of that key.
+    /// The positions of documents with these keys. Those with the same key form a small cluster.
     func places(of keys: [KeyString], on ruler: KeyRuler) -> [KeyAxis.Place] {
-        keys.enumerated().map { index, key in
+        let clusterDocuments = Double(ruler.segments.reduce(0) { $0 + $1.documents }) / 25
+        return keys.enumerated().map { index, key in
             let segment = ruler.segment(of: key)
             let (low, high) = (
                 share(before: key, in: segment, ruler), share(before: key.afterPrefix, in: segment, ruler)
             )
             // Multiples of the golden ratio fill an interval evenly, however many there are.
             let offset = (0.5 + Double(index) * 0.618).truncatingRemainder(dividingBy: 1)
-            return KeyAxis.Place(segment: segment, share: low + (high - low) * offset)
+            let width = min(high - low, clusterDocuments / Double(max(ruler.segments[segment].documents, 1)))
+            return KeyAxis.Place(segment: segment, share: (low + high) / 2 + width * (offset - 0.5))
         }
+    }
+
+    func commonValues(in segment: KeyAxis.Segment, on ruler: KeyRuler) -> [BSONValue] {
+        guard segment.documents > 0, let tree = ruler.counters[segment.shard]?.tree else { return [] }
+        let range = ruler.entry.pattern.keyRange(segment.range)
+        let first = tree.totals(before: range.lowBound).count
+        guard tree.totals(before: range.highBound).count == first + segment.documents else { return [] }
+        let stored = self[ruler.shards[segment.shard]].collections[ruler.entry.namespace]
+        let ends = [first, first + segment.documents - 1].map { rank -> [BSONValue] in
+            let document = tree.entry(atRank: rank).flatMap { stored?.document(RecordID(raw: $0.record)) }
+            return document.flatMap { try? ruler.entry.pattern.extract(from: $0) }?.map(\.value) ?? []
+        }
+        return zip(ends[0], ends[1]).prefix { $0.0 == $0.1 }.map(\.0)
     }
 
     /// Examines up to `limit` evenly spaced documents in key order, without those that a load has generated.

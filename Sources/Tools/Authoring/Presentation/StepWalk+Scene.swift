@@ -104,6 +104,7 @@ extension StepWalk.View {
     fileprivate func marks(_ measure: String) -> Bool {
         let scene = stage.scene
         if scene.level?.measure == measure || scene.headlines.contains(where: { $0.measure == measure }) { return true }
+        if scene.extraParts.contains(measure) { return true }
         var options = RenderOptions()
         options.goals = stage.goals
         let marked = RenderedScene(scene, options: options).markup

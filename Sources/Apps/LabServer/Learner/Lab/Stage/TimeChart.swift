@@ -5,7 +5,6 @@ import Wording
 /// The scene's level during a playback, with its failures and events. It is also the playback's slider.
 struct TimeChart {
     private let playback: Playback
-    /// A scene may change what it measures. These are the samples of its last measure.
     private let samples: [Playback.Sample]
     private let limit: Double?
     private let limitName: String
@@ -17,7 +16,7 @@ struct TimeChart {
 
     init(_ playback: Playback, goals: [SceneGoal]) {
         self.playback = playback
-        let level: Level? = playback.samples.last?.level
+        let level = playback.mainLevel
         samples = playback.samples.filter { $0.level.title == level?.title }
         let goal: SceneGoal? = goals.first { $0.measure != nil && $0.measure == level?.measure }
         limit = goal?.limit ?? level?.alertBound
