@@ -1,7 +1,6 @@
 import Classroom
 import Grading
 import LabEngine
-import LabFormat
 import LabServer
 import LabViews
 import Storage
@@ -12,29 +11,29 @@ struct GradePage {
     private typealias Action = GradeForm.Action
 
     let target: GradeRequest
+    let details: GradeDetails
 
     private var request: ClassRequest { target.request }
     private var person: Person { target.person }
     private var canChange: Bool { request.isInstructor && request.labClass.ended == nil }
 
-    func html(notice: Notice?) throws -> String {
-        let title: String = target.grader.lab(target.lab).map { $0.withoutValues($0.title) } ?? target.lab
+    func html(notice: Notice?) -> String {
         let breakdown: Markup =
             target.grade.map { GradeBreakdown(grade: $0, dates: request.dates).markup }
             ?? "<p class=\"grade-total dim\">Not started</p>"
         return request.frame(.gradebook).page(
-            "\(person.name) - \(title)", notice: notice,
+            "\(person.name) - \(details.title)", notice: notice,
             """
             \(request.address.backLink())
-            <div class="page-head"><h1>\(title)</h1></div>
+            <div class="page-head"><h1>\(details.title)</h1></div>
             <div class="columns even">
               <div class="stack">
                 <section class="card box roomy">
-                  <div class="grade-head"><h2><bdi>\(person.name)</bdi>\(try request.member(person.id).identifierNote)</h2>\(breakdown)</div>
-                  \(if: hasUnreleasedPoints, unreleased)\(try platformRows())
+                  <div class="grade-head"><h2><bdi>\(person.name)</bdi>\(target.member.identifierNote)</h2>\(breakdown)</div>
+                  \(if: hasUnreleasedPoints, unreleased)\(platformRows)
                   <p class="buttons">\(links)</p>
                 </section>
-                \(otherWork)\(try history())
+                \(otherWork)\(history)
               </div>
               \(if: canChange, "<div class=\"stack\">\(form)\((try? ExamTimeForm(target))?.markup)</div>")
             </div>
@@ -53,16 +52,12 @@ struct GradePage {
         """
     }
 
-    private func platformRows() throws -> Markup? {
-        let visible: StoredWork = target.work.visibleToLearners(in: target.schedule)
-        let points: Double? = try target.grader.grades(for: visible, in: target.schedule, now: request.now)[person.id]?[
-            target.lab]?.points
-        let scores: [QueuedScore] = try request.classes.scores(of: target.lab, for: person.id, in: request.labClass.id)
-        let rows: [Markup] = scores.filter { $0.state != .suspended }.map { score in
+    private var platformRows: Markup? {
+        let rows: [Markup] = details.scores.filter { $0.state != .suspended }.map { score in
             let state: String =
                 score.state == .sent ? "sent" : score.state == .waiting ? "waiting to be sent" : "not sent"
             let pending: String? =
-                score.points == points ?? 0 ? nil : "The new grade has not been queued yet."
+                score.points == details.visiblePoints ?? 0 ? nil : "The new grade has not been queued yet."
             let excused: String? = target.grade?.isExcused == true ? "Excuse the learner on the platform too." : nil
             return GradeBreakdown.row(
                 "On the learning platform: \(state)", note: excused ?? pending ?? score.problem ?? "",
@@ -85,13 +80,9 @@ struct GradePage {
         return "\(work)\(answers)\(if: canChange && target.assignment.due != nil, more)"
     }
 
-    /// Links to the written answers of all attempts that count.
     private var answers: [Markup] {
-        let counting: [WrittenAnswer] = target.grade?.answers.filter { $0.creditPercent > 0 } ?? []
         let best: Set<AnswerGrade.Key> = Set(target.grade?.work?.written.compactMap(\.answer?.key) ?? [])
-        guard let lab = target.grader.lab(target.lab), let asked = try? target.grader.questions(of: counting, in: lab)
-        else { return [] }
-        return asked.map { question, answer -> Markup in
+        return details.answers.map { question, answer -> Markup in
             let title = "Written answer \(question.id)\(best.contains(answer.key) ? "" : " of another attempt")"
             return "<a class=\"button\" href=\"\(url: request.path(of: answer, to: question))\">\(title)</a>"
         }
@@ -128,10 +119,8 @@ struct GradePage {
             """
     }
 
-    private func history() throws -> Markup? {
-        let entries: [HistoryEntry] = try request.classes.history(
-            of: target.lab, for: person.id, in: request.labClass.id)
-        let items: [Markup] = entries.map { entry in
+    private var history: Markup? {
+        let items: [Markup] = details.history.map { entry in
             let author: Markup? = entry.author.map { " \u{B7} <bdi>\($0)</bdi>" }
             return """
                 <li><b>\(entry.change.old) \u{2192} \(entry.change.new)</b> \u{B7} <bdi>\(entry.reason)</bdi><span

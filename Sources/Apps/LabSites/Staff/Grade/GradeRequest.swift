@@ -7,7 +7,7 @@ import Storage
 /// The learner and the assignment that the path of a grade names.
 struct GradeRequest {
     let request: ClassRequest
-    let person: Person
+    let member: Member
     let lab: String
     let schedule: Schedule
     let assignment: Assignment
@@ -20,8 +20,10 @@ struct GradeRequest {
     static let route = "\(ClassAddress.route)/people/:person/grades/:topic/:name"
 
     init(_ request: ClassRequest) throws {
-        let member: Member = try request.memberInPath()
-        (self.request, person, lab) = (request, member.person, request.context.labID ?? "")
+        self.request = request
+        member = try request.memberInPath()
+        lab = request.context.labID ?? ""
+        let person = member.person
         (schedule, grader) = (try request.classes.schedule(of: request.labClass), try request.grader)
         guard member.role == .learner else { throw SiteError(.notFound, "The work of staff is not graded.") }
         guard let assignment = schedule.assignment(of: lab), assignment.isGraded else {
@@ -34,6 +36,7 @@ struct GradeRequest {
         maximum = try grade?.maximum ?? grader.maximum(of: lab, in: schedule, now: request.now)
     }
 
+    var person: Person { member.person }
     var path: String { request.address.grade(of: person.id, lab: lab) }
     var storedValues: StoredValues {
         let (override, time): (GradeOverride?, ExamTime?) = (grade?.override, schedule.examTimes[person.id]?[lab])

@@ -51,7 +51,8 @@ struct ManagingRoutes: Sendable {
             return try form.perform()
         }
         add(GradeRequest.route, to: router, for: .assistant, formFor: .instructor) {
-            try GradePage(target: GradeRequest(ClassRequest($0))).html(notice: $1)
+            let target = try GradeRequest(ClassRequest($0))
+            return GradePage(target: target, details: try GradeDetails(target)).html(notice: $1)
         } form: {
             try GradeForm(target: GradeRequest(ClassRequest($0))).perform()
         }
