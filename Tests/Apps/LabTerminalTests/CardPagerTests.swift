@@ -49,8 +49,8 @@ struct CardPagerTests {
         var session: Session
         var pager: CardPager
 
-        init() throws {
-            let lab = try #require(parseLab(text: CardPagerTests.lab, path: "labs/sample/shop.md").lab)
+        init(_ text: String = CardPagerTests.lab) throws {
+            let lab = try #require(parseLab(text: text, path: "labs/sample/shop.md").lab)
             session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
             pager = CardPager(session)
         }
@@ -61,11 +61,13 @@ struct CardPagerTests {
 
         /// What is shown after the line's own output.
         @discardableResult mutating func type(_ line: String) -> String {
-            guard case .input(let input) = TypedLine(line) else {
+            guard case .input(let input) = pager.meaning(of: TypedLine(line), in: session) else {
                 return pager.turn(in: session, on: Self.surface).joined(separator: "\n")
             }
+            let before = session
             let effects = session.handle(input)
-            return pager.lines(after: effects, in: session, on: Self.surface).joined(separator: "\n")
+            let scene = pager.scene(after: input, from: before, in: session, on: Self.surface)
+            return (scene + pager.lines(after: effects, in: session, on: Self.surface)).joined(separator: "\n")
         }
     }
 
@@ -91,5 +93,42 @@ struct CardPagerTests {
         learner.type("db.items.insertOne({ _id: 'tea', n: 1 })")
         #expect(learner.type(":1") == "\n:1 to run it   :undo   Enter to continue   :help\n")
         #expect(learner.type("").contains("Will a second tea fit?"))
+    }
+
+    @Test func enterRunsACommandAndANumberAnswers() throws {
+        var learner = try Learner()
+        #expect(learner.type("").contains("Enter or :1 to run it"))
+        for line in ["2", "", "1 + 1", "2"] { learner.type(line) }
+        #expect(
+            learner.session.journal.lines.map(\.input) == [
+                .command("2"), .runShown(1), .command("1 + 1"), .answer(1, "2"),
+            ])
+    }
+
+    @Test func aWaitDrawsTheSceneIfTheCardSaysToWatch() throws {
+        var learner = try Learner()
+        #expect(learner.type("wait('5s')") == "")
+        learner.type("")
+        #expect(learner.type("wait('5s')").contains("shard-01"))
+        #expect(learner.type(":undo") == "")
+    }
+
+    @Test(arguments: [
+        ("", "size=8 way=near"), (":try 1", "size=1"), ("size=8MB", "size=8"), (":try size=8 MB", "size=8"),
+        ("1 2", "size=1 way=far"), (":try way=FAR", "way=far"), (":try 2", "size=2"), (":try other=1", "other=1"),
+    ])
+    func triesHaveShortForms(line: String, settings: String) throws {
+        let controls = """
+            ```controls
+            settings:
+              - { name: size, label: Size, choice: [{ value: 1, label: 1 MB }, { value: 8, label: 8 MB }], default: 8, solution: 1 }
+              - { name: way, label: Way, choice: [{ value: near, label: Near }, { value: far, label: Far }], default: near, solution: far }
+            run: print(${size}, "${way}")
+            ```
+            Add [tea]
+            """
+        var learner = try Learner(Self.lab.replacing("Add [tea]", with: controls))
+        learner.type("")
+        #expect(learner.pager.meaning(of: TypedLine(line), in: learner.session) == .input(.runTry(settings)))
     }
 }

@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabScenes
 import LabViews
 
@@ -41,6 +42,47 @@ struct CardPager {
             return session.hasEnded(step: session.stepNumber) ? [] : card(session, surface)
         }
         return isHeld(current) && !wasHeld ? keys(session, surface) : []
+    }
+
+    /// What a line means on the current card: Enter runs its command, and a number answers its question.
+    func meaning(of line: TypedLine, in session: Session) -> TypedLine {
+        if case .input(.runTry(let text)) = line, let settings = session.settings {
+            return .input(settings.input(typed: text))
+        }
+        guard current < cards.count else { return line }
+        if line == .empty { return inputForEnter(in: session).map(TypedLine.input) ?? line }
+        guard case .input(.command(let command)) = line, case let text = command.trimmed else { return line }
+        let isNumeric = text.first?.isNumber == true && text.allSatisfy { $0.isNumber || "., ".contains($0) }
+        switch cards[current].action {
+        case .question(let quiz) where isNumeric: return .input(.answer(quiz.number, text))
+        case .controls:
+            guard let settings = session.settings,
+                isNumeric || settings.controls.contains(where: { text.hasPrefix($0.name + "=") })
+            else { return line }
+            return .input(settings.input(typed: text))
+        default: return line
+        }
+    }
+
+    /// The scene after a wait or a try, if the current card or the text that leads to it says to watch.
+    func scene(after input: Input, from before: Session, in session: Session, on surface: Surface) -> [String] {
+        switch input {
+        case .command, .runShown, .runTry: break
+        default: return []
+        }
+        guard current < cards.count, cards[...current].last(where: \.hasProse)?.saysToWatch == true,
+            session.journal.lines.last?.record.refused != true,
+            session.state.hasWaited(since: before.startState(of: input)),
+            let lines = try? ScenePage(session: session, surface: surface).lines("").get()
+        else { return [] }
+        return [""] + lines
+    }
+
+    /// The current card's next command or first try; nil if Enter leaves the card.
+    private func inputForEnter(in session: Session) -> Input? {
+        guard !progress[current].hasFailed, session.predictionToMake == nil else { return nil }
+        if case .controls = cards[current].action, !progress[current].isStarted { return session.settings?.input }
+        return cards[current].commands.first { !session.hasRun(line: $0.number) }.map { .runShown($0.number) }
     }
 
     /// Leaves the current card, for Enter on an empty line.
@@ -110,7 +152,12 @@ struct CardPager {
             words.append(":\(next.number) to run \(commands.count == 1 ? "it" : "line \(next.number)")")
         }
         if progress[current].hasFailed { words.append(":undo") }
-        if progress[current].kind == .read || isHeld(current) {
+        if case .question(let quiz) = cards[current].action, case .options = quiz.response {
+            words.append("Type a number to answer")
+        }
+        if inputForEnter(in: session) != nil {
+            words = [words.first.map { "Enter or " + $0 } ?? "Enter to run this try"]
+        } else if progress[current].kind == .read || isHeld(current) {
             words.append("Enter to continue")
         } else if !isRequiredPrediction(current), current + 1 < cards.count || progress[current].kind != .task {
             words.append("Enter to skip")

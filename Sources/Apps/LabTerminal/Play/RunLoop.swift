@@ -128,7 +128,8 @@ struct RunLoop {
     /// is the last on the screen.
     private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
         let session = persisted.session
-        let typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
+        var typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
+        if depth == 0, let cards { typed = cards.meaning(of: typed, in: session) }
         switch typed {
         case .empty:
             let surface: Surface = self.surface()
@@ -207,8 +208,9 @@ struct RunLoop {
     }
 
     private mutating func perform(_ input: Input, promptWidth: Int?) throws {
-        let step = persisted.session.stepNumber
-        let waiting = persisted.session.waitingQuizzes(inStep: step)
+        let before = persisted.session
+        let step = before.stepNumber
+        let waiting = before.waitingQuizzes(inStep: step)
         let effects = try persisted.handle(input, showsProgress: showsProgress)
         driverPort?.refresh()
         outcome.note(effects, step: step)
@@ -237,7 +239,9 @@ struct RunLoop {
             try showStep()
             try showDriverPort()
         } else {
-            let (session, surface): (Session, Surface) = (persisted.session, self.surface())
+            let session = persisted.session
+            let surface = self.surface()
+            try show(card: cards?.scene(after: input, from: before, in: session, on: surface))
             let lines: [String]? = cards?.lines(after: effects, in: session, on: surface)
             try show(card: lines)
             let opened = Set(waiting).subtracting(session.waitingQuizzes(inStep: step))

@@ -80,7 +80,7 @@ package struct SessionState: Sendable {
             && written == earlier.written && invariants.isUnchanged(since: earlier.invariants)
     }
 
-    func hasWaited(since earlier: SessionState) -> Bool { now - earlier.now >= Micros.seconds(Int64(1)) }
+    package func hasWaited(since earlier: SessionState) -> Bool { now - earlier.now >= Micros.seconds(Int64(1)) }
 
     /// The names that may complete the line.
     package func complete(_ line: String) -> [String] {

@@ -1,13 +1,26 @@
-import LabFormat
+package import LabFormat
 
 extension [ProseBlock] {
     /// The text for a reader who has no picture: without the sentences of its paragraphs that are about the scene.
-    var withoutSceneSentences: [ProseBlock] {
+    package var withoutSceneSentences: [ProseBlock] {
         compactMap { block in
             guard case .paragraph(let texts) = block else { return block }
             let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene }.flatMap(\.self)
             return kept.plainText.allSatisfy(\.isWhitespace) && kept.count < texts.count ? nil : .paragraph(kept)
         }
+    }
+}
+
+extension Card {
+    /// Whether its text tells the reader to watch what happens.
+    package var saysToWatch: Bool {
+        for case .prose(let blocks) in pieces {
+            for case .paragraph(let texts) in blocks {
+                let words = texts.plainText.lowercased().split { !$0.isLetter }
+                if words.contains("watch") || texts.sentences.contains(where: \.isAboutScene) { return true }
+            }
+        }
+        return false
     }
 }
 
