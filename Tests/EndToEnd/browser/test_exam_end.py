@@ -1,6 +1,8 @@
 """However a learner spends the end of an exam, staff get the written answer, or the learner is told that they do not."""
 
+import contextlib
 import re
+import sqlite3
 import time
 
 import pytest
@@ -140,6 +142,35 @@ def test_without_scripts(exam, start):
     person.press("Save answer")
     assert person.page.get_by_label("may not have been saved").input_value() == GOOD
     assert "Your work is saved" not in person.text
+
+
+def test_without_scripts_while_writes_are_blocked(exam, start, program):
+    person = start("No scripts", java_script_enabled=False)
+    field(person).fill(GOOD)
+    with contextlib.closing(sqlite3.connect(program.folder / "data/progress.sqlite")) as db:
+        db.execute("BEGIN IMMEDIATE")
+        person.press("Save answer")
+        assert person.page.get_by_label("may not have been saved").input_value() == GOOD
+    assert "Temporarily unavailable" in person.text
+
+
+@pytest.mark.parametrize("arrives", [True, False])
+def test_a_closed_tab_leaves_a_conflict_only_if_its_text_was_lost(exam, start, other_computer, arrives):
+    person = start("Closed tab")
+    person.open("/account")
+    tab = person.second_window()
+    tab.open(PATH)
+    if not arrives:
+        tab.page.evaluate("() => { window.fetch = () => new Promise(() => {}) }")
+    field(tab).fill("Because")
+    tab.page.close(run_before_unload=True)
+    if arrives:
+        eventually(lambda: exam.sql("SELECT text FROM draft") == [("Because",)], "the draft")
+    write(other_computer(person), GOOD)
+    person.open(PATH)
+    wait_for_state(person, "Draft saved" if arrives else "Not saved. Choose")
+    assert field(person).input_value() == (GOOD if arrives else "Because")
+    assert ("Because" in person.page.evaluate("JSON.stringify(localStorage)")) != arrives
 
 
 def test_conflicts(exam, start, other_computer):

@@ -26,6 +26,9 @@ function stored(key, value) {
   return null
 }
 
+// The server names the last request that it has accepted in a cookie.
+const hasReceipt = (request) => document.cookie.split('; ').some((cookie) => cookie.split('=')[1] === request)
+
 // Resolves to the server's reply, or to the reason why there is none.
 async function post(url, body) {
   try {
@@ -78,8 +81,10 @@ export class Draft {
     this.#onChange = onChange
     this.#accept(server)
     this.#kept = stored(this.#key)
-    this.#setText(this.#kept ?? server.saved)
     const base = stored(`${this.#key} base`) ?? ''
+    // The text arrived after its page was closed, so whatever the server has now is at least as new.
+    const hasArrived = base !== this.base && hasReceipt(stored(`${this.#key} request`))
+    this.#setText(hasArrived ? server.saved : this.#kept ?? server.saved)
     // The text was typed before a reload. If the server has moved on since, saving it is a conflict.
     if (url && this.isPending && base !== this.base) Object.assign(this, { base, saved: null })
     this.#keep()
@@ -144,6 +149,7 @@ export class Draft {
     const number = sequence += 1
     const request = this.#request = { text }
     this.#sent.set(number, text)
+    if (!this.isTooLong && stored(this.#key) === this.text) stored(`${this.#key} request`, `${writer}-${number}`)
     request.done = new Promise((resolve) => {
       const slow = setTimeout(() => {
         if (number > this.#acknowledged) this.failure ||= noResponse
@@ -202,6 +208,7 @@ export class Draft {
   #keep() {
     const text = this.isPending || this.isTooLong ? this.text : null
     if (text !== null || stored(this.#key) === this.#kept) {
+      if (text !== stored(this.#key)) stored(`${this.#key} request`, null)
       stored(this.#key, text)
       stored(`${this.#key} base`, text === null ? null : this.base)
     }

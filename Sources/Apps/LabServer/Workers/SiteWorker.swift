@@ -22,6 +22,7 @@ package struct SiteWorker: Sendable {
         services = SiteServices(host: host, forms: FormReader())
         let router = SiteRouter()
         router.add(middleware: ErrorPageMiddleware())
+        router.add(middleware: UnsavedAnswerMiddleware(forms: services.forms))
         SandboxRoutes(services: services, labs: labs).add(to: router)
         DriverRoutes(host: host).add(to: router)
         EditionCheckRoutes(host: host, labs: labs).add(to: router)

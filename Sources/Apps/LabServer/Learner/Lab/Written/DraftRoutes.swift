@@ -58,7 +58,10 @@ struct DraftRoutes: Sendable {
         var draft = DraftSave(
             answer.fitted, for: question, in: attempt, base: query["base"] ?? "", limits: work.limits, clock: now)
         draft.scope = work.scope
-        draft.writer = (String((query["writer"] ?? "").filter(\.isHexDigit).prefix(32)), query.number("sequence") ?? 0)
+        draft.writer = (
+            String((query["writer"] ?? "").filter { $0.isASCII && $0.isHexDigit }.prefix(32)),
+            query.number("sequence") ?? 0
+        )
         let words = DraftWords(try context.visitor, isGraded: attempt.header.isGraded, now: now)
         var reply = Reply(base: draft.digest, label: words.label, note: words.note)
         do throws(HostingError) {
@@ -72,9 +75,15 @@ struct DraftRoutes: Sendable {
             reply = Reply(
                 base: AttemptStatus.Written.digest(of: text), conflict: text, label: words.label, note: words.note)
         }
-        return .text(
+        var response = Response.text(
             try JSONLine.encode(reply), type: "application/json",
             status: reply.conflict == nil ? .ok : .preconditionFailed)
+        // A page that was closed meanwhile gets no reply, so the next one learns from this that the text arrived.
+        let receipt = Cookie(
+            name: "shardlab-draft-\(question)", value: "\(draft.writer.id)-\(draft.writer.sequence)",
+            maxAge: 180 * 86_400, secure: context.siteURL.isSecure, httpOnly: false, sameSite: .lax)
+        if reply.conflict == nil { response.setCookie(receipt) }
+        return response
     }
 
     private func target(of answer: TypedAnswer, attempt id: Int64, in work: AttemptKey) throws -> (
