@@ -49,12 +49,16 @@ extension ClassStore {
 
     /// Deletes a class, and returns the people who were deleted with it.
     ///
-    /// The learners go first, a few at a time. After an interruption, the class and its staff are still there.
+    /// The class is marked, and then its learners go, a few at a time. After an interruption, its staff can finish.
     ///
     /// - Throws: `StoreError.learnerBusy` before it deletes anything, if one of their attempts is in use.
     @discardableResult
     package func deleteClass(_ classID: ClassID) throws(StoreError) -> [Person] {
         for person in try people(onlyIn: classID) { try progress.requireIdle(person) }
+        try changeClass(classID) {
+            $0.isBeingDeleted = true
+            $0.ended = $0.ended ?? WallTime.now()
+        }
         let fewLearners = "AND role = '\(Role.learner.rawValue)' LIMIT \(DataStore.peoplePerTransaction)"
         let nextBatch = { (db: Database) in try Self.people(onlyIn: classID, limitedBy: fewLearners, db) }
         return try progress.erase(after: nextBatch) { db in

@@ -69,7 +69,7 @@ package struct ClassStore: Sendable {
                 WHERE id = ?
                 """,
             arguments: [
-                labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
+                labClass.name, labClass.code.characters, labClass.storedAdmission, labClass.hasAllLabs,
                 labClass.countsHomeWork, labClass.timeZone, labClass.ended, labClass.id,
             ])
         try DataStore.adoptAttempts(where: "class.id = ?", labClass.id, db)

@@ -33,13 +33,21 @@ package struct LabClass: Sendable, Hashable {
     package internal(set) var awaitsRules: Bool
     /// In seconds since 1970.
     package let created: Int64
+    /// Its deletion is running, or was interrupted. Such a class has also ended.
+    package internal(set) var isBeingDeleted: Bool
     private let secret: String
+
+    /// Stored in place of the admission, where every release reads it as `closed`.
+    private static let deletionMark = "deleting"
+
+    var storedAdmission: String { isBeingDeleted && ended != nil ? Self.deletionMark : admission.rawValue }
 
     init(_ row: Row) throws {
         id = try row.decode(forColumn: "id")
         name = try row.decode(forColumn: "name")
         code = JoinCode(try row.decode(forColumn: "code"))
         admission = Admission(rawValue: try row.decode(forColumn: "admission")) ?? .closed
+        isBeingDeleted = try row.decode(String.self, forColumn: "admission") == Self.deletionMark
         hasAllLabs = try row.decode(forColumn: "has_all_labs")
         countsHomeWork = try row.decode(forColumn: "counts_home_work")
         timeZone = try row.decode(forColumn: "time_zone")

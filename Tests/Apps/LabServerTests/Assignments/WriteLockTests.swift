@@ -54,7 +54,7 @@ struct WriteLockTests {
         #expect(try history() == [["6 of 8", "4 of 8"], ["4 of 8", "8 of 16"]])
     }
 
-    @Test func aClassIsDeletedAFewLearnersAtATime() throws {
+    @Test func aClassIsDeletedAFewLearnersAtATime() async throws {
         for number in 1...2 * DataStore.peoplePerTransaction { try site.add("Learner \(100 + number)") }
         // This reference makes the last transaction fail.
         try site.classes.progress.write {
@@ -63,6 +63,9 @@ struct WriteLockTests {
         }
         #expect(throws: StoreError.self) { try site.classes.deleteClass(site.classID) }
         #expect(try site.names == ["Teacher"])
+        #expect(try await site.get(site.path("gradebook")).body.contains("deletion of this class has not finished"))
+        #expect(try await site.get("/classes").body.contains("Partly deleted"))
+        #expect(try site.classes.labClass(id: site.classID)?.admission == .closed)
         try site.classes.progress.write { try $0.execute(sql: "DROP TABLE pin") }
         #expect(try site.classes.deleteClass(site.classID).map(\.name) == ["Teacher"])
     }

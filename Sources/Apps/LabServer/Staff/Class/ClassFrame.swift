@@ -48,7 +48,16 @@ package struct ClassFrame {
             <a class="button small" href="\(url: address.path(LearnerView.part))">View as a learner</a>
             """
         return Self.page(
-            "\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, "\(waitingNotice)\(content)")
+            "\(title) - \(labClass.name)", bar: bar, script: script, notice: notice,
+            "\(deletionNotice ?? waitingNotice)\(content)")
+    }
+
+    private var deletionNotice: Markup? {
+        guard labClass.isBeingDeleted else { return nil }
+        return """
+            <p class="notice">The deletion of this class has not finished, and some learners may already be gone. An
+              instructor can finish it with <b>Delete class</b> under Settings.</p>
+            """
     }
 
     private var waitingNotice: Markup? {

@@ -54,7 +54,8 @@ struct ClassListPage {
                 "<li class=\"card box\"><h2><a href=\"\(url: "/")\">\(labClass.name)</a></h2><p class=\"dim\">Learner</p></li>"
         }
         let code: Markup = "Join code <b class=\"join-code\" translate=\"no\">\(labClass.code.description)</b>"
-        let joining: Markup = labClass.admission == .closed ? "Joining is closed" : code
+        let joining: Markup =
+            labClass.isBeingDeleted ? "Partly deleted" : labClass.admission == .closed ? "Joining is closed" : code
         let instructors = size.instructors.isEmpty ? "" : ", taught by \(listed(size.instructors))"
         let appoint = address.path("people", [("role", Role.instructor.rawValue)]) + "#add"
         return """
