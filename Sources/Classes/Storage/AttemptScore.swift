@@ -17,9 +17,9 @@ package struct AttemptScore: Sendable, Comparable {
     }
 
     /// An attempt as it stood at the deadline, by the learner's clock. Help taken later costs no points.
-    package init(history: [Activity.Reached], passedSteps: Int, deadline: Int64? = nil) {
+    package init(history: [Activity.Reached], passedSteps: Int, deadline: Int64? = nil, unchecked: Int = 0) {
         let change = history.last { ($0.clock ?? .min) <= deadline ?? .max }
-        points = change?.points ?? 0
+        points = (change?.points ?? 0) + unchecked
         self.passedSteps = passedSteps
         reached = change?.clock ?? .max
     }

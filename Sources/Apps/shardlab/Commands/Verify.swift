@@ -63,6 +63,9 @@ struct Verify: ParsableCommand {
             valueName: "[lab=]date"))
     var due: [String] = []
 
+    @Flag(help: "With --due, also count tasks that were done in time but not checked, as a class does.")
+    var countUnchecked = false
+
     @Option(
         name: .customLong("extension"),
         help: ArgumentHelp("Give a learner a later deadline. Repeatable.", valueName: "name=[lab=]date"))
@@ -74,6 +77,7 @@ struct Verify: ParsableCommand {
     func validate() throws {
         if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
         if spreadsheet, rosterFile != nil { throw ValidationError("--spreadsheet cannot be used with --roster.") }
+        if countUnchecked, due.isEmpty { throw ValidationError("--count-unchecked requires --due.") }
         let others = [
             ("--roster", rosterFile != nil), ("--max-points", !maxPoints.isEmpty), ("--spreadsheet", spreadsheet),
         ]
@@ -89,7 +93,8 @@ struct Verify: ParsableCommand {
     }
 
     func run() throws {
-        let deadlines = try Deadlines(due: due, extensions: extensions)
+        var deadlines = try Deadlines(due: due, extensions: extensions)
+        deadlines.countsUnchecked = countUnchecked
         let roster = try rosterFile.map { try Roster(path: $0) }
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,

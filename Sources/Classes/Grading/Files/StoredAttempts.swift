@@ -29,8 +29,10 @@ struct StoredAttempts: WorkSource {
     ) -> VerifiedBatch {
         let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
         let results = grader.map(chosen, progress: progress) { attempt, grade in
-            let replayed = grade(SubmittedFile(attempt, named: location.description, in: store))
-            return context.completing(replayed, of: attempt).attributed(to: names[attempt.owner] ?? attempt.owner)
+            let name = names[attempt.owner] ?? attempt.owner
+            let file = SubmittedFile(attempt, named: location.description, in: store)
+            let replayed = grade(file.checked(at: deadlines, owner: name))
+            return context.completing(replayed, of: attempt).attributed(to: name)
         }
         return VerifiedBatch(results, deadlines: deadlines)
     }

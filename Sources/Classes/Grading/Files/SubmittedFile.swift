@@ -15,6 +15,10 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     var failure: String?
     /// Set if it is not on disk.
     var content: Content?
+    /// Set if the replay must also run a check at the deadline.
+    var deadlines: Deadlines?
+    /// The name that extensions refer to, if it is not the one in the work.
+    var owner: String?
 
     enum Content: Codable, Hashable {
         case bytes(Data)
@@ -28,6 +32,13 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
         self.entries = entries
         self.isDiscovered = isDiscovered
         self.failure = failure
+    }
+
+    func checked(at deadlines: Deadlines, owner: String? = nil) -> SubmittedFile {
+        var file = self
+        file.deadlines = deadlines.countsUnchecked ? deadlines : nil
+        file.owner = owner
+        return file
     }
 
     static let maxFiles = 10_000

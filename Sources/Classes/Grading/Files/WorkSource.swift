@@ -128,6 +128,7 @@ private struct SubmittedFiles: WorkSource {
     func verify(
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch {
-        VerifiedBatch(grader.grade(inputs, progress: progress), deadlines: deadlines, lab: lab)
+        let files = inputs.map { $0.checked(at: deadlines) }
+        return VerifiedBatch(grader.grade(files, progress: progress), deadlines: deadlines, lab: lab)
     }
 }

@@ -3,7 +3,7 @@ import Foundation
 package import SystemIO
 
 /// The time until which points count.
-package struct DueDate: Sendable {
+package struct DueDate: Sendable, Hashable, Codable {
     /// Seconds since 1970.
     package let seconds: Int64
     /// The time as it was understood, for the instructor to check.

@@ -24,6 +24,10 @@ extension VerifiedFile {
     }
 
     private var unchecked: String? {
+        if let added = counting.uncheckedPoints, added > 0 {
+            return
+                "With \(added) for tasks that were done but not checked, it had \(counted(points, "point")) at the deadline."
+        }
         guard verification.accepted, let openStep, openStep.doneNotChecked else { return nil }
         return "Step \(openStep.step) is done, but was not checked."
     }

@@ -44,7 +44,7 @@ package struct VerifiedFile: Codable, Sendable {
         self.init(file, refusal: file.failure ?? "The file cannot be read.")
         guard file.failure == nil else { return }
         if case .journal(let header, let lines, let texts) = file.content {
-            grade(Submission(header: header, lines: lines, edition: texts), editions)
+            grade(Submission(header: header, lines: lines, edition: texts), in: file, editions)
             return
         }
         let bytes: [UInt8]?
@@ -59,7 +59,7 @@ package struct VerifiedFile: Codable, Sendable {
             return
         }
         do {
-            grade(try Submission(bytes: bytes), editions)
+            grade(try Submission(bytes: bytes), in: file, editions)
         } catch {
             verification = .refused(error.description)
             isStray = error.isStray && file.isDiscovered && !file.name.hasSuffix(".submission")
@@ -72,11 +72,12 @@ package struct VerifiedFile: Codable, Sendable {
         verification = .refused(refusal)
     }
 
-    private mutating func grade(_ submission: Submission, _ editions: GradingEditions) {
+    private mutating func grade(_ submission: Submission, in file: SubmittedFile, _ editions: GradingEditions) {
+        let due = file.deadlines?.deadline(of: submission.header.lab, for: file.owner ?? submission.learner)
         var finder = OpenStepFinder(submission.lines)
         var recorder = FingerprintRecorder()
         var title: String?
-        let grading = Grading(submission, find: editions.editions) { session, event in
+        let grading = Grading(submission, checkingAt: due, find: editions.editions) { session, event in
             finder.watch(session, event)
             recorder.watch(session, event)
             if case .begun = event { title = session.plan.lab.withoutValues(session.plan.lab.title) }
@@ -90,7 +91,7 @@ package struct VerifiedFile: Codable, Sendable {
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }
         guard !submission.otherAttempts.isEmpty else { return }
         otherAttempts = submission.otherAttempts.map { text in
-            let other = Grading(Array(text.utf8), find: editions.editions).verification
+            let other = Grading(Array(text.utf8), checkingAt: due, find: editions.editions).verification
             let isOwn = other.learner == submission.learner && other.lab == submission.header.lab
             return isOwn || !other.accepted ? other : .refused("It belongs to another learner or lab.")
         }
@@ -150,7 +151,9 @@ extension [VerifiedFile] {
 
 extension Verification {
     fileprivate func score(deadline: Int64?) -> AttemptScore {
-        AttemptScore(history: activity?.history ?? [], passedSteps: steps?.count { $0.passed } ?? 0, deadline: deadline)
+        AttemptScore(
+            history: activity?.history ?? [], passedSteps: steps?.count { $0.passed } ?? 0, deadline: deadline,
+            unchecked: uncheckedPoints ?? 0)
     }
 }
 

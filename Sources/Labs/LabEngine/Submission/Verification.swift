@@ -17,6 +17,7 @@ package struct Verification: Sendable, Hashable, Codable {
     package var logic: String?
     /// Set if the seed depends on the secret of a class.
     package var salt: String?
+    package var labCase: String?
     package var inputs: Int?
     /// The replayed points, not the claimed ones.
     package var points: Int?
@@ -26,6 +27,8 @@ package struct Verification: Sendable, Hashable, Codable {
     package var lastInput: Int64?
     package var activity: Activity?
     package var written: WrittenWork?
+    /// What a check at the deadline would have added; nil unless that was asked for.
+    package var uncheckedPoints: Int?
 
     package struct StepResult: Sendable, Hashable, Codable {
         package var id: String
@@ -66,7 +69,9 @@ extension Grading {
     ///
     /// The first edition in which it earns the claimed points is used. If there is none, the reason is that of the
     /// first edition.
-    package init<Editions: Sequence<GradingEdition>>(_ bytes: [UInt8], find: (JournalHeader) -> Editions) {
+    package init<Editions: Sequence<GradingEdition>>(
+        _ bytes: [UInt8], checkingAt deadline: Int64? = nil, find: (JournalHeader) -> Editions
+    ) {
         let submission: Submission
         do {
             submission = try Submission(bytes: bytes)
@@ -74,12 +79,12 @@ extension Grading {
             self.init(verification: .refused(error.description), isStray: error.isStray)
             return
         }
-        self.init(submission, find: find)
+        self.init(submission, checkingAt: deadline, find: find)
     }
 
     /// `watch` sees each replay, the accepted one last.
     package init<Editions: Sequence<GradingEdition>>(
-        _ submission: Submission, find: (JournalHeader) -> Editions,
+        _ submission: Submission, checkingAt deadline: Int64? = nil, find: (JournalHeader) -> Editions,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) {
         if let reason = submission.reasonNotToCount {
@@ -94,7 +99,8 @@ extension Grading {
         var first: Grading?
         for edition in editions {
             let grading = Grading(
-                verification: submission.verification(by: edition.edition, watch: watch), source: edition.source)
+                verification: submission.verification(by: edition.edition, checkingAt: deadline, watch: watch),
+                source: edition.source)
             if grading.verification.accepted {
                 self = grading
                 return
@@ -133,10 +139,15 @@ extension Submission {
             "Its case is not the one that its seed draws in \(header.lab). Either the file was edited, or it was started before a case was added. If you distributed such an edition, install its pack with shardlab add, or pass its folder with --labs."
     }
 
-    fileprivate func verification(by graded: LabEdition, watch: (Session, ReplayEvent) -> Void) -> Verification {
+    fileprivate func verification(
+        by graded: LabEdition, checkingAt deadline: Int64?, watch: (Session, ReplayEvent) -> Void
+    ) -> Verification {
         do {
             // Lines of an earlier behaviour may record any points, and a deadline can fall on any line.
             var replayed: [JournalLine] = []
+            // A draft keeps the time at which it was typed, even if it was committed after late inputs.
+            let lastOnTime = deadline.flatMap { due in lines.last { !$0.input.isWrite && $0.clock ?? .min <= due } }
+            var unchecked: Int?
             let session = try Replay.session(
                 graded.lab, enhancements: graded.enhancements, header: header, lines: lines, explains: false
             ) {
@@ -144,8 +155,10 @@ extension Submission {
                 guard case .done(var line, _) = $1 else { return }
                 line.record.points = $0.points
                 replayed.append(line)
+                if line.n == lastOnTime?.n { unchecked = $0.uncheckedPoints(given: $0.currentVerdicts) }
             }
-            return reasonToRefuse(session).map { .refused($0, self) } ?? result(session, lines: replayed)
+            return reasonToRefuse(session).map { .refused($0, self) }
+                ?? result(session, lines: replayed, unchecked: unchecked)
         } catch {
             guard case .otherLogic = error, let played = edition?.edition else {
                 return .refused(error.description, self)
@@ -196,7 +209,7 @@ extension Submission {
             + "the learner can open it, move their work there, and submit again."
     }
 
-    private func result(_ session: Session, lines: [JournalLine]) -> Verification {
+    private func result(_ session: Session, lines: [JournalLine], unchecked: Int?) -> Verification {
         let steps = session.plan.steps.map { step in
             Verification.StepResult(
                 id: step.id, passed: session.hasPassed(step: step.number),
@@ -206,10 +219,10 @@ extension Submission {
         return Verification(
             accepted: true, reason: nil, lab: header.lab, course: header.course, learner: learner,
             recordedAs: recordedAs, attempt: header.attempt, mode: header.mode, behaviour: header.behaviour,
-            logic: header.logic, salt: header.salt,
+            logic: header.logic, salt: header.salt, labCase: header.labCase,
             inputs: lines.count, points: session.points, of: session.plan.points, steps: steps,
             lastInput: lines.last?.clock, activity: Activity(lines, shown: session.plan.shownCommands),
-            written: WrittenWork(session))
+            written: WrittenWork(session), uncheckedPoints: unchecked)
     }
 }
 

@@ -143,6 +143,8 @@ struct JSONOutput: Sendable {
             "result.inputs, .lastInput": "the number of inputs; the time of the last one",
             "result.behaviour, .logic":
                 "the version of the simulation; a hash of the parts of the lab that affect scoring",
+            "result.labCase": "the id of the learner's case",
+            "result.uncheckedPoints": "with `--count-unchecked`: what a check at the deadline would have added",
             "result.salt": "for work in a class: the value that gives its members their own numbers in the lab",
             "result.activity.began, .ended, .reached":
                 "the times of the first input, the last input, and the last change of points",
