@@ -11,7 +11,7 @@ package struct HelpRequest: Sendable, Hashable, Codable {
     package let id: Int64
     package let person: PersonID
     package let lab: String
-    package let step: Int
+    package var step: Int
     package let text: String
     /// What the learner had entered last, oldest first.
     package let inputs: [String]

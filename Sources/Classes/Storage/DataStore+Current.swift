@@ -17,10 +17,9 @@ extension DataStore {
         let all = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
         let numbers = all.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
         identity.attempt = (numbers.max() ?? 0) + 1
+        let earlier = scope?.origin == .exam ? all.map(\.attempt.header) : []
         guard let current = try attempts(among: all, in: scope).current(preferring: requested.course)?.attempt.header
-        else {
-            return try separatedFromPractice(identity)
-        }
+        else { return try separatedFromPractice(avoidingCases(of: earlier, identity)) }
         if !again {
             (identity.attempt, identity.salt) = (current.number, current.salt)
             if current.learner != identity.learner {
@@ -28,7 +27,21 @@ extension DataStore {
             }
         }
         if !again || requested.course.isEmpty { identity.course = current.course }
-        return again ? try separatedFromPractice(identity) : identity
+        return again ? try separatedFromPractice(avoidingCases(of: earlier, identity)) : identity
+    }
+
+    /// Extends the salt until the seed draws a case that the learner has not had recently.
+    private func avoidingCases(of earlier: [JournalHeader], _ new: SessionIdentity) throws(StoreError)
+        -> SessionIdentity
+    {
+        guard let last = earlier.last, last.labCase != nil, new.salt != nil, !new.isPractice,
+            let lab = try texts(logic: last.logic, withFiles: false)?.edition?.lab
+        else { return new }
+        // Half of the cases stay possible, so that earlier attempts do not give the new one away.
+        let recent = earlier.suffix(lab.cases.count / 2).map(\.labCase)
+        var identity = new
+        while recent.contains(lab.drawnCase(seed: identity.seed)?.id) { identity.salt? += "0" }
+        return identity
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.

@@ -106,6 +106,7 @@ struct CaseSecretsTests {
         points: 0
         playback: incident
         ```
+        [Press Play](scene:) now. It was a long night.
         """
     }
 
@@ -168,15 +169,19 @@ struct CaseSecretsTests {
         #expect(played == [["The secret disk", "replicas"], ["The secret clock", ""]])
     }
 
-    @Test("In a class, the incident plays only once the solutions are released")
+    @Test("Only an exam withholds the incident, and then no card asks to play it")
     func inClass() async throws {
         let lab = try AssignedLab(Self.lab())
-        try lab.assign(.homework)
+        try lab.assign(.exam)
+        try await lab.send(["do": "start"])
         #expect(try await lab.get("/film").status == 404)
         try await lab.type(":give-up yes", "sh.addShard('extra')", ":check", ":next")
         #expect(try await lab.get("?run=0&frame=40").body.contains("once the solutions are released"))
         #expect(try await lab.get("/film").status == 404)
-        try lab.assign(.practice)
+        #expect(try await !lab.get().body.contains("Press Play"))
+        #expect(try await lab.get().body.contains("It was a long night."))
+        try lab.assign(.homework)
+        #expect(try await lab.get().body.contains("Press Play"))
         #expect(try await lab.get("/film").body.contains("The incident begins"))
     }
 

@@ -55,4 +55,7 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         assert "Learners can now see" in instructor.text
         learner.page.reload()
         assert learner.page.locator("#grade").inner_text() == "6.5 of 7"
+        quote = learner.page.locator(".breakdown .quote > *").all_inner_texts()
+        assert quote == ["Why is the second shard still empty?", "Nothing is sharded."]
+        assert_accessible(learner, "A released answer")
         assert not learner.faults + instructor.faults

@@ -129,9 +129,10 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
     assert len(exports) >= 3
     for file in exports:
         new, old = administrator.get(export_path(file.name)), file.read_bytes().decode()
-        if file.name.startswith("answers"):
-            # The question's text is a later column.
-            new, old = ([row[:8] for row in csv.reader(io.StringIO(text, newline=""))] for text in (new, old))
+        if file.name.startswith("answers") or "details" in file.name:
+            # Later releases append columns, and list answers without points.
+            new, old = (list(csv.reader(io.StringIO(text, newline=""))) for text in (new, old))
+            new = [row[:len(old[0])] for row in new if row[5] != "0" or row in old]
         assert new == old, file.name
 
 

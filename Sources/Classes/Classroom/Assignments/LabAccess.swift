@@ -91,6 +91,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
         var limits = InputLimits()
         limits.allowsSolutions = offersSolutions(now: now)
         limits.allowsModelAnswers = offersModelAnswers(now: now)
+        limits.allowsIncident = limits.allowsSolutions || lastExamCloses == nil
         limits.allowsHints = now > hintsWithheldUntil
         guard let own = learnerEnrolment else { return limits }
         limits.deadlines = [own.cutoffs.due, own.cutoffs.closes].compactMap(\.self)

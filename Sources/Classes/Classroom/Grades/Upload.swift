@@ -59,11 +59,13 @@ package struct UploadResult: Sendable, Hashable, Codable {
         /// Nil if an earlier release replayed it.
         package let mode: Mode?
         package let written: WrittenWork?
+        package let labCase: String?
 
         package init(
             maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil,
-            written: WrittenWork? = nil
+            written: WrittenWork? = nil, labCase: String? = nil
         ) {
+            self.labCase = labCase
             (self.maxPoints, self.passedSteps, self.written) = (maxPoints, passedSteps, written)
             (self.history, self.isFromHome, self.mode) = (history, isFromHome, mode)
         }

@@ -99,7 +99,8 @@ package struct ClassGrader: Sendable {
                 if !attempt.isFromHome, upload.decision == nil, caps != nil { continue }
                 var candidate = GradeCandidate(
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
-                    maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result))
+                    maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result),
+                    labCase: attempt.labCase)
                 candidate.addAnswers(attempt.written, of: upload)
                 candidates.append((candidate, untimed))
             }

@@ -31,13 +31,23 @@ extension ClassGrades {
                     + [grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText]
                     + numbers.map { $0.map { Points.text($0) } ?? "" }
                     + [grade.override?.reason ?? "", grade.help.text].map(CSVText.plain)
-                guard hasWritten else { return cells }
-                guard let work else { return cells + ["", "", ""] }
+                let labCase = CSVText.plain(work?.labCase ?? "")
+                guard hasWritten else { return cells + [labCase] }
+                guard let work else { return cells + ["", "", "", labCase] }
                 return cells + [
                     Points.text(work.writtenPoints), "\(work.possible - work.maxPoints)", "\(grade.ungradedAnswers)",
+                    labCase,
                 ]
             }
         }
-        return GradebookTable(rows: [header + writtenHeader] + cells)
+        return GradebookTable(header: header + writtenHeader, rowsEndingInCase: cells)
+    }
+}
+
+extension GradebookTable {
+    /// The last column is left out if no row has a case.
+    init(header: [String], rowsEndingInCase rows: [[String]]) {
+        let hasCases = rows.contains { $0.last != "" }
+        self.init(rows: ([header + ["case"]] + rows).map { Array($0.dropLast(hasCases ? 0 : 1)) })
     }
 }

@@ -16,6 +16,7 @@ struct GradeCandidate {
     /// When its last input arrived, if that left a step done but not checked.
     var doneUncheckedSince: Int64?
     let state: VerificationState
+    let labCase: String?
     var writtenPoints: [QuestionID: Int] = [:]
     /// All versions of its written answers.
     var answers: [WrittenAnswer] = []
@@ -44,7 +45,7 @@ struct GradeCandidate {
             lateCredit: Double(late * latePercent) / 100, maxPoints: maxPoints, passedSteps: passedSteps,
             reached: late > 0 ? atClose.reached : onTime.reached, isFromHome: isFromHome,
             awaitsCheck: atClose.unchecked == 0 && doneUncheckedSince.map { $0 <= min(closes, last) } == true,
-            state: state,
+            state: state, labCase: labCase,
             written: writtenPoints.sorted { $0.key < $1.key }.map {
                 WrittenCredit(question: $0, maxPoints: $1, answer: counting[$0])
             })
@@ -63,7 +64,7 @@ extension GradeCandidate {
             source: .attempt(work.attempt.id), history: status.history, uncheckedHistory: status.uncheckedHistory,
             passedSteps: status.passedSteps, maxPoints: lab?.points(in: mode) ?? 0, hasInputs: status.inputs > 0,
             doneUncheckedSince: status.isDoneUnchecked ? status.lastInput : nil, state: state,
-            writtenPoints: lab?.writtenPoints(in: mode) ?? [:])
+            labCase: work.attempt.header.labCase, writtenPoints: lab?.writtenPoints(in: mode) ?? [:])
         addAnswers(of: work)
     }
 }
@@ -88,9 +89,12 @@ extension LabGrade {
         among candidates: [(GradeCandidate, Cutoffs)], latePercent: Int, ended: Int64?, now: Int64,
         grades: [AnswerGrade.Key: AnswerGrade]
     ) {
-        let versions: [[WrittenAnswer]] = candidates.map {
+        let all = candidates.map {
             $0.versions(cutoffs: $1, latePercent: latePercent, ended: ended, now: now, grades: grades)
         }
+        for answer in all.flatMap({ $0.filter { !$0.hasPoints }.counting.values })
+        where !answersWithoutPoints.contains(where: { $0.key == answer.key }) { answersWithoutPoints.append(answer) }
+        let versions = all.map { $0.filter(\.hasPoints) }
         let shared: [WrittenAnswer] = versions.joined().filter(\.isShared)
         sharesAnswers = !shared.isEmpty && candidates.count(where: \.0.usesSharedAnswers) > 1
         // Of equal attempts the last one counts, which prefers stored ones to uploads.

@@ -1,5 +1,5 @@
 package import Classroom
-import LabEngine
+package import LabEngine
 package import Storage
 
 /// One learner's grade in one assignment, with its breakdown.
@@ -29,6 +29,7 @@ package struct LabGrade: Sendable, Hashable {
         /// All tasks of its current step hold, but their points are missing from the grade.
         package let awaitsCheck: Bool
         package let state: VerificationState
+        package let labCase: String?
         /// The graded written questions of its edition and mode.
         package let written: [WrittenCredit]
 
@@ -36,6 +37,11 @@ package struct LabGrade: Sendable, Hashable {
         package var earned: Double { Double(points) + lateCredit + writtenPoints }
         /// What `earned` is out of.
         package var possible: Int { written.reduce(maxPoints) { $0 + $1.maxPoints } }
+    }
+
+    package struct Quote: Sendable, Hashable {
+        package let ask: String
+        package let text: String
     }
 
     /// Work that does not count, unless an instructor accepts it.
@@ -78,12 +84,18 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var isUnreleased = false
     /// The answers of all attempts that count, because grading any of them can make its attempt the best one.
     package internal(set) var answers: [WrittenAnswer] = []
+    /// Staff only read these, so they have no effect on the grade.
+    package internal(set) var answersWithoutPoints: [WrittenAnswer] = []
+    /// The graded answers of `work` with their questions, as texts. Only `ClassGrader.quotingAnswers` loads them.
+    package internal(set) var quotes: [QuestionID: Quote] = [:]
     /// Whether several attempts have answers in common; see `MemberAttempt.sharedAnswers`.
     var sharesAnswers = false
 
     package var ungradedAnswers: Int { answers.count(where: \.awaitsGrade) }
 
-    package func counts(_ draft: Draft) -> Bool { answers.contains { $0.isDraft && $0.key.digest == draft.digest } }
+    package func counts(_ draft: Draft) -> Bool {
+        (answers + answersWithoutPoints).contains { $0.isDraft && $0.key.digest == draft.digest }
+    }
 
     package var isExcused: Bool { override != nil && override?.share == nil }
 

@@ -13,7 +13,7 @@ extension UploadResult {
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
                 isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init),
-                written: attempt.written)
+                written: attempt.written, labCase: attempt.labCase)
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }
@@ -30,7 +30,10 @@ extension Verification {
     /// The name in the journal, on which the seed depends.
     var recordedLearner: String { recordedAs ?? learner ?? "" }
 
-    func wasStarted(in labClass: LabClass) -> Bool { salt == labClass.salt(learner: recordedLearner, lab: lab ?? "") }
+    /// A retake can add a suffix to the salt.
+    func wasStarted(in labClass: LabClass) -> Bool {
+        salt?.hasPrefix(labClass.salt(learner: recordedLearner, lab: lab ?? "")) == true
+    }
 
     /// The reason for a refusal, without the advice that is meant for a learner or for the command line.
     var cause: String? {

@@ -24,11 +24,9 @@ package struct AskedQuestion: Sendable {
         name = moved?.description ?? "\(SHA256Text.of(step).prefix(8))-\(id.number)"
     }
 
-    /// The graded questions of a lab, and those of earlier editions that have answers.
+    /// The questions of a lab, and those of earlier editions that have answers.
     package static func all(in lab: Lab, and answered: [AskedQuestion]) -> [AskedQuestion] {
-        let own = lab.writtenQuestions.filter { $0.block.points > 0 }.map {
-            AskedQuestion($0.id, in: lab, current: lab)
-        }
+        let own = lab.writtenQuestions.map { AskedQuestion($0.id, in: lab, current: lab) }
         return Dictionary((own + answered).map { ($0.name, $0) }) { first, _ in first }.values.sorted {
             ($0.isRemoved ? 1 : 0, $0.id, $0.name) < ($1.isRemoved ? 1 : 0, $1.id, $1.name)
         }

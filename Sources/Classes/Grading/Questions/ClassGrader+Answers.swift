@@ -7,13 +7,14 @@ package import Storage
 
 /// Reading and grading written answers.
 extension ClassGrader {
-    /// The answers that can earn points, in no particular order.
+    /// The answers that can earn points and those to questions without points, in no particular order.
     package func answers(in work: StoredWork, _ schedule: Schedule, now: Int64) throws(StoreError) -> [WrittenAnswer] {
-        let all = try unscaledGrades(for: work, in: schedule, now: now).values.flatMap(\.values).flatMap(\.answers)
+        let grades = try unscaledGrades(for: work, in: schedule, now: now).values.flatMap(\.values)
+        let counting = grades.flatMap(\.answers).filter { $0.creditPercent > 0 && schedule.isGraded($0.key.lab) }
         let learners = Set(
             try classes.members(of: schedule.labClass.id, people: work.people).filter { $0.role == .learner }.map(
                 \.person.id))
-        return all.filter { $0.creditPercent > 0 && schedule.isGraded($0.key.lab) && learners.contains($0.key.person) }
+        return (counting + grades.flatMap(\.answersWithoutPoints)).filter { learners.contains($0.key.person) }
     }
 
     package func text(of answer: WrittenAnswer) throws(StoreError) -> String {
@@ -21,6 +22,16 @@ extension ClassGrader {
         case .attempt(let id, _): try classes.progress.writtenAnswer(digest: answer.key.digest, ofAttempt: id) ?? ""
         case .upload(_, let text, _, _): text
         }
+    }
+
+    package func quotingAnswers(in grade: LabGrade) throws -> LabGrade {
+        let graded = grade.work?.written.compactMap(\.answer).filter { $0.grade != nil } ?? []
+        guard let id = graded.first?.key.lab, let lab = lab(id) else { return grade }
+        var quoted = grade
+        for (question, answer) in try questions(of: graded, in: lab) {
+            quoted.quotes[answer.key.question] = .init(ask: question.ask(of: answer), text: try text(of: answer))
+        }
+        return quoted
     }
 
     /// Sets an answer's points, and records that in the history of its learner's grade.
@@ -40,19 +51,20 @@ extension ClassGrader {
         -> GradebookTable
     {
         let byPerson = Dictionary(grouping: answers.sorted { $0.question.id < $1.question.id }, by: \.answer.key.person)
-        var rows = [
-            ["learner", "step", "question", "answer", "points", "maximum", "credit in percent", "comment", "asked"]
+        let header = [
+            "learner", "step", "question", "answer", "points", "maximum", "credit in percent", "comment", "asked",
         ]
+        var rows: [[String]] = []
         for person in try classes.members(of: classID).map(\.person) {
             for (question, answer) in byPerson[person.id] ?? [] {
                 rows.append([
                     CSVText.plain(person.name), "\(question.id.step)", "\(question.id.number)",
                     CSVText.plain(try text(of: answer)), answer.points.map { Points.text($0) } ?? "",
                     "\(answer.maxPoints)", "\(answer.creditPercent)", CSVText.plain(answer.grade?.comment ?? ""),
-                    CSVText.plain(question.ask(of: answer)),
+                    CSVText.plain(question.ask(of: answer)), CSVText.plain(answer.labCase ?? ""),
                 ])
             }
         }
-        return GradebookTable(rows: rows)
+        return GradebookTable(header: header, rowsEndingInCase: rows)
     }
 }

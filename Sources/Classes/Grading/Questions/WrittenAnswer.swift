@@ -17,13 +17,15 @@ package struct WrittenAnswer: Sendable, Hashable {
     /// See `MemberAttempt.sharedAnswers`.
     let isShared: Bool
     let isDraft: Bool
+    package let labCase: String?
     /// Less than 100 for a late answer, and 0 if it is too late to count.
     package fileprivate(set) var creditPercent = 100
     package fileprivate(set) var grade: AnswerGrade?
 
     /// Before any deduction for lateness.
     package var points: Double? { grade.map { $0.share * Double(maxPoints) } }
-    package var awaitsGrade: Bool { grade == nil && creditPercent > 0 }
+    package var hasPoints: Bool { maxPoints > 0 }
+    package var awaitsGrade: Bool { hasPoints && grade == nil && creditPercent > 0 }
 
     /// Tells a learner's answers to one question apart, and stays the same while they edit the text.
     package var origin: String {
@@ -78,12 +80,11 @@ extension GradeCandidate {
         let committed = work.status.written.map { ($0.question, $0.digest, $0.clock ?? .min) }
         let drafts = work.drafts.map { ($0.question, $0.digest, $0.clock) }
         for (index, (question, digest, clock)) in (committed + drafts).enumerated() {
-            guard let points = writtenPoints[question] else { continue }
             answers.append(
                 WrittenAnswer(
                     key: .init(person: work.person, lab: header.lab, question: question, digest: digest),
-                    source: .attempt(work.attempt.id, header), clock: clock, maxPoints: points,
-                    isShared: index < work.sharedAnswers ?? 0, isDraft: index >= committed.count))
+                    source: .attempt(work.attempt.id, header), clock: clock, maxPoints: writtenPoints[question] ?? 0,
+                    isShared: index < work.sharedAnswers ?? 0, isDraft: index >= committed.count, labCase: labCase))
         }
         usesSharedAnswers = work.sharedAnswers != nil
     }
@@ -91,15 +92,15 @@ extension GradeCandidate {
     mutating func addAnswers(_ work: WrittenWork?, of upload: Upload) {
         guard let work, let person = upload.person, let lab = upload.result?.lab else { return }
         usesSharedAnswers = upload.sharesAnswers
-        for question in work.questions where question.of > 0 {
-            writtenPoints[question.id] = question.of
+        for question in work.questions {
+            if question.of > 0 { writtenPoints[question.id] = question.of }
             answers += question.versions.map { version in
                 let digest = AttemptStatus.Written.digest(of: version.text)
                 return WrittenAnswer(
                     key: .init(person: person, lab: lab, question: question.id, digest: digest),
                     source: .upload(upload.id, text: version.text, logic: work.logic, seed: work.seed),
                     clock: version.clock ?? .min, maxPoints: question.of, isShared: upload.sharesAnswers,
-                    isDraft: false)
+                    isDraft: false, labCase: labCase)
             }
         }
     }

@@ -6,6 +6,8 @@ package struct InputLimits: Sendable, Hashable, Codable {
     package var allowsHints = true
     package var allowsSolutions = true
     package var allowsModelAnswers = true
+    /// The playback of an incident names its case, so an exam withholds it along with the solutions.
+    package var allowsIncident = true
     /// The last second in which inputs are accepted.
     package var end: Int64?
     /// The learner's due and closing dates. The draft that the server has at such a time counts.

@@ -11,12 +11,28 @@ extension DataStore {
         if let step = journal.place(ofStep: capped), step != capped {
             try db.execute(sql: "UPDATE attempt SET capped_steps = ? WHERE id = ?", arguments: [step, saved.id])
         }
+        try moveHelpRequests(of: saved, in: journal, db)
         guard journal.movesQuestions else { return }
         let drafts: [Draft] = try drafts(ofAttempt: saved.id, db)
         let written = try status(of: saved.id, stored: row.decode(atIndex: 1), db).written
         try move(drafts, of: saved, in: journal, db)
         let versions = drafts.map { ($0.question, $0.digest) } + written.map { ($0.question, $0.digest) }
         try copyGrades(of: versions, by: saved, in: journal, db)
+    }
+
+    /// A request does not name its attempt, so it follows the last one that was begun in its class before it.
+    private static func moveHelpRequests(of saved: SavedAttempt, in journal: RegradedJournal, _ db: Database) throws {
+        let query = """
+            SELECT id, step FROM help_request WHERE person = (SELECT person FROM learner WHERE id = ?1) AND lab = ?2
+                AND ?3 = (SELECT MAX(attempt.id) FROM attempt JOIN class_attempt ON class_attempt.attempt = attempt.id
+                    WHERE learner = ?1 AND attempt.lab = ?2 AND NOT practice AND began <= asked
+                        AND class_attempt.class = help_request.class AND origin <> 'other')
+            """
+        for row in try Row.fetchAll(db, sql: query, arguments: [saved.owner, saved.header.lab, saved.id]) {
+            guard let step = journal.place(ofStep: try row.decode(atIndex: 1)) else { continue }
+            let id = try row.decode(Int64.self, atIndex: 0)
+            try db.execute(sql: "UPDATE help_request SET step = ? WHERE id = ?", arguments: [step, id])
+        }
     }
 
     private static func move(_ drafts: [Draft], of saved: SavedAttempt, in journal: RegradedJournal, _ db: Database)

@@ -14,7 +14,7 @@ extension Session {
 
     /// The virtual seconds from the trigger to the end of the lab's setups. Nil unless the step plays them.
     ///
-    /// Like the explanation of a case, its incident is shown only if solutions are.
+    /// The incident of a case names it, so an exam counts it among the solutions.
     package func incident(allowsSolutions: Bool) -> ClosedRange<Double>? {
         guard step.playsIncident, allowsSolutions || plan.labCase == nil else { return nil }
         let span: ClosedRange<Micros> = state.historyBox.value.incident

@@ -131,4 +131,59 @@ struct CaseAttemptTests {
             #expect(choice.steps(of: lab)[1].wrongs.map(\.name) == ["only read \(link.2)"])
         }
     }
+
+    @Test func staffSeeCasesAndAnswersWithoutPoints() async throws {
+        let lab = try AssignedLab(SampleLab.outage(), adding: "```quiz points=0\nask: Why?\nmodel: So.\n```")
+        let site = lab.managed
+        try lab.assign(.homework)
+        try await lab.type(":give-up yes", ":write 2.1 It broke.", "db.faults.deleteMany({})", ":check")
+        let id = try #require(try site.classes.progress.summaries().first?.attempt.header.labCase)
+        func body(_ part: String) async throws -> String { try await site.get(site.path(part)).body }
+        func endings(_ part: String) async throws -> [Substring?] {
+            try await body(part).split(whereSeparator: \.isNewline).map { $0.split(separator: ",").last }
+        }
+        #expect(try await body("").contains("case \(id)"))
+        #expect(try await site.get(lab.gradePath).body.contains("Case: <code>\(id)"))
+        #expect(try await endings("grades.csv?form=details") == ["case", "\(id)"])
+        #expect(try await endings("answers/\(AssignedLab.id)") == ["case", "\(id)"])
+        #expect(try await body("answers/\(AssignedLab.id)").contains("Learner 07,2,1,It broke.,,0,"))
+        #expect(try await body("questions/\(AssignedLab.id)").contains("1 answer, no points"))
+        let page = try await body("questions/\(AssignedLab.id)/2.1")
+        #expect(page.contains("It broke."))
+        #expect(page.contains("Case: <code>\(id)"))
+        #expect(!page.contains("Save and next"))
+        #expect(try await !body("gradebook").contains("not graded yet"))
+        #expect(try lab.grade() == "4 of 8")
+    }
+
+    @Test func aRetakeDrawsAnotherCase() async throws {
+        let lab = try AssignedLab(SampleLab.outage())
+        try lab.assign(.exam)
+        for _ in 1...8 {
+            try await lab.send(["do": "start"])
+            try await lab.type("1 + 1")
+            try await lab.managed.confirm(lab.managed.post(lab.gradePath, ["do": "retake", "due": "2098-01-01T00:00"]))
+        }
+        let headers = try lab.managed.classes.progress.summaries().map(\.attempt.header)
+        let cases = headers.map(\.labCase)
+        #expect(headers.map(\.number) == Array(1...8))
+        let repeats = zip(cases, cases.dropFirst()).count { $0.0 == $0.1 }
+        #expect(repeats == 0)
+    }
+
+    @Test func aPacksNoticeCountsAnAttemptWithOnlyADraft() async throws {
+        func upload(points: Int) async throws -> Site.Answer {
+            let text = AssignedLab.text + "\n```quiz points=\(points)\nask: Why?\nmodel: So.\n```"
+            return try await site.upload(pack: ManagedSite.pack(["\(Self.id).md": text]))
+        }
+        _ = try await upload(points: 1)
+        _ = try await site.get(Self.page, as: site.add("Learner 07"))
+        let attempt = try #require(try site.classes.progress.summaries().first).attempt
+        let draft = DraftSave(
+            "So.", for: QuestionID(step: 1, number: 1), in: attempt, base: "", limits: InputLimits(),
+            clock: attempt.began)
+        _ = try site.classes.progress.save([draft])
+        #expect(try await upload(points: 2).body.contains("has changed. 1 attempt is"))
+        #expect(try await site.get(site.path("regrade/\(Self.id)")).body.contains("1 attempt in an earlier edition"))
+    }
 }

@@ -109,6 +109,27 @@ struct InsertedStepTests {
         #expect(try await answers() == expected)
     }
 
+    @Test func helpRequestsAndChartsFollowTheirStep() async throws {
+        let user = try site.add("A")
+        try await solve("Ebb", answering: "1.1", with: "Moon.", as: user)
+        try site.classes.askForHelp(
+            HelpQuestion(lab: Self.id, step: 2, text: "How?"), by: user.person.id, in: site.classID,
+            clock: WallTime.now())
+        func expectStepThree() async throws {
+            let live = try await site.get(site.path("")).body
+            #expect(live.contains("step\u{A0}3"))
+            #expect(live.contains("Step 3: Which one?"))
+        }
+        try await publish(Self.text("before", "Ebb", "Flood"))
+        try await expectStepThree()
+        let path = site.path("regrade/\(Self.id)")
+        try await site.post(path, ["do": "replay"])
+        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
+        try await site.post(path, ["do": "confirm", "previewed": site.get(path).hidden("previewed")])
+        #expect(try site.classes.openHelpRequests(in: site.classID).map(\.step) == [3])
+        try await expectStepThree()
+    }
+
     @Test func aRemovedQuestionKeepsItsOwnQueue() async throws {
         try await solve("Ebb", answering: "1.1", with: "Moon.", as: site.add("A"))
         try await publish(Self.text("Flood"))

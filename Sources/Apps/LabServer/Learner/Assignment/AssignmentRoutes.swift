@@ -38,7 +38,8 @@ struct AssignmentRoutes: Sendable {
         let html: String = try await services.query(for: visitor.person.learner) { _ in
             AssignmentPage(
                 lab: try labs.including(context.packs).edition(of: address.lab).lab, address: address, visitor: visitor,
-                enrolment: enrolment, grade: try labs.grade(of: visitor, lab: address.lab), now: WallTime.now()
+                enrolment: enrolment, grade: try labs.grade(of: visitor, lab: address.lab, quotesAnswers: true),
+                now: WallTime.now()
             ).html
         }
         return .page(html, status: status)

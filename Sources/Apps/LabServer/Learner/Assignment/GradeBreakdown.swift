@@ -1,6 +1,7 @@
 package import Classroom
 package import Grading
 import LabEngine
+import LabMarkup
 package import LabViews
 import Wording
 
@@ -72,15 +73,22 @@ package struct GradeBreakdown {
         let pending: String = grade.isUnreleased ? "not released yet" : "not graded yet"
         let note = credit.answer.map { percent == 0 ? "too late to count" : $0.grade?.comment ?? pending }
         let points = credit.answer?.awaitsGrade == true ? "\u{2013}" : "+ \(Points.text(credit.points))"
+        var prose = ProseMarkup(file: "")
+        prose.isStatic = true
+        let quote: Markup? = grade.quotes[credit.question].map {
+            "<dd class=\"quote\">\(prose.blocks($0.ask))<blockquote dir=\"auto\">\($0.text)</blockquote></dd>"
+        }
         return Self.row(
             "Written answer \(credit.question)" + ((1..<100).contains(percent) ? ", late, at \(percent)%" : ""),
-            note: note ?? "not answered", "\(points) of \(credit.maxPoints)")
+            note: note ?? "not answered", "\(points) of \(credit.maxPoints)", below: quote)
     }
 
-    package static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false) -> Markup {
+    package static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false, below: Markup? = nil)
+        -> Markup
+    {
         """
         <div\(class: isTotal ? "total" : "")><dt>\(title)\(if: !note.isEmpty, "<span class=\"dim\">\(note)</span>")</dt>
-          <dd>\(value)</dd></div>
+          <dd>\(value)</dd>\(below)</div>
         """
     }
 }

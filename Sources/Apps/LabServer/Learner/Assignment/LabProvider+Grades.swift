@@ -17,7 +17,7 @@ extension LabProvider {
     }
 
     /// The visitor's view of their grade in the assignment in which they have opened a lab; nil if they have none.
-    func grade(of visitor: Visitor, lab: String) throws -> LabGrade? {
+    func grade(of visitor: Visitor, lab: String, quotesAnswers: Bool = false) throws -> LabGrade? {
         let classes = ClassStore(store)
         guard let own = visitor.access.learnerEnrolment, own.assignment.isGraded,
             let labClass = try classes.labClass(id: own.classID)
@@ -26,7 +26,9 @@ extension LabProvider {
         let person: PersonID = visitor.person.id
         let work = try StoredWork(of: labClass.id, in: classes, people: [person], lab: lab).visibleToLearners(
             in: schedule)
-        return try grader(for: schedule).grades(for: work, in: schedule, now: WallTime.now())[person]?[lab]
+        let grader = try self.grader(for: schedule)
+        let grade = try grader.grades(for: work, in: schedule, now: WallTime.now())[person]?[lab]
+        return quotesAnswers ? try grade.map(grader.quotingAnswers) : grade
     }
 
     private var grader: ClassGrader {

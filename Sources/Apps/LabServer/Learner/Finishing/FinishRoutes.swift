@@ -28,7 +28,8 @@ struct FinishRoutes: Sendable {
             let images = PageImages(ofLab: address.lab, in: address.classID, from: images, packs: context.packs)
             return FinishPage(
                 live: live, address: address, visitor: visitor, overview: overview, images: images,
-                grade: try labs?.grade(of: visitor, lab: address.lab), sceneLayout: request.sceneLayout
+                grade: try labs?.grade(of: visitor, lab: address.lab, quotesAnswers: true),
+                sceneLayout: request.sceneLayout
             ).markup()
         }
         return .page(page)

@@ -33,7 +33,7 @@ struct LabRoutes: Sendable {
         let sceneLayout: SceneLayout
 
         func playable(in live: LiveAttempt) -> Playable? {
-            live.shown.playable(allowsSolutions: attempt.key.limits.allowsSolutions)
+            live.shown.playable(allowsSolutions: attempt.key.limits.allowsIncident)
         }
     }
 

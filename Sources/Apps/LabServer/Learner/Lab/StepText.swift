@@ -5,6 +5,7 @@ import LabMarkup
 import LabScenes
 import LabShell
 import LabViews
+import Storage
 import Wording
 
 /// A step as the learner reads it: prose, commands to run, files to complete, questions.
@@ -64,9 +65,11 @@ struct StepText {
     private func cards(_ prose: ProseMarkup) -> Markup {
         let step: StepPlan = step
         let cards = page.preparedStep.cards
+        let lacksPlayer = step.playsIncident && plan.labCase != nil && !page.isReadOnly && !page.limits.allowsIncident
         var contents = cards.enumerated().map { position, card -> Markup in
             let pieces = card.pieces.enumerated().map { index, piece -> Markup in
                 switch piece {
+                case .prose(let blocks) where lacksPlayer: prose.blocks(blocks.withoutSceneSentences)
                 case .prose(let blocks): prose.cached(.piece(card: position, index: index)) { prose.blocks(blocks) }
                 case .node(let other) where other.isFixedText:
                     prose.cached(.piece(card: position, index: index)) { node(other) }

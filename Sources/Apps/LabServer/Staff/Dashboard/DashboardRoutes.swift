@@ -68,7 +68,9 @@ struct DashboardRoutes: Sendable {
             grades: try grader.grades(for: work, in: schedule, now: now), requests: requests,
             now: now
         ) { try? labs.courseRules.playedLab($0) }
-        let help = HelpQueue(requests: requests, people: people, chooser: chooser, shownLab: lab.id, address: address)
+        let help = HelpQueue(
+            requests: requests.map(board.renumbered), people: people, chooser: chooser, shownLab: lab.id,
+            address: address)
         let dashboard = DashboardPage(
             membership: membership, address: address, board: board, chooser: chooser, help: help, schedule: schedule,
             now: now, secondsLeft: schedule.secondsLeft(inExam: lab.id, attempts: work.attempts, now: now),

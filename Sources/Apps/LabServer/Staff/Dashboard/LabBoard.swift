@@ -23,14 +23,15 @@ struct LabBoard {
     ) {
         self.lab = lab
         outline = LabOutline(lab)
-        var outlines: [String: [String: LabOutline]] = [:]
+        var byEdition: [[String]: LearnerRow.Work] = [:]
         var works: [PersonID: [LearnerRow.Work]] = [:]
         for stored in attempts {
             let header = stored.attempt.header
-            let known = outlines[header.logic]?[header.mode]
-            let outline = known ?? LabOutline(played(header) ?? lab, mode: header.mode)
-            if known == nil { outlines[header.logic, default: [:]][header.mode] = outline }
-            works[stored.person, default: []].append(LearnerRow.Work(stored: stored, outline: outline))
+            let key = [header.logic, header.mode]
+            var work = byEdition[key] ?? LearnerRow.Work(stored, in: played(header) ?? lab, current: lab)
+            byEdition[key] = work
+            work.stored = stored
+            works[stored.person, default: []].append(work)
         }
         var asked: [PersonID: HelpRequest] = [:]
         for request in requests where request.lab == lab.id { asked[request.person] = request }
@@ -46,9 +47,10 @@ struct LabBoard {
 
     func count(_ states: LearnerRow.State...) -> Int { rows.count { states.contains($0.state) } }
 
-    /// Which of an attempt's steps a column shows; nil if its mode or edition does not have that step.
-    func stepIndex(inColumn column: Int, of work: LearnerRow.Work) -> Int? {
-        if work.outline.steps.count == outline.steps.count { return column }
-        return work.outline.steps.firstIndex { $0.id == outline.steps[column].id }
+    /// The request with the number that its step has in the table.
+    func renumbered(_ request: HelpRequest) -> HelpRequest {
+        var shown = request
+        shown.step = rows.first { $0.request?.id == request.id }?.work?.position(ofStep: request.step) ?? request.step
+        return shown
     }
 }

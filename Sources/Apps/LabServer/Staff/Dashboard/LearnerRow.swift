@@ -1,6 +1,7 @@
 import Classroom
 import Grading
 import LabEngine
+import LabFormat
 import LabLibrary
 import Storage
 
@@ -12,9 +13,25 @@ struct LearnerRow {
     }
 
     struct Work {
-        let stored: MemberAttempt
+        var stored: MemberAttempt
         /// The outline of the edition and mode that the attempt is played in.
         let outline: LabOutline
+        /// For each step of the outline, its number in the lab as it is now; nil if it was removed.
+        let positions: [Int?]
+
+        init(_ stored: MemberAttempt, in played: Lab, current: Lab) {
+            self.stored = stored
+            outline = LabOutline(played, mode: stored.attempt.header.mode)
+            let mapping = StepMapping(from: played, to: current)
+            positions = outline.steps.map { step in
+                played.steps.firstIndex { $0.id == step.id }.flatMap { mapping.position(of: $0 + 1) }
+            }
+        }
+
+        /// A step that was removed keeps its number.
+        func position(ofStep step: Int) -> Int {
+            positions.indices.contains(step - 1) ? positions[step - 1] ?? step : step
+        }
 
         var status: AttemptStatus { stored.status }
         var isGraded: Bool { stored.attempt.header.isGraded }

@@ -91,7 +91,7 @@ struct LearnerTable {
 
     private func pill(_ column: Int, _ row: LearnerRow) -> Markup {
         guard let work = row.work else { return Self.pill("", "–", "not started") }
-        guard let index = board.stepIndex(inColumn: column, of: work) else { return "" }
+        guard let index = work.positions.firstIndex(of: column + 1) else { return "" }
         guard index < work.status.steps.count else { return Self.pill("", "–", "not started") }
         let step = work.status.steps[index]
         if step.isGivenUp {
@@ -137,6 +137,8 @@ struct LearnerTable {
         if row.grade?.help.hasOpenedDemo == true { remarks.append("opened the demo") }
         if let late = row.grade?.latePoints, late > 0 { remarks.append("\(counted(late, "point")) late") }
         let header = work.stored.attempt.header
+        // Names are hidden for a projector, where a case would give away its cause.
+        if let id = header.labCase, !address.hidesNames { remarks.append("case \(id)") }
         if header.practice {
             remarks.append("practice")
         } else {

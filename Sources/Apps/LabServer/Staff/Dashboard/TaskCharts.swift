@@ -39,7 +39,8 @@ struct TaskCharts {
     }
 
     private static func place(of work: LearnerRow.Work) -> Task {
-        let (status, step) = (work.status, work.status.step)
+        let status = work.status
+        let step = work.position(ofStep: status.step)
         if status.isDoneUnchecked { return Task(step: 0, title: "Done, not checked") }
         if status.currentStep.hasEnded { return Task(step: 0, title: "Between steps") }
         return work.openTask.map { Task(step: step, title: $0) } ?? Task(step: 0, title: "Reading step \(step)")
@@ -52,11 +53,11 @@ struct TaskCharts {
             for (index, step) in work.status.steps.prefix(work.outline.steps.count).enumerated() {
                 for task in step.tasks {
                     let title = work.outline.steps[index].title(ofTask: task.id)
-                    times[Task(step: index + 1, title: title), default: []].append(task.seconds)
+                    times[Task(step: work.position(ofStep: index + 1), title: title), default: []].append(task.seconds)
                 }
             }
             if work.status.secondsWithoutProgress >= 60, let title = work.openTask {
-                times[Task(step: work.status.step, title: title), default: []].append(
+                times[Task(step: work.position(ofStep: work.status.step), title: title), default: []].append(
                     work.status.secondsWithoutProgress)
             }
         }

@@ -19,13 +19,13 @@ struct GradePage {
 
     func html(notice: Notice?) -> String {
         let breakdown: Markup =
-            target.grade.map { GradeBreakdown(grade: $0, dates: request.dates).markup }
+            details.quotedGrade.map { GradeBreakdown(grade: $0, dates: request.dates).markup }
             ?? "<p class=\"grade-total dim\">Not started</p>"
         return request.frame(.gradebook).page(
             "\(person.name) - \(details.title)", notice: notice,
             """
             \(request.address.backLink())
-            <div class="page-head"><h1>\(details.title)</h1></div>
+            <div class="page-head"><h1>\(details.title)</h1>\(Markup.labCase(target.grade?.work?.labCase))</div>
             <div class="columns even">
               <div class="stack">
                 <section class="card box roomy">
@@ -83,7 +83,8 @@ struct GradePage {
     private var answers: [Markup] {
         let best: Set<AnswerGrade.Key> = Set(target.grade?.work?.written.compactMap(\.answer?.key) ?? [])
         return details.answers.map { question, answer -> Markup in
-            let title = "Written answer \(question.id)\(best.contains(answer.key) ? "" : " of another attempt")"
+            let title =
+                "Written answer \(question.id)\(best.contains(answer.key) || !answer.hasPoints ? "" : " of another attempt")"
             return "<a class=\"button\" href=\"\(url: request.path(of: answer, to: question))\">\(title)</a>"
         }
     }

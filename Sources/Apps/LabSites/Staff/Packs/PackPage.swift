@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabFormat
 import LabHosting
 import LabServer
@@ -19,7 +20,7 @@ struct PackPage {
         schedule = try request.classes.schedule(of: request.labClass)
         let labs: [String] = pack.state == .current ? pack.report?.labs ?? [] : []
         regrades = try RegradeNotice(
-            labs.flatMap { try request.classes.attempts(in: pack.classID, lab: $0) }, in: schedule,
+            labs.flatMap { try StoredWork(of: pack.classID, in: request.classes, lab: $0).attempts }, in: schedule,
             grader: request.grader, for: request.membership)
         others = try request.classes.packs(in: pack.classID).reversed().filter {
             $0.name == pack.name && $0.id != pack.id && ($0.state == .current || $0.state == .retired)

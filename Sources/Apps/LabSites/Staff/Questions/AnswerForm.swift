@@ -47,6 +47,7 @@ struct AnswerForm {
         let work = try StoredWork(of: request.labClass.id, in: request.classes, people: [key.person], lab: key.lab)
         let answers = try target.grader.answers(in: work, target.schedule, now: request.now)
         guard let answer = answers.first(where: { $0.key == key }) else { throw StaleForm() }
+        guard answer.hasPoints else { throw SiteError(.badRequest, "This question has no points.") }
         guard let points = fields["points"].flatMap(Points.value).map(Points.rounded),
             (0...Double(answer.maxPoints)).contains(points)
         else { throw SiteError(.badRequest, "Enter points from 0 to \(answer.maxPoints).") }

@@ -22,23 +22,27 @@ struct AnswerPage {
 
     func html(notice: Notice? = nil) throws -> String {
         let title = "Written answer \(queue.question.id)"
-        let (graded, count) = (queue.answers.count { !$0.awaitsGrade }, queue.answers.count)
+        let count = queue.answers.count
+        let graded = queue.answers.count { !$0.awaitsGrade }
+        let meter: Markup =
+            "<progress class=\"meter\" max=\"\(count)\" value=\"\(graded)\" aria-hidden=\"true\"></progress>"
         let late: Markup = " <span class=\"tag warn\">late, counts \(answer.creditPercent)%</span>"
         return request.frame(.gradebook).page(
-            title, script: "grading.js", notice: notice,
+            title, script: answer.hasPoints ? "grading.js" : nil, notice: notice,
             """
             \(request.address.backLink(to: "questions/\(target.lab.id)", target.lab.withoutValues(target.lab.title)))
             <div class="page-head">
-              <h1>\(title)</h1><p class="dim" id="graded">\(graded) of \(count) graded</p>
+              <h1>\(title)</h1><p class="dim" id="graded">\(answer.hasPoints ? "\(graded) of \(count) graded" : "No points")</p>
               <p class="buttons">\(link("Previous", "prev", by: -1))\(link("Next", "next", by: 1))</p>
             </div>
-            <progress class="meter" max="\(count)" value="\(graded)" aria-hidden="true"></progress>
+            \(if: answer.hasPoints, meter)
             <div class="columns even">
               <section class="card box roomy">
-                <h2>Answer \(queue.index + 1) of \(count)\(if: !answer.awaitsGrade, " <span class=\"tag good\">graded</span>")\(if: answer.creditPercent < 100, late)</h2>
+                <h2>Answer \(queue.index + 1) of \(count)\(if: answer.grade != nil, " <span class=\"tag good\">graded</span>")\(if: answer.hasPoints && answer.creditPercent < 100, late)</h2>
+                \(Markup.labCase(answer.labCase))
                 <p id="written-text" dir="auto">\(try target.grader.text(of: answer))</p>
                 \(savedGrade)
-                \(form)
+                \(if: answer.hasPoints, form)
               </section>
               <div class="stack">\(question())</div>
             </div>
@@ -97,4 +101,8 @@ struct AnswerPage {
         let sorted = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
         return sorted.prefix(Self.maxSuggestions).map { .option("", value: $0.key) }
     }
+}
+
+extension Markup {
+    static func labCase(_ id: String?) -> Markup? { id.map { "<p class=\"dim\">Case: <code>\($0)</code></p>" } }
 }

@@ -21,10 +21,11 @@ struct PointsRelease {
 
     /// Nil if there is nothing to release.
     var markup: Markup? {
+        let hasAnswers = target.answers.contains(where: \.answer.hasPoints)
         guard let rules = target.schedule.assignments[lab], rules.isGraded, rules.withholdsWrittenPoints,
-            target.lab.hasWrittenPoints || !target.answers.isEmpty
+            target.lab.hasWrittenPoints || hasAnswers
         else { return nil }
-        let isReady: Bool = !target.answers.isEmpty && !target.answers.contains(where: \.answer.awaitsGrade)
+        let isReady: Bool = hasAnswers && !target.answers.contains(where: \.answer.awaitsGrade)
         let control: Markup =
             request.isInstructor && request.labClass.ended == nil
             ? .submit(Action.release, "Release points", style: isReady ? "main" : "")

@@ -40,17 +40,19 @@ struct QuestionsPage {
     private func written(_ question: AskedQuestion) -> Markup {
         let answers = target.answers.filter { $0.question.name == question.name }.map(\.answer)
         let shares: [Double] = answers.compactMap(\.grade?.share)
-        let open = answers.count - shares.count
+        let open = answers.count(where: \.awaitsGrade)
+        let hasPoints = question.block?.points ?? 0 > 0 || answers.contains(where: \.hasPoints)
         let average = shares.isEmpty ? "" : ", average \(Self.percent(shares.reduce(0, +), of: shares.count))"
         let button: Markup = """
             <p class="buttons"><a class="button\(if: open > 0, " main")"
-              href="\(url: address.questions(of: lab.id))/\(question.name)">\(open > 0 ? "Grade \(counted(open, "answer"))" : "Review")</a></p>
+              href="\(url: address.questions(of: lab.id))/\(question.name)">\(open > 0 ? "Grade \(counted(open, "answer"))" : hasPoints ? "Review" : "Read")</a></p>
             """
-        let none = target.schedule.isGraded(lab.id) ? "No answers yet" : "This assignment is not graded"
+        let progress = "\(shares.count) of \(shares.count + open) graded\(average)"
+        let none = target.schedule.isGraded(lab.id) || !hasPoints ? "No answers yet" : "This assignment is not graded"
         return card(
             "Written answer \(question.id)\(question.isRemoved ? " of an earlier edition" : "")",
             ask: question.block?.ask ?? "The lab no longer has this question",
-            summary: answers.isEmpty ? none : "\(shares.count) of \(answers.count) graded\(average)",
+            summary: answers.isEmpty ? none : hasPoints ? progress : "\(counted(answers.count, "answer")), no points",
             answers.isEmpty ? "" : button)
     }
 

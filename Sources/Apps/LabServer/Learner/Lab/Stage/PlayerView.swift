@@ -29,7 +29,7 @@ struct PlayerView {
 
     func markup() -> Markup {
         guard page.earlierStep == nil else { return "<div id=\"player\" data-input=\"earlier\"></div>" }
-        guard let playable = page.live.shown.playable(allowsSolutions: page.isReadOnly || page.limits.allowsSolutions)
+        guard let playable = page.live.shown.playable(allowsSolutions: page.isReadOnly || page.limits.allowsIncident)
         else {
             let idle: String =
                 page.live.session.step.playsIncident
