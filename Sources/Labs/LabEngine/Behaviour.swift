@@ -1,8 +1,6 @@
 import CloudPlatform
 import LabFormat
 import LabShell
-import ShardCluster
-import TrafficModel
 
 /// The version of everything that affects the result of a replay.
 ///
@@ -42,45 +40,11 @@ struct InputRules: Sendable {
     /// Whether a number is refused instead of wrong if it is right with a decimal comma, or as a fraction of 100.
     var refusesOtherNotations: Bool { behaviour >= 16 }
 
-    var shell: ShellRules {
-        var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)
-        rules.reportsMissingCompensation = behaviour >= 11
-        rules.recognisesReadCommands = behaviour >= 11
-        rules.isExtended = behaviour >= 14
-        rules.discountsDocumentCommands = behaviour >= 14
-        rules.undoesAtObjectLimit = behaviour >= 14
-        rules.metersNormalization = behaviour >= 14
-        rules.listsOnlyShardedCollections = behaviour >= 15
-        rules.bindsArguments = behaviour >= 15
-        rules.collatesLocaleCompare = behaviour >= 15
-        rules.scalesLikeMongosh = behaviour >= 16
-        return rules
-    }
+    var shell: ShellRules { ShellRules(behaviour: behaviour) }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {
-        var rules = SimulationRules()
-        rules.tierModel = behaviour <= 7 || behaviour >= 10 && lab.checksSelfManagedTiers ? .selfManaged : .atlas
-        rules.reusesNames = behaviour >= 9
-        rules.traffic.reusesTestNames = behaviour >= 9
-        rules.traffic.configuresGlobalBalancers = behaviour >= 11
-        rules.roundsFigures = behaviour >= 11
-        rules.removesMembersByShortName = behaviour >= 11
-        rules.largerDiskEndsFullDisk = behaviour >= 11
-        rules.traffic.reconfigures = behaviour >= 14
-        rules.excludesWaitingFromCPU = behaviour >= 14
-        rules.sharesDatabaseConnections = behaviour >= 14
-        rules.chargesReadsOfMissingDatabase = behaviour >= 14
-        rules.hasDashboardMetrics = behaviour >= 15
-        rules.limitsDefaultScaleUp = behaviour >= 15
-        rules.faultsReachServers = behaviour >= 15
-        rules.traffic.detachesMessages = behaviour >= 16
-        rules.traffic.hashesCalls = behaviour >= 16
-        rules.traffic.startsErrorsAtZero = behaviour >= 16
-        rules.hasEnableShardingRole = behaviour >= 16
-        rules.routesReadsByKey = behaviour >= 16
-        rules.cluster = ClusterRules(behaviour: behaviour)
-        return rules
+        SimulationRules(behaviour: behaviour, checksSelfManagedTiers: lab.checksSelfManagedTiers)
     }
 }
 

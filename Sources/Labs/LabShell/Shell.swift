@@ -72,7 +72,7 @@ package struct Shell: Sendable {
         _ source: String, on sandbox: inout Sandbox, start: Sandbox? = nil, limits: ShellLimits = .command,
         spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> ShellResult {
-        switch Parser.parse(source, isExtended: rules.isExtended) {
+        switch Parser.parse(source, isExtended: rules.hasExtendedSyntax) {
         case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
         case .success(let program):
             return evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {

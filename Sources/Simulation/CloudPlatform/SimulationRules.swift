@@ -1,39 +1,46 @@
 import ElasticModel
 package import ShardCluster
-package import TrafficModel
+import TrafficModel
 
-/// Rules of the cluster and the platform that have changed between releases. The defaults are the current ones.
+/// Rules of the cluster and the platform that have changed between releases.
 package struct SimulationRules: Sendable, Hashable {
-    package var cluster = ClusterRules()
-    package var traffic = TrafficRules()
+    private let behaviour: Int
+    package let tierModel: TierModel
+
+    /// - Parameter checksSelfManagedTiers: Whether the lab's checks contain the cache sizes of behaviour 7.
+    package init(behaviour: Int = .max, checksSelfManagedTiers: Bool = false) {
+        self.behaviour = behaviour
+        tierModel = behaviour <= 7 || behaviour >= 10 && checksSelfManagedTiers ? .selfManaged : .atlas
+    }
+
+    package var cluster: ClusterRules { ClusterRules(behaviour: behaviour) }
+    var traffic: TrafficRules { TrafficRules(behaviour: behaviour) }
+
     /// Whether a probe or run may take the name of one that has ended.
-    package var reusesNames = true
+    package var reusesNames: Bool { behaviour >= 9 }
     /// Whether namespaces that declare `roundsFigures` round the numbers in their replies.
-    package var roundsFigures = true
-    package var tierModel = TierModel.atlas
+    package var roundsFigures: Bool { behaviour >= 11 }
     /// Whether `rs.remove` accepts a host name without its domain.
-    package var removesMembersByShortName = true
+    package var removesMembersByShortName: Bool { behaviour >= 11 }
     /// Whether enlarging an Atlas cluster's disks ends its `fullDisk` faults.
-    package var largerDiskEndsFullDisk = true
+    package var largerDiskEndsFullDisk: Bool { behaviour >= 11 }
     /// Whether a service's CPU excludes the time in which its workers wait for the session store.
-    package var excludesWaitingFromCPU = true
+    package var excludesWaitingFromCPU: Bool { behaviour >= 14 }
     /// Whether reads and writes share a database's free connections. Otherwise writes take them first.
-    package var sharesDatabaseConnections = true
+    package var sharesDatabaseConnections: Bool { behaviour >= 14 }
     /// Whether the reads of a pool run keep their costs while their database does not exist.
-    package var chargesReadsOfMissingDatabase = true
+    package var chargesReadsOfMissingDatabase: Bool { behaviour >= 14 }
     /// Whether `Metric.dashboardMetrics` are sampled and listed, and `callMetrics` listed. A learner may have stored
     /// a list of all metrics.
-    package var hasDashboardMetrics = true
+    package var hasDashboardMetrics: Bool { behaviour >= 15 }
     /// Whether an HPA without `behavior` scales up to at most max(2 n, 4) pods. Otherwise it may always add four.
-    package var limitsDefaultScaleUp = true
+    package var limitsDefaultScaleUp: Bool { behaviour >= 15 }
     /// Whether `faults` also applies to the servers of `traffic`.
-    package var faultsReachServers = true
+    package var faultsReachServers: Bool { behaviour >= 15 }
     /// Whether Atlas accepts the role `enableSharding`.
-    package var hasEnableShardingRole = true
+    package var hasEnableShardingRole: Bool { behaviour >= 16 }
     /// Whether a load that only reads follows its `keys`, and a pool's read is work for every shard that it asks.
-    package var routesReadsByKey = true
-
-    package init() {}
+    package var routesReadsByKey: Bool { behaviour >= 16 }
 }
 
 extension Platform {

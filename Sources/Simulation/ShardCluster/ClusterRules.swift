@@ -4,11 +4,10 @@
 package struct ClusterRules: Sendable, Hashable {
     /// The behaviour number under which the current input was recorded.
     private let behaviour: Int
+    /// Tests turn this off, to compare computed reads with scans on the same plans.
+    var allowsBulkReads: Bool = true
 
-    package init(behaviour: Int = .max) {
-        self.behaviour = behaviour
-        computesBulkReads = behaviour >= 16
-    }
+    package init(behaviour: Int = .max) { self.behaviour = behaviour }
 
     // MARK: Behaviour 10
 
@@ -153,8 +152,7 @@ package struct ClusterRules: Sendable, Hashable {
     var ignoresEmptyHints: Bool { behaviour >= 16 }
     /// Whether reads of generated documents are computed from their rule, or refused in advance if they are too large.
     /// Otherwise they create every document until they reach a limit, and `$sample` picks other documents.
-    /// It is stored, so that tests can compare both ways on the same plans.
-    var computesBulkReads: Bool
+    var computesBulkReads: Bool { behaviour >= 16 && allowsBulkReads }
     /// Whether currentOp, serverStatus, `$indexStats` and the query sampler show the operations and reads of loads.
     package var showsLoads: Bool { behaviour >= 16 }
     /// Whether a member reports only its own shard's sizes, statistics include disks and free space, and `compact` exists.

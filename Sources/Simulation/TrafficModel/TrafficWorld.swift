@@ -148,22 +148,3 @@ package struct TrafficWorld: Sendable, Subsystem {
         for client in clients { client.hash(into: &trace) }
     }
 }
-
-/// Rules of the traffic that have changed between releases. The defaults are the current ones.
-package struct TrafficRules: Sendable, Hashable {
-    /// Whether a stress test may take the name of one that has ended.
-    package var reusesTestNames = true
-    /// Whether `traffic.configure` also changes global balancers.
-    package var configuresGlobalBalancers = true
-    /// Whether `traffic.configure` also changes services and clients, and stopped clients can start again before all
-    /// their requests have ended.
-    package var reconfigures = true
-    /// Whether the timeout and the breaker of an async call stop applying once its message is in the queue.
-    package var detachesMessages = true
-    /// Whether hashing balancers route a call by its caller or user. Otherwise it gets a random server.
-    package var hashesCalls = true
-    /// Whether a series of `traffic_errors` begins with 0.
-    package var startsErrorsAtZero = true
-
-    package init() {}
-}

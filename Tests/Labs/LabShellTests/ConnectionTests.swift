@@ -38,7 +38,7 @@ import Testing
 
     @Test func recordedInputsKeepTheirMeaning() {
         var bench = Bench()
-        bench.sandbox.rules.cluster = ClusterRules(behaviour: 11)
+        bench.sandbox.rules = SimulationRules(behaviour: 11)
         #expect(bench.run("connect('mongodb://shard-01-b/?replicaSet=shard-01').hello().secondary") == "true")
     }
 

@@ -63,7 +63,7 @@ import Testing
 
     @Test(arguments: [true, false]) func removeAcceptsAShortHostName(isCurrent: Bool) {
         var bench = oneSet()
-        bench.sandbox.rules.removesMembersByShortName = isCurrent
+        bench.sandbox.rules = SimulationRules(behaviour: isCurrent ? 11 : 10)
         _ = bench.run("db = connect('shard-01/shop'); rs.remove('shard-01-c')")
         #expect(bench.run("rs.conf().members.length") == (isCurrent ? "2" : "3"))
         #expect(bench.run("rs.remove('shard-01')").contains("Couldn't find shard-01 in"))
@@ -71,7 +71,7 @@ import Testing
 
     @Test(arguments: [true, false]) func aLargerDiskEndsAFullDisk(isCurrent: Bool) {
         var bench = oneSet(shards: 0)
-        bench.sandbox.rules.largerDiskEndsFullDisk = isCurrent
+        bench.sandbox.rules = SimulationRules(behaviour: isCurrent ? 11 : 10)
         _ = bench.run(
             """
             atlas.createProject({ name: 'p' })

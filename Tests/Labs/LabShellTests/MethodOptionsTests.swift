@@ -49,7 +49,7 @@ import Testing
     ]) func anIgnoredArgumentWarnsOrFailsByTheRules(_ input: String, _ text: String) {
         for rejects in [false, true] {
             var bench = Bench()
-            bench.shell.rules.rejectsUnknownOptions = rejects
+            bench.shell.rules = ShellRules(behaviour: rejects ? 9 : .max)
             let result = bench.shell.run(input, on: &bench.sandbox)
             #expect((result.error != nil) == rejects)
             let report = result.error?.text ?? result.text

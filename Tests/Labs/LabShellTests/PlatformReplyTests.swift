@@ -49,7 +49,7 @@ import Testing
 
     @Test func releasedInputsFailAsTheyDid() {
         var bench = Bench()
-        bench.shell.rules.isExtended = false
+        bench.shell.rules = ShellRules(behaviour: 13)
         #expect(bench.run("wait('15 min')").contains("not a valid duration"))
         #expect(bench.run(Self.web).hasPrefix("MongoServerError[BadValue]: "))
     }

@@ -82,8 +82,7 @@ import Testing
     @Test(arguments: [(11, false), (12, true)])
     func slowReadsTakeTheirTimeWithoutADatabase(behaviour: Int, isSlow: Bool) {
         var bench = Bench()
-        bench.sandbox.rules.cluster = ClusterRules(behaviour: behaviour)
-        bench.sandbox.rules.chargesReadsOfMissingDatabase = false
+        bench.sandbox.rules = SimulationRules(behaviour: behaviour)
         _ = bench.run(
             "pools.create('p'); pools.run({ name: 'r', pool: 'p', clients: 5, thinkTime: '1s', slow: { share: 1, takes: '5s' } })"
         )

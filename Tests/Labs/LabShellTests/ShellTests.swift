@@ -11,8 +11,7 @@ import Testing
 @Suite struct ShellTests {
     @Test func earlierRulesCompareCodePointsAndHaveNoArguments() {
         var bench = Bench()
-        bench.shell.rules.collatesLocaleCompare = false
-        bench.shell.rules.bindsArguments = false
+        bench.shell.rules = ShellRules(behaviour: 14)
         #expect(bench.run("'a'.localeCompare('B')") == "1")
         #expect(bench.run("(function () { return typeof arguments })()") == "undefined")
     }

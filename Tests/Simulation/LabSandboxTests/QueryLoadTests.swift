@@ -319,7 +319,7 @@ private func expect(
     @Test(arguments: [true, false])
     func batchesOfReadsFollowTheirKeys(isCurrent: Bool) throws {
         var shop = try Shop()
-        shop.sandbox.rules.routesReadsByKey = isCurrent
+        shop.sandbox.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         let keys: BSONValue = ["field": "customer", "low": 150, "high": 150]
         try shop.call(
             "load.start", ["namespace": "shop.orders", "batch": 10_000, "reads": 1, "clients": 10, "keys": keys])
@@ -337,7 +337,7 @@ private func expect(
     @Test(arguments: [(true, 11.0 / 6), (false, 1)])
     func aPoolsBroadcastWaitsForEveryShard(isCurrent: Bool, factor: Double) throws {
         var shop = try Shop()
-        shop.sandbox.rules.routesReadsByKey = isCurrent
+        shop.sandbox.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         try shop.call("pools.create", "app", [:])
         try shop.call(
             "pools.run",

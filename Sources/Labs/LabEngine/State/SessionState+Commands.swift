@@ -14,7 +14,7 @@ extension SessionState {
     mutating func run(
         _ text: String, stepStart: SessionState, spectator: Spectator? = nil
     ) -> (effects: [Effect], ran: Bool) {
-        if case .failure(let diagnostic) = Parser.parse(text, isExtended: shell.rules.isExtended) {
+        if case .failure(let diagnostic) = Parser.parse(text, isExtended: shell.rules.hasExtendedSyntax) {
             return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
         }
         let result = monitored(text, stepStart: stepStart, spectator: spectator)

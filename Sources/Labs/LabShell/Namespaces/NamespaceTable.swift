@@ -1,11 +1,11 @@
 import Signatures
 
 /// Builds a namespace's table and adds a `help()` method to it.
-func namespace(_ name: String, _ summary: String, _ methods: [Method], additions: [Method] = []) -> MemberTable {
+func namespace(_ name: String, _ summary: String, _ methods: [Method]) -> MemberTable {
     let help = Method("help", [], .computes, "Lists the methods of \(name).", example: "\(name).help()") { _, _ in
         .string(HelpText.topic(name) ?? "")
     }
-    return MemberTable(name, summary, methods + [help], additions: additions)
+    return MemberTable(name, summary, methods + [help])
 }
 
 /// A method that forwards its call to the platform.

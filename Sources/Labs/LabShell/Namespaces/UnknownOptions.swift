@@ -6,10 +6,7 @@ extension Method {
     /// Wraps the method to warn about undeclared options, because a misspelled option would silently have no effect.
     var checkingOptions: Method {
         guard parameters.contains(where: { $0.options != nil }) else { return self }
-        return Method(
-            name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty,
-            earlierParameters: earlierParameters, onlyReads: onlyReads
-        ) { [self] machine, call in
+        return copy { [self] machine, call in
             for (index, parameter) in parameters.enumerated() {
                 guard let known = parameter.options else { continue }
                 try machine.check(call[index], against: known, of: name, at: call.span)

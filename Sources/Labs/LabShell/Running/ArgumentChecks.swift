@@ -7,7 +7,8 @@ extension Machine {
     /// Rejects a call with missing, extra or mistyped arguments before it runs. JavaScript built-ins ignore extra
     /// arguments, which `map(parseInt)` relies on.
     func check(_ call: Call, against method: Method) throws(Interruption) {
-        let parameters = rules.isExtended ? method.parameters : method.earlierParameters ?? method.parameters
+        let parameters =
+            method.before.flatMap { rules.behaviour < $0.behaviour ? $0.parameters : nil } ?? method.parameters
         let arity = parameters.arity
         if call.count < arity.lowerBound || (call.count > arity.upperBound && method.effect != .computes) {
             throw .error(

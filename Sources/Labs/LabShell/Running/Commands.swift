@@ -64,7 +64,7 @@ extension Machine {
         for argument in arguments { converted.append(try bson(of: argument, at: span)) }
         try checkMarks(in: .array(converted), at: span)
         while let last = converted.last, last.isNull { converted.removeLast() }
-        for (index, parameter) in zip(converted.indices, parameters) where rules.isExtended {
+        for (index, parameter) in zip(converted.indices, parameters) where rules.readsMoreTimeFormats {
             converted[index] = DurationSpelling.normalized(converted[index], for: parameter)
         }
         let answer: BSONValue
@@ -73,7 +73,7 @@ extension Machine {
             answer = shown(try watchedCall(method, converted, on: world), of: method)
         } catch {
             var refused = ShellError(error, of: method, at: span)
-            if rules.isExtended, let name = error.simulatedServiceName(of: method) { refused.name = name }
+            if rules.namesErrorsByService, let name = error.simulatedServiceName(of: method) { refused.name = name }
             if let unknown = error.extra?["unknownNode"]?.string,
                 let near = nearest(unknown, in: world.cluster.nodeNames)
             {

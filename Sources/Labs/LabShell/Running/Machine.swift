@@ -154,7 +154,7 @@ struct Machine {
         var error = ShellError.limit(
             "More than \(limits.objects) objects are in use.",
             remedy: "Keep fewer documents, or split the work into smaller inputs.")
-        guard rules.undoesAtObjectLimit, !isCheck else { return error }
+        guard rules.undoesAtObjectLimit, world.remote == nil, !isCheck else { return error }
         error.remedy = "The input was undone. " + error.remedy
         error.undoesInput = true
         return error

@@ -34,7 +34,9 @@ extension Machine {
     mutating func finalError(_ interruption: Interruption) -> ShellError {
         let isAtStepLimit = steps > limits.steps || meter.isExhausted
         let error = shellError(interruption).abridged
-        guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !stop.isRequested else { return error }
+        guard isAtStepLimit, rules.undoesAtStepLimit, world.remote == nil, !isCheck, !stop.isRequested else {
+            return error
+        }
         var limit = stepLimitError(at: error.span)
         limit.remedy = "The input was undone. " + limit.remedy
         limit.undoesInput = true

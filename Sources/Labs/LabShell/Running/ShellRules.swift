@@ -1,34 +1,41 @@
 /// Rules of the shell that have changed between releases. A recorded input is replayed under the rules that it ran with.
 package struct ShellRules: Sendable, Hashable {
-    /// Whether an unknown option is an error instead of a warning.
-    package var rejectsUnknownOptions: Bool
-    /// Whether an input that reaches the step limit is undone instead of keeping what it did until then.
-    package var undoesAtStepLimit: Bool
-    /// Whether a saga's step without a compensation stays "done" instead of counting as compensated.
-    package var reportsMissingCompensation = true
-    /// Whether `runCommand` and `ec2.exec` count as reads when their command only reads.
-    package var recognisesReadCommands = true
-    /// Whether inputs can use the `additions` of tables, arguments beyond `earlierParameters`, the parser's extended syntax,
-    /// further date and duration formats, error names and `quit`.
-    /// An input that failed for lack of them must fail again in a replay.
-    package var isExtended = true
-    /// Whether commands on documents cost fewer steps than others.
-    package var discountsDocumentCommands = true
-    /// Whether an input that reaches the limit on objects is undone like one at the step limit.
-    package var undoesAtObjectLimit = true
-    /// Whether a long run of combining marks costs steps to normalise, and is refused in a name.
-    package var metersNormalization = true
-    /// Whether `sh.status()` leaves out unsharded collections that have been moved, as mongosh does.
-    package var listsOnlyShardedCollections = true
-    /// Whether a function has `arguments`.
-    package var bindsArguments = true
-    /// Whether `localeCompare` sorts as in English. Otherwise it compares code points, so that "B" comes before "a".
-    package var collatesLocaleCompare = true
-    /// Whether a collection's `stats(scale)` keeps fractions, and a database's accepts `freeStorage`.
-    package var scalesLikeMongosh = true
+    let behaviour: Int
 
-    package init(rejectsUnknownOptions: Bool = false, undoesAtStepLimit: Bool = true) {
-        self.rejectsUnknownOptions = rejectsUnknownOptions
-        self.undoesAtStepLimit = undoesAtStepLimit
-    }
+    package init(behaviour: Int = .max) { self.behaviour = behaviour }
+
+    /// Whether an unknown option is an error instead of a warning.
+    var rejectsUnknownOptions: Bool { behaviour == 9 }
+    /// Whether an input that reaches the step limit is undone instead of keeping what it did until then.
+    var undoesAtStepLimit: Bool { behaviour >= 10 }
+    /// Whether a saga's step without a compensation stays "done" instead of counting as compensated.
+    var reportsMissingCompensation: Bool { behaviour >= 11 }
+    /// Whether `runCommand` and `ec2.exec` count as reads when their command only reads.
+    var recognisesReadCommands: Bool { behaviour >= 11 }
+    /// Whether `this` and `for (x of list)` are valid.
+    package var hasExtendedSyntax: Bool { behaviour >= 14 }
+    /// Whether dates may have other formats than ISO 8601, and durations may be written like "15 min".
+    var readsMoreTimeFormats: Bool { behaviour >= 14 }
+    /// Whether an error of the platform is named after its service. Otherwise it is a MongoServerError.
+    var namesErrorsByService: Bool { behaviour >= 14 }
+    /// Whether `quit` ends a script with an exit code.
+    var quitsWithCode: Bool { behaviour >= 14 }
+    /// Whether `secondaryOk` changes the read preference.
+    var appliesSecondaryOk: Bool { behaviour >= 14 }
+    /// Whether `sh.status()` has `shardedDataDistribution`.
+    var showsDataDistribution: Bool { behaviour >= 14 }
+    /// Whether commands on documents cost fewer steps than others.
+    var discountsDocumentCommands: Bool { behaviour >= 14 }
+    /// Whether an input that reaches the limit on objects is undone like one at the step limit.
+    var undoesAtObjectLimit: Bool { behaviour >= 14 }
+    /// Whether a long run of combining marks costs steps to normalise, and is refused in a name.
+    var metersNormalization: Bool { behaviour >= 14 }
+    /// Whether `sh.status()` leaves out unsharded collections that have been moved, as mongosh does.
+    var listsOnlyShardedCollections: Bool { behaviour >= 15 }
+    /// Whether a function has `arguments`.
+    var bindsArguments: Bool { behaviour >= 15 }
+    /// Whether `localeCompare` sorts as in English. Otherwise it compares code points, so that "B" comes before "a".
+    var collatesLocaleCompare: Bool { behaviour >= 15 }
+    /// Whether a collection's `stats(scale)` keeps fractions, and a database's accepts `freeStorage`.
+    var scalesLikeMongosh: Bool { behaviour >= 16 }
 }

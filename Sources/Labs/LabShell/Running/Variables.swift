@@ -68,7 +68,7 @@ extension Machine {
         guard let (reference, position) = find(name) else {
             if name == "db", connectDatabase(to: value) { return }
             // Scripts from before `version` was a function may use it as a variable.
-            if Tables.isBuiltin(name), !Tables.functions.additions.contains(name) {
+            if Tables.isBuiltin(name), Tables.functions.method(name)?.since ?? 0 == 0 {
                 throw .error(
                     ShellError("TypeError", "\(name) is a built-in name.", at: span, remedy: "Use another name."))
             }

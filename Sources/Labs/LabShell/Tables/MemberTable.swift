@@ -7,16 +7,9 @@ struct MemberTable: Sendable {
     let constructor: Method?
     /// The type of members that are not in the table: `db.orders` is a collection.
     let others: String?
-    /// The methods that exist only if `ShellRules.isExtended`.
-    let additions: Set<String>
     private let byName: [String: Method]
 
-    init(
-        _ name: String, _ summary: String, constructor: Method? = nil, others: String? = nil, _ methods: [Method],
-        additions: [Method] = []
-    ) {
-        let methods: [Method] = methods + additions.map(\.checkingOptions)
-        self.additions = Set(additions.map(\.name))
+    init(_ name: String, _ summary: String, constructor: Method? = nil, others: String? = nil, _ methods: [Method]) {
         self.name = name
         self.summary = summary
         self.methods = methods
@@ -28,6 +21,6 @@ struct MemberTable: Sendable {
     func method(_ name: String) -> Method? { byName[name] }
 
     func method(_ name: String, under rules: ShellRules) -> Method? {
-        rules.isExtended || !additions.contains(name) ? byName[name] : nil
+        byName[name].flatMap { $0.since <= rules.behaviour ? $0 : nil }
     }
 }

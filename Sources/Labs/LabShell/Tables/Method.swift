@@ -6,8 +6,10 @@ import Signatures
 final class Method: Sendable {
     let name: String
     let parameters: [Parameter]
-    /// The parameters without `ShellRules.isExtended`; nil if they are the same.
-    let earlierParameters: [Parameter]?
+    /// The first behaviour that has the method. An input that failed for lack of it must fail again in a replay.
+    let since: Int
+    /// The parameters before a behaviour that changed them.
+    let before: OldSignature?
     let effect: Effect
     let summary: String
     let example: String
@@ -20,6 +22,7 @@ final class Method: Sendable {
     let onlyReads: ReadTest?
     private let body: Body
 
+    typealias OldSignature = (behaviour: Int, parameters: [Parameter])
     typealias ReadTest = @Sendable (inout Machine, Call) -> Bool
     /// Throws an `Interruption`. The type does not say so, because every closure would have to repeat it.
     typealias Body = @Sendable (inout Machine, Call) throws -> Value
@@ -35,11 +38,12 @@ final class Method: Sendable {
     init(
         _ name: String, _ parameters: [Parameter] = [], _ effect: Effect = .computes, _ summary: String,
         example: String = "", result: String? = nil, unit: String? = nil, isProperty: Bool = false,
-        earlierParameters: [Parameter]? = nil, onlyReads: ReadTest? = nil, body: @escaping Body
+        since: Int = 0, before: OldSignature? = nil, onlyReads: ReadTest? = nil, body: @escaping Body
     ) {
         self.name = name
         self.parameters = parameters
-        self.earlierParameters = earlierParameters
+        self.since = since
+        self.before = before
         self.effect = effect
         self.summary = summary
         self.example = example
@@ -55,6 +59,12 @@ final class Method: Sendable {
         Method(
             name, method.parameters, method.effect, "An alias of \(method.name).", result: method.result,
             body: method.body)
+    }
+
+    func copy(since: Int? = nil, body: Body? = nil) -> Method {
+        Method(
+            name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty,
+            since: since ?? self.since, before: before, onlyReads: onlyReads, body: body ?? self.body)
     }
 
     func run(_ machine: inout Machine, _ call: Call) throws(Interruption) -> Value {
@@ -79,6 +89,11 @@ final class Method: Sendable {
         }
         return "\(name)(\(text))"
     }
+}
+
+extension [Method] {
+    /// The same methods, as added by a behaviour.
+    func since(_ behaviour: Int) -> [Method] { map { $0.checkingOptions.copy(since: behaviour) } }
 }
 
 /// The receiver, arguments and source location of a call.

@@ -32,7 +32,7 @@ enum Tables {
 
 extension Machine {
     func isBuiltin(_ name: String) -> Bool {
-        Tables.isBuiltin(name) && (rules.isExtended || !Tables.functions.additions.contains(name))
+        Tables.isBuiltin(name) && Tables.functions.method(name)?.since ?? 0 <= rules.behaviour
     }
 
     /// The value of a built-in name; nil if there is no such built-in.

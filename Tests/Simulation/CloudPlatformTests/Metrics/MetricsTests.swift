@@ -98,8 +98,7 @@ import Testing
     /// An attempt of an earlier release may have stored these replies.
     @Test func earlierRulesHaveNoDashboardMetrics() throws {
         var world = World()
-        var rules = SimulationRules()
-        rules.hasDashboardMetrics = false
+        let rules = SimulationRules(behaviour: 14)
         world.platform.setRules(rules, cluster: &world.cluster)
         world.wait(.seconds(20 as Int64))
         #expect(try world.call("metrics.names", "shard_") == ["shard_bytes"])

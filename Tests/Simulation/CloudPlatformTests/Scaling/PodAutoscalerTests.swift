@@ -44,8 +44,7 @@ import Testing
 
     @Test func earlierRulesAddFourPodsWithoutBehavior() throws {
         var world = World(shards: 0)
-        var rules = SimulationRules()
-        rules.limitsDefaultScaleUp = false
+        let rules = SimulationRules(behaviour: 14)
         world.platform.setRules(rules, cluster: &world.cluster)
         let reply = try world.call("scaler.decide", .document(hpa(1, ["script": [["cpu": 1_000]]])))
         #expect(reply.array?.first?.document?["wanted"] == 5)

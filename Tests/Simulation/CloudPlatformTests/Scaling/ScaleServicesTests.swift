@@ -58,7 +58,7 @@ import Testing
         #expect(abs(mean(.cpu) - (hasLimit ? 6.25 : 3.1)) < 1)
         #expect(abs(mean(.busyWorkers) - 81) < 8)
         #expect(world.platform.traffic.violations == [])
-        world.platform.rules.excludesWaitingFromCPU = false
+        world.platform.rules = SimulationRules(behaviour: 13)
         #expect((mean(.cpu) == mean(.busyWorkers)) == !hasLimit)
     }
 

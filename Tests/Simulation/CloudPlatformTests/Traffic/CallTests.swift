@@ -144,7 +144,7 @@ import Testing
 
     @Test(arguments: [true, false])
     mutating func aQueuedMessageHasNoTimeout(isCurrent: Bool) throws {
-        world.platform.rules.traffic.detachesMessages = isCurrent
+        world.platform.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         try world.call("traffic.configure", "b", ["workers": 1])
         try world.call("traffic.call", "web/b", ["mode": "async", "timeout": "1s"])
         try sendRequests()
@@ -174,7 +174,7 @@ import Testing
         ("ipHash", 1, false, 3),
     ])
     mutating func callsAreHashedByCallerOrUser(algorithm: String, users: Int, isCurrent: Bool, used: Int) throws {
-        world.platform.rules.traffic.hashesCalls = isCurrent
+        world.platform.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         try world.call("traffic.service", "db", ["servers": 3, "time": "1ms"])
         try world.call("traffic.balancer", "lb", ["to": "db", "algorithm": .string(algorithm)])
         try world.call("traffic.call", "web/a")

@@ -56,7 +56,7 @@ import Testing
 
     @Test func recordedInputsOfEarlierReleasesStillFail() throws {
         var world = try world()
-        world.platform.rules.traffic.configuresGlobalBalancers = false
+        world.platform.rules = SimulationRules(behaviour: 10)
         #expect(throws: CommandError.self) { try world.call("traffic.configure", "world", ["interval": "2s"]) }
     }
 }

@@ -79,7 +79,7 @@ import Testing
         reply: BSONDocument, work: Int
     ) {
         var cluster = cluster
-        cluster.rules.computesBulkReads = computes
+        cluster.rules.allowsBulkReads = computes
         let meter = WorkMeter(limit: 20_000_000)
         meter.freeBytes = 1 << 30
         let isAdmin = command.firstValue?.string == Self.name.text

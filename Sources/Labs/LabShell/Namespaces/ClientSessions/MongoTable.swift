@@ -8,7 +8,7 @@ private let connectionMethods: [Method] =
         startSession, clientBulkWrite,
         Method(
             "getDBs", [.document("options").optional], .reads, "The databases with their sizes.",
-            example: "db.getMongo().getDBs()", earlierParameters: []
+            example: "db.getMongo().getDBs()", before: (14, [])
         ) { machine, call in
             try machine.reply(machine.asking("listDatabases", call[0], call), on: "admin", call)
         },
@@ -58,8 +58,8 @@ private let connectionShortcuts: [Method] = [
 ]
 
 let mongoTable = MemberTable(
-    "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions),
-    additions: connectionShortcuts)
+    "mongo", "The connection that `db.getMongo()` returns",
+    connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14))
 
 /// A separate connection, such as `Mongo("shard-01")`.
 let connectionTable = MemberTable(
@@ -68,7 +68,7 @@ let connectionTable = MemberTable(
         "Mongo", [.string("host").optional], .reads,
         "A connection to a node: a shard's primary, a member, a router; by default the one that the shell started with. A connection string's options apply to every command sent on it.",
         example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo",
-        earlierParameters: [.string("host")]
+        before: (14, [.string("host")])
     ) { machine, call in
         if call[0].isNullish {
             let options = machine.world.remote.map { Address(remote: $0.address).options } ?? ConnectionOptions()
@@ -77,4 +77,4 @@ let connectionTable = MemberTable(
             return try machine.object(.connection(link))
         }
         return try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
-    }, connectionMethods.map(\.checkingOptions), additions: connectionShortcuts)
+    }, connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14))

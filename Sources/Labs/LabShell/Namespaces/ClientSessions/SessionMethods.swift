@@ -189,8 +189,8 @@ private let sessionMethods: [Method] = [
 ]
 
 let sessionTable = MemberTable(
-    "session", "A client session from `db.getMongo().startSession()`", sessionMethods.map(\.checkingOptions),
-    additions: sessionState)
+    "session", "A client session from `db.getMongo().startSession()`",
+    sessionMethods.map(\.checkingOptions) + sessionState.since(14))
 
 /// `db.getMongo().startSession()`.
 let startSession = Method(

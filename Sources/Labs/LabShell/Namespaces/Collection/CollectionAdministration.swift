@@ -180,5 +180,5 @@ let collectionTable = MemberTable(
     "collection", "A collection: `db.orders`", others: "collection",
     (collectionReads + collectionWrites + collectionModifications + oldWrites + collectionBulk + collectionIndexes
         + collectionAdministration + collectionMaintenance + collectionSearchIndexes
-        + [shardDistribution, collectionConsistency]).map(\.checkingOptions),
-    additions: collectionShortcuts + [shardLocation])
+        + [shardDistribution, collectionConsistency]).map(\.checkingOptions)
+        + (collectionShortcuts + [shardLocation]).since(14))

@@ -320,5 +320,5 @@ private let objectsLeftInBatch = Method(
 }
 
 let cursorTable = MemberTable(
-    "cursor", "The result of find, aggregate and watch", cursorSettings + cursorConcerns + cursorReads,
-    additions: [objectsLeftInBatch])
+    "cursor", "The result of find, aggregate and watch",
+    cursorSettings + cursorConcerns + cursorReads + [objectsLeftInBatch].since(14))

@@ -116,8 +116,8 @@ private let explainableSettings: [Method] = [
 ]
 
 let explainableTable = MemberTable(
-    "explainable", "The result of `collection.explain()`", explainableMethods.map(\.checkingOptions),
-    additions: explainedModifications + explainableSettings)
+    "explainable", "The result of `collection.explain()`",
+    explainableMethods.map(\.checkingOptions) + (explainedModifications + explainableSettings).since(14))
 
 private let update =
     CollectionOptions.updateOne + [

@@ -162,7 +162,7 @@ private let databaseCommands: [Method] = [
     command("isMaster", "The old name of hello.", [("isMaster", 1)]),
     Method(
         "serverStatus", [.document("sections").optional], .reads, "The server's counters.",
-        example: "db.serverStatus()", earlierParameters: []
+        example: "db.serverStatus()", before: (14, [])
     ) { machine, call in
         try machine.reply(machine.asking("serverStatus", call[0], call), on: machine.receiverDatabase(call), call)
     },
@@ -229,4 +229,4 @@ let databaseTable = MemberTable(
     (databaseNavigation + databaseCommands + userMethods + roleMethods + replicationReports(of: "db") + [
         databaseConsistency, shutdownServer,
     ]).map(
-        \.checkingOptions), additions: serverReports + [secondaryOk("setSecondaryOk", of: "db")])
+        \.checkingOptions) + (serverReports + [secondaryOk("setSecondaryOk", of: "db")]).since(14))

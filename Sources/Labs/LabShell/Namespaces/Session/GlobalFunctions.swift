@@ -91,8 +91,8 @@ private let conversion: [Method] = [
 
 let globalFunctions = MemberTable(
     "global", "Functions without a namespace",
-    timeFunctions + [crashAfterMethod] + printing + conversion + connecting + shellFunctions,
-    additions: scriptFunctions)
+    timeFunctions + [crashAfterMethod] + printing + conversion + connecting + shellFunctions + scriptFunctions.since(14)
+)
 
 let consoleTable = MemberTable(
     "console", "Console output, as in a browser",

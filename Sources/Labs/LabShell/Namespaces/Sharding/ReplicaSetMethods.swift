@@ -127,7 +127,7 @@ private let changing: [Method] = [
     Method(
         "add", [.of(.stringOrDocument, "host"), .boolean("arbiterOnly").optional], .writes,
         "Adds a member. Its process starts and copies all data.",
-        example: "rs.add(\"shard-01-d.shardlab.test:27018\")", earlierParameters: [.of(.stringOrDocument, "host")]
+        example: "rs.add(\"shard-01-d.shardlab.test:27018\")", before: (14, [.of(.stringOrDocument, "host")])
     ) { machine, call in try machine.addMember(call, isArbiter: isTruthy(call[1]))
     },
     Method(

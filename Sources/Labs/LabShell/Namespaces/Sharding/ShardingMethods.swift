@@ -123,7 +123,7 @@ private func removingRange(_ name: String, _ ignored: [Parameter], _ summary: St
 private func switching(_ name: String, _ command: String, _ summary: String) -> Method {
     Method(
         name, [.number("timeoutMs").optional, .number("interval").optional], .writes, summary, example: "sh.\(name)()",
-        earlierParameters: []
+        before: (14, [])
     ) { machine, call in
         var body: [(String, BSONValue)] = [(command, 1)]
         if !call[0].isNullish { body.append(("maxTimeMS", try machine.bson(of: call[0], at: call.span))) }
@@ -168,7 +168,7 @@ private let configShard = Method(
 let shardingTable = namespace(
     "sh", "The sharded cluster, as in mongosh",
     members + ranges + zones + balancer + balancedCollections + reshardingMethods
-        + [clusterConsistency], additions: autoMerger + [configShard])
+        + [clusterConsistency] + (autoMerger + [configShard]).since(14))
 
 extension Machine {
     /// Sends a command for the arguments `(namespace, key, unique, options)`. The options may replace `unique`.

@@ -17,7 +17,7 @@ extension Machine {
         status.append("shards", .array(shards.map { .document($0) }))
         status.append("active mongoses", .array(try activeRouters(call)))
         status.append("balancer", .document(try balancerStatus(call)))
-        if rules.isExtended, let distribution = try dataDistribution(call) {
+        if rules.showsDataDistribution, let distribution = try dataDistribution(call) {
             status.append("shardedDataDistribution", .array(distribution.map(BSONValue.document)))
         }
         status.append("databases", .array(try databaseStatus(verbose: verbose, call)))
