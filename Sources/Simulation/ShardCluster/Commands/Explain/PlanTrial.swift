@@ -37,12 +37,8 @@ struct PlanTrial {
         let haveSameStages = tied.allSatisfy { plans[$0].stageNames == plans[tied[0]].stageNames }
         let winners = Self.highest(of: tied) { place in
             let (scans, documents) = (plans[place].scans, -runs[place].figures.totalDocuments)
-            if planner.rules.runsExplainedPlan {
-                return (haveSameStages ? scans.flatMap(\.tightness) : []) + [documents]
-            }
-            let (bounds, fields) = (scans.first?.bounds, scans.first?.index.key.count ?? 0)
-            let isByID = scans.first?.index.name == IndexSpec.id.name && bounds?.pointFields == 1
-            return [documents, isByID ? 1 : 0, bounds?.rangedFields ?? 0, bounds?.pointFields ?? 0, -fields]
+            guard planner.rules.runsExplainedPlan else { return [documents] + plans[place].legacyTieBreakers }
+            return (haveSameStages ? scans.flatMap(\.tightness) : []) + [documents]
         }
         best = winners[0]
     }
