@@ -141,7 +141,7 @@ package struct Sandbox: Sendable {
         }
         if method.hasPrefix("servers.") { return try server(method, arguments) }
         let reply = try platform.call(method, arguments, cluster: &cluster)
-        if method == "regions.partition" || method == "regions.heal" { followRegionPartitions(reply) }
+        if method == "regions.partition" || method == "regions.heal" { followRegionPartitions() }
         return reply
     }
 

@@ -26,9 +26,9 @@ package struct TrafficWorld: Sendable, Subsystem {
     package internal(set) var services: [TrafficService] = []
     /// All servers ever added, in order of joining.
     package internal(set) var servers: [TrafficServer] = []
-    package var balancers: [LoadBalancer] = []
+    package internal(set) var balancers: [LoadBalancer] = []
     package internal(set) var globals: [GlobalBalancer] = []
-    package var clients: [TrafficClient] = []
+    package internal(set) var clients: [TrafficClient] = []
     /// The interned paths and header sets of requests.
     var paths: [String] = ["/"]
     var headerSets: [[BalancerSettings.Header]] = [[]]
@@ -56,6 +56,13 @@ package struct TrafficWorld: Sendable, Subsystem {
 
     package init(generator: Generator) {
         self.generator = generator
+    }
+
+    /// Makes drained servers take requests, so that a swarm can show that it detects this.
+    package mutating func injectDrainingBug() {
+        for balancer in balancers.indices {
+            for pool in balancers[balancer].pools.indices { balancers[balancer].pools[pool].isFaulty = true }
+        }
     }
 
     package var nextEventTime: Micros? { queue.nextTime }

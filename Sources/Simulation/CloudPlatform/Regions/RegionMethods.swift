@@ -46,6 +46,8 @@ extension Platform {
         return partitionReply
     }
 
+    package var regionCuts: [RegionNetwork.Cut] { regions.network.cuts }
+
     private var partitionReply: BSONValue {
         ["ok": 1, "partitions": .array(regions.network.cuts.map { .document($0.document) })]
     }

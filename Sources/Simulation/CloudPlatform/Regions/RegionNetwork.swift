@@ -4,8 +4,8 @@ import ShardCluster
 import SimKernel
 
 /// The links between regions, and which of them are cut.
-struct RegionNetwork: Sendable, Hashable {
-    enum Cut: Sendable, Hashable {
+package struct RegionNetwork: Sendable, Hashable {
+    package enum Cut: Sendable, Hashable {
         case link(String, String)
         /// A region that is cut off from all others.
         case isolated(String)

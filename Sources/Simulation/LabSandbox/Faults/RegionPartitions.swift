@@ -1,4 +1,3 @@
-import BSON
 import CloudPlatform
 import ShardCluster
 import SimKernel
@@ -8,13 +7,18 @@ extension Sandbox {
 
     /// Updates the cluster's network partitions to match those between regions, after `regions.partition` or
     /// `regions.heal`.
-    mutating func followRegionPartitions(_ reply: BSONValue) {
-        let cuts = reply.document?["partitions"]?.array?.compactMap(\.document) ?? []
-        let wanted = cuts.compactMap { cut -> Fault.Kind? in
-            let pair = cut["between"]?.array?.compactMap(\.string) ?? []
-            let here = nodes(in: cut["isolated"]?.string ?? pair.first ?? "")
-            let there =
-                pair.count == 2 ? nodes(in: pair[1]) : cluster.allNodes.filter { !here.contains($0) }
+    mutating func followRegionPartitions() {
+        let wanted = platform.regionCuts.compactMap { cut -> Fault.Kind? in
+            let here: [NodeID]
+            let there: [NodeID]
+            switch cut {
+            case .link(let first, let second):
+                here = nodes(in: first)
+                there = nodes(in: second)
+            case .isolated(let region):
+                here = nodes(in: region)
+                there = cluster.allNodes.filter { !here.contains($0) }
+            }
             return here.isEmpty || there.isEmpty ? nil : .partition(from: here, to: there, twoWay: true)
         }
         let present = cluster.network.faults.filter { $0.name == Self.regionPartition }

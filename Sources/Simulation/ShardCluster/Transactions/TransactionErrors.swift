@@ -23,9 +23,9 @@ extension CommandError {
     }
 
     /// Tells `perform` that a command has to wait for a transaction; never returned to clients.
-    static let blockedByTransaction = CommandError(code: -1, codeName: "", message: "")
+    static let blockedByTransaction = CommandError(code: 0, codeName: "BlockedByTransaction", message: "")
 
-    var isBlocked: Bool { code == -1 }
+    var isBlocked: Bool { code == 0 && codeName == Self.blockedByTransaction.codeName }
 
     enum Label: String {
         case transient = "TransientTransactionError"

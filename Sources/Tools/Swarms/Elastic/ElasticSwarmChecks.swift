@@ -78,13 +78,7 @@ extension ElasticSwarm {
 
     /// Applies the injected bugs, also to what was added since the last call.
     mutating func injectBugs() {
-        if report.injectedBugs.contains(.drainedServes) {
-            for balancer in platform.traffic.balancers.indices {
-                for pool in platform.traffic.balancers[balancer].pools.indices {
-                    platform.traffic.balancers[balancer].pools[pool].isFaulty = true
-                }
-            }
-        }
+        if report.injectedBugs.contains(.drainedServes) { platform.traffic.injectDrainingBug() }
         if report.injectedBugs.contains(.twoOwners), !hasInjected, let first = platform.elastic.data.owners.first,
             let other = platform.elastic.nodes.nodes.first(where: { $0.id != first }),
             platform.elastic.rebalancing.isInProgress
