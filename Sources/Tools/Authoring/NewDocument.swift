@@ -17,7 +17,9 @@ struct NewDocument {
             parts.allSatisfy({ $0.wholeMatch(of: /[a-z0-9][a-z0-9-]*/.matchingSemantics(.unicodeScalar)) != nil }),
             parts[1] != "enhancements"
         else { throw .invalidLabName(id) }
-        (topic, name, self.folder) = (String(parts[0]), String(parts[1]), folder)
+        topic = String(parts[0])
+        name = String(parts[1])
+        self.folder = folder
     }
 
     /// Writes the document and returns its path. If that would overwrite a file, nothing is written.

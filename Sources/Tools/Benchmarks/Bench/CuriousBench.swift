@@ -64,7 +64,8 @@ extension Benchmark {
             for (name, stored) in cluster.activeShards.flatMap({ cluster[$0].collections }) {
                 counts[name, default: 0] += stored.count
                 if let count = counts[name], count > maxCount {
-                    (largest, maxCount) = ((name, session.state.sandbox), count)
+                    largest = (name, session.state.sandbox)
+                    maxCount = count
                 }
             }
         }

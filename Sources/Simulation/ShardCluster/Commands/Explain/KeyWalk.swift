@@ -44,7 +44,10 @@ struct KeyWalk {
 
     /// - Parameter distinctFields: After each match, skips the keys with the same values in this many fields.
     init(_ scan: IndexScan, in stored: StoredCollection, _ budget: StepBudget, distinctFields: Int? = nil) {
-        (self.scan, self.stored, self.budget, self.distinctFields) = (scan, stored, budget, distinctFields)
+        self.scan = scan
+        self.stored = stored
+        self.budget = budget
+        self.distinctFields = distinctFields
         fields = zip(scan.index.key, scan.intervals).map { field, intervals in
             let isDescending = (field.value.double ?? 1) < 0
             let ranges = intervals.map { $0.keyRange(descending: isDescending) }

@@ -156,9 +156,13 @@ final class PlanRun {
         for (place, branch) in own.inputs.enumerated() {
             // A branch is an IXSCAN, or a FETCH above one.
             let (walk, leaf) = (all.walks[place], branch.inputs.first ?? branch)
-            (leaf.keys, leaf.returned, leaf.works) = (walk.keys, walk.returned, walk.works)
+            leaf.keys = walk.keys
+            leaf.returned = walk.returned
+            leaf.works = walk.works
             guard leaf !== branch else { continue }
-            (branch.documents, branch.returned, branch.works) = (walk.returned, all.matched[place], walk.works)
+            branch.documents = walk.returned
+            branch.returned = all.matched[place]
+            branch.works = walk.works
         }
     }
 

@@ -22,7 +22,8 @@ struct PlanTrial {
         var runs: [PlanRun] = []
         var works = 0
         for round in [16, 128, 1_024, Self.maxWorks] where !runs.contains(where: \.isFinished) {
-            (works, runs) = (round, [])
+            works = round
+            runs = []
             for plan in plans {
                 runs.append(try run(plan, works: works))
                 works = runs[runs.count - 1].works

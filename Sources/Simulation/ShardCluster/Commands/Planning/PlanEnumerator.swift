@@ -15,7 +15,9 @@ struct PlanEnumerator {
     private let conditions: [MatchNode]
 
     init(_ stored: StoredCollection, _ query: FindQuery) {
-        (self.stored, self.query, conditions) = (stored, query, query.matcher.root.conditions)
+        self.stored = stored
+        self.query = query
+        conditions = query.matcher.root.conditions
         sort = query.sort.flatMap { $0.isNatural || $0.isEmpty ? nil : $0 }
     }
 

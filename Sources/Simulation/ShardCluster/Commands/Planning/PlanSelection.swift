@@ -62,7 +62,9 @@ extension ShardPlanner {
         for branch in branches {
             var planner = self
             planner.query.matcher = Matcher(root: branch, constants: query.matcher.constants)
-            (planner.query.limit, planner.query.skip, planner.query.answer) = (nil, 0, .documents)
+            planner.query.limit = nil
+            planner.query.skip = 0
+            planner.query.answer = .documents
             let enumerator = PlanEnumerator(part.stored, planner.query)
             let choices = try enumerator.choices(forBranch: branch)
             guard !choices.isEmpty else { return nil }

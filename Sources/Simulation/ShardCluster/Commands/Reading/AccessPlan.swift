@@ -17,7 +17,9 @@ struct AccessPlan: Sendable {
     let isExact: Bool
 
     init(_ route: Route, isSorted: Bool, isExact: Bool) {
-        (self.route, self.isSorted, self.isExact) = (route, isSorted, isExact)
+        self.route = route
+        self.isSorted = isSorted
+        self.isExact = isExact
     }
 
     /// Chooses by rule, without a trial: the index with the most leading fields fixed to single values, then with the

@@ -31,7 +31,8 @@ struct BranchWalk {
     private var seen: Set<KeyString> = []
 
     init(_ scan: BranchScan, in stored: StoredCollection, _ budget: StepBudget) {
-        (self.scan, self.budget) = (scan, budget)
+        self.scan = scan
+        self.budget = budget
         walks = scan.branches.map { KeyWalk($0.scan, in: stored, budget) }
         matched = scan.branches.map { _ in 0 }
         pending = ArraySlice(scan.branches.indices)

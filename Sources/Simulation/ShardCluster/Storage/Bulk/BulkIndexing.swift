@@ -39,7 +39,8 @@ struct BulkIndexing: Sendable {
 
     /// The positions by the bulk field, followed by a number of ascending fields that the documents lack.
     init(trailingNulls count: Int) {
-        (order, nulls) = (.key, KeyString([BSONValue](repeating: .null, count: count)).bytes)
+        order = .key
+        nulls = KeyString([BSONValue](repeating: .null, count: count)).bytes
     }
 
     /// The key of a generated document.

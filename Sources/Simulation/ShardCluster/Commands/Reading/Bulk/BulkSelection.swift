@@ -39,7 +39,9 @@ struct BulkSelection {
     private var blocks: [(run: Int, ranks: [Range<Int64>], positions: Range<Int>)] = []
 
     init(_ runs: [BulkRun], keys: [Range<Int64>], order: BulkIndexing.Order?, isReverse: Bool) {
-        (self.runs, self.order, self.isReverse) = (runs, order, isReverse)
+        self.runs = runs
+        self.order = order
+        self.isReverse = isReverse
         for (index, run) in runs.enumerated() {
             let ranks = Array(keys.lazy.map(run.ranks(withKeys:)).filter { !$0.isEmpty })
             let size = ranks.reduce(0) { $0 + $1.count } * Int(run.repeats)
