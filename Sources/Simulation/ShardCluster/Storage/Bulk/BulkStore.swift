@@ -26,7 +26,7 @@ struct BulkStore: Sendable {
             hint = index < hint ? index : index - replaced.count
             replaced = hint..<hint + 1
         }
-        runs.replaceSubrange(replaced, with: CollectionOfOne(joined))
+        if replaced.isEmpty { runs.insert(joined, at: hint) } else { runs[hint] = joined }
         open.replace(replaced, with: joined)
         hint += 1
     }
@@ -109,14 +109,16 @@ struct BulkStore: Sendable {
         let (low, high, number) = (run.ranks.lowerBound, run.ranks.upperBound, run.firstNumber)
         @inline(__always) func joins(_ index: Int) -> Bool {
             // These comparisons rule out most runs without copying them.
-            (runs[index].firstNumber == number
-                || runs[index].ranks.lowerBound == low && runs[index].ranks.upperBound == high)
+            let ranks = runs[index].ranks
+            let isBeside = (ranks.upperBound == low || ranks.lowerBound == high) && runs[index].firstNumber == number
+            return (isBeside || ranks.lowerBound == low && ranks.upperBound == high)
                 && !gap.contains(index) && runs[index].joined(run) != nil
         }
         if gap.upperBound < runs.count, joins(gap.upperBound) { return gap.upperBound }
         if gap.lowerBound > 0, joins(gap.lowerBound - 1) { return gap.lowerBound - 1 }
-        guard let candidates = open.candidates(for: run) else { return runs.indices.first(where: joins) }
-        return candidates.first(where: joins)
+        if let candidates = open.candidates(for: run) { return candidates.first(where: joins) }
+        for index in runs.indices where joins(index) { return index }
+        return nil
     }
 }
 
