@@ -1,0 +1,22 @@
+"""Style sheets and scripts that are read from a folder, as in a debug build."""
+
+import re
+from urllib.request import urlopen
+
+import pytest
+from support.server import Server
+
+pytestmark = pytest.mark.quick
+
+
+def test_a_changed_asset_needs_only_a_reload(program, tmp_path):
+    with Server(program, "serve", env={"SHARDLAB_ASSETS": str(tmp_path)}) as server:
+        with urlopen(server.address) as page:
+            files = server.address + re.search(r"(/files/\w+/)site\.css", page.read().decode())[1]
+        for source, name in [("styles/cards.css", "site.css"), ("scripts/lab.js", "lab.js")]:
+            (tmp_path / source).parent.mkdir()
+            for comment in ["/* first */", "/* second */"]:
+                (tmp_path / source).write_text(comment)
+                with urlopen(files + name) as response:
+                    assert comment in response.read().decode()
+                    assert response.headers["Cache-Control"] == "no-cache"
