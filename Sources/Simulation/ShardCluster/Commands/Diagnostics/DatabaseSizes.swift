@@ -29,15 +29,10 @@ extension Cluster {
         var raw = BSONDocument()
         for shard in measured {
             let own = totals(of: request.database, on: [shard], at: request.node)
-            var part = report(own, request, scale: scale, isRouted: false).setting("ok", .double(1))
-            if !rules.reportsSizesLikeServer {
-                part = BSONDocument(
-                    ["objects", "dataSize", "indexes", "indexSize", "totalSize"].map { ($0, part[$0] ?? .null) })
-            }
-            for (key, value) in part where !rules.typesNumbersLikeServer && key.hasSuffix("Size") {
-                part[key] = .int64(Int64(value.double ?? 0))
-            }
-            raw.append(self[shard].replicaSet.connectionString, .document(part))
+            let part = report(own, request, scale: scale, isRouted: false).setting("ok", .double(1))
+            raw.append(
+                self[shard].replicaSet.connectionString,
+                .document(rules.reportsSizesLikeServer ? part : legacyShardStatistics(part)))
         }
         var sum = totals(of: request.database, on: measured, at: request.node)
         if !rules.reportsSizesLikeServer { sum.collections = namespaces(in: request.database).count }
