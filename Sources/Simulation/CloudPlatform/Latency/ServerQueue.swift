@@ -39,7 +39,8 @@ package struct ServerQueue: Sendable, Hashable {
             freeAt[0] = max(freeAt[0], flowedUntil) &+ work
             accepted &+= work
         }
-        (inflow, flowedUntil) = (rate, time)
+        inflow = rate
+        flowedUntil = time
     }
 
     private func flowed(until time: Micros) -> ServerQueue {

@@ -18,7 +18,8 @@ extension Platform {
         guard hasCluster else { throw .noCluster }
         var reply: BSONDocument = ["ok": 1, "id": .int32(Int32(load.id))]
         if !queries.isEmpty {
-            (load.queries, load.clients) = (queries, [])
+            load.queries = queries
+            load.clients = []
             try load.price(in: cluster)
             reply.append("queries", .array(queries.map { .string($0.name) }))
         }
@@ -72,7 +73,8 @@ extension Platform {
         let live = try findLoads(arguments).filter { loads.loads[$0].isLive }
         guard isForAll || !live.isEmpty else { throw .badValue("\(arguments.method): that load has ended.") }
         for index in live {
-            (loads.loads[index].isPaused, loads.loads[index].running) = (isPaused, !isPaused)
+            loads.loads[index].isPaused = isPaused
+            loads.loads[index].running = !isPaused
             guard !isPaused else { continue }
             startClients(of: index)
             for query in loads.loads[index].queries.indices where isForAll {

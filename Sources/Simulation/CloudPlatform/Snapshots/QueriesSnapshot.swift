@@ -90,7 +90,8 @@ extension Platform {
             guard let rate = query.flow.rates.dropFirst(slot).first, rate > 0 else { continue }
             work.queries[index] = rate * station.service(query.profile.work[slot]) / Double(station.cores) / arriving
         }
-        (work.batches, work.resharding) = (station.batches / arriving, station.resharding / arriving)
+        work.batches = station.batches / arriving
+        work.resharding = station.resharding / arriving
         // The moving average lags behind a long batch, which takes all that is left.
         let queued = loads.queues.first { $0.shard == shard.name }?.batches.last
         if let queued, queued.end > now, loads.queries.pressures[slot].backlog > 0 {

@@ -18,8 +18,13 @@ package struct LoadActivity: Sendable {
             on shard: ShardID, _ namespace: Namespace, application: String?, command: BSONDocument, plan: String?,
             elapsed: Micros, isQueued: Bool
         ) {
-            (self.shard, self.namespace, self.application) = (shard, namespace, application)
-            (self.command, self.plan, self.elapsed, self.isQueued) = (command, plan, elapsed, isQueued)
+            self.shard = shard
+            self.namespace = namespace
+            self.application = application
+            self.command = command
+            self.plan = plan
+            self.elapsed = elapsed
+            self.isQueued = isQueued
         }
 
         var isRead: Bool { command.firstKey == "find" }

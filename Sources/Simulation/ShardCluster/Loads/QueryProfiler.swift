@@ -28,7 +28,8 @@ package struct QueryProfiler {
         guard parts.reduce(0, { $0 + cluster.ownedDocuments(of: name, on: $1.shard) }) <= Self.maxDocuments else {
             throw .badValue("\(name) is too large: a load can query at most \(Self.maxDocuments) documents.")
         }
-        (self.cluster, self.name) = (cluster, name)
+        self.cluster = cluster
+        self.name = name
         source = ReadSource(parts: parts, pattern: cluster.routingTable(of: name)?.pattern)
     }
 

@@ -16,7 +16,10 @@ package struct QueryTemplate: Sendable, Hashable {
     private static let maxValueBytes = 1_024
 
     package init(namespace: Namespace, filter: BSONDocument, options: BSONDocument, newest: Int?) {
-        (self.namespace, self.filter, self.options, self.newest) = (namespace, filter, options, newest)
+        self.namespace = namespace
+        self.filter = filter
+        self.options = options
+        self.newest = newest
         var paths: [[String]] = []
         _ = Self.replacing(in: .document(filter)) { path in
             paths.append(path)

@@ -45,7 +45,8 @@ extension Load {
                 queries[index].profile = try shared.profile(query.template, keeping: isStale ? nil : query.profile)
                 queries[index].error = nil
             } catch {
-                (queries[index].profile, queries[index].error) = (QueryProfile(), error)
+                queries[index].profile = QueryProfile()
+                queries[index].error = error
             }
         }
         routed = basis

@@ -54,7 +54,8 @@ extension Platform {
                 loads.loads[index].queries[query].flow = network.flow(ofQuery: query, load: place)
             }
         }
-        (loads.queries.stations, loads.queries.pressures) = (stations, network.pressures)
+        loads.queries.stations = stations
+        loads.queries.pressures = network.pressures
         for index in loads.queues.indices {
             let slot = stations.firstIndex { $0.name == loads.queues[index].shard }
             let inflow = slot.map { network.pressures[$0].share + stations[$0].resharding }
