@@ -50,10 +50,12 @@ extension BuyVersusRent {
             MethodOption("years", .number(0.1...50), "How many years they are needed for.", default: "3"),
             MethodOption("use", .number(0.001...1), "The share of hours in which rented machines run.", default: "1"),
             MethodOption("purchase", .number(1...1e9), "Purchase price of one machine, in dollars."),
-            MethodOption("lifetimeYears", .number(0.5...20), "Years until a purchased machine is replaced."),
+            MethodOption(
+                "lifetimeYears", .number(0.5...20), "Years until a purchased machine is replaced.", default: "5"),
             MethodOption("watts", .number(1...100_000), "Power consumption of a purchased machine."),
             MethodOption(
-                "machinesPerAdministrator", .number(1...100_000), "How many purchased machines one administrator runs."),
+                "machinesPerAdministrator", .number(1...100_000), "How many purchased machines one administrator runs.",
+                default: "50"),
             MethodOption(
                 "discount", .number(0...0.95), "The discount for a commitment, as a share of the rental price.",
                 default: "0"),

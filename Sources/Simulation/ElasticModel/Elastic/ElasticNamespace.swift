@@ -49,15 +49,17 @@ extension ElasticManager {
     static let options = [
         MethodOption("load", .document(ElasticLoad.options), "The requests over time."),
         MethodOption("objective", .document(objectiveOptions), "The service level to reach."),
-        MethodOption("writes", .number(0...1), "The share of requests that write."),
-        MethodOption("noise", .number(0...1), "How much the rate varies at random."),
-        MethodOption("price", .number(0...1e6), "Dollars per hour of a node."),
+        MethodOption("writes", .number(0...1), "The share of requests that write.", default: "0.1"),
+        MethodOption("noise", .number(0...1), "How much the rate varies at random.", default: "0"),
+        MethodOption("price", .number(0...1e6), "Dollars per hour of a node.", default: "0.1"),
         MethodOption("rebalance", .flag, "Whether the rebalancer moves partitions automatically.", default: "true"),
     ]
 
     private static let objectiveOptions = [
-        MethodOption("latency", .span(2_000 ... .max), "The latency that requests should stay below."),
-        MethodOption("part", .number(0.5...0.9999), "The share of requests that should stay below it."),
+        MethodOption(
+            "latency", .span(2_000 ... .max), "The latency that requests should stay below.", default: "\"50ms\""),
+        MethodOption(
+            "part", .number(0.5...0.9999), "The share of requests that should stay below it.", default: "0.99"),
     ]
 }
 

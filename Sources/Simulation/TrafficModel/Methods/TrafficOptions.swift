@@ -35,7 +35,7 @@ extension ServiceSettings {
                 "queueTimeout", .span(.milliseconds(1) ... .hours(1)), "Maximum time that a request waits in a queue.",
                 change: .system),
             MethodOption(
-                "startup", .span(0 ... .hours(24)), "How long a server takes to start.",
+                "startup", .span(0 ... .hours(24)), "How long a server takes to start.", default: "\"30s\"",
                 change: .scenario("the startup time")),
             MethodOption(
                 "sessions", .other("\"memory\" or { store: name }"),

@@ -7,10 +7,11 @@ private let options = Parameter.options(ScalerOptions.all)
 private let cloud = ChangeKind.scenario("what the cloud provides")
 private let providerOptions = [
     MethodOption("available", .integer(0...100_000), "Available instances; null for no limit.", change: cloud),
-    MethodOption("startTime", .span(0 ... .max), "How long a new node takes to start.", change: cloud),
-    MethodOption("cpus", .integer(1...128), "Processors of a node.", change: cloud),
-    MethodOption("memoryGB", .integer(1...4_096), "Memory of a node, in GB.", change: cloud),
-    MethodOption("diskGB", .integer(1...65_536), "Disk of a node, in GB.", change: cloud),
+    MethodOption(
+        "startTime", .span(0 ... .max), "How long a new node takes to start.", default: "\"1m\"", change: cloud),
+    MethodOption("cpus", .integer(1...128), "Processors of a node.", default: "2", change: cloud),
+    MethodOption("memoryGB", .integer(1...4_096), "Memory of a node, in GB.", default: "8", change: cloud),
+    MethodOption("diskGB", .integer(1...65_536), "Disk of a node, in GB.", default: "100", change: cloud),
 ]
 
 extension ScalerHost {
