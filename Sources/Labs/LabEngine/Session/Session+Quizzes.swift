@@ -35,7 +35,7 @@ extension Session {
         .refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)
     }
 
-    private static let noValueYet = Effect.refused("The answer depends on the step's commands. Run them first.", nil)
+    static let noValueYet = Effect.refused("The answer depends on the step's commands. Run them first.", nil)
 
     /// Halves what the question is worth if the typed answer is wrong, but not if it cannot be read.
     private mutating func grade(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> [Effect] {
@@ -44,41 +44,12 @@ extension Session {
         return grade(quiz, right: judgement == .right, why: judgement == .right ? [] : feedback(on: text, in: quiz))
     }
 
-    private mutating func giveBySpelling(
-        _ text: String, _ source: String, _ within: Double?, in quiz: QuizPlan
-    ) -> [Effect] {
-        let value = state.evaluator(stepStart).value(source)
-        let style = plan.lab.numberStyle
-        let text = rules.readsGroupedDigits && value?.string == nil && style == .point ? Answers.ungrouped(text) : text
-        if quiz.predictsValue { return wait(for: quiz, with: text) }
-        guard let value else { return [Self.noValueYet] }
-        if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil, style.readings(of: text).isEmpty {
-            return [
-                .refused(
-                    "Enter a number without a unit, such as 12 or \(style.text(3.5)). No points were deducted.", nil)
-            ]
-        }
-        return grade(quiz, right: Answers.matches(text, value, within: within, style: plan.lab.numberStyle), why: [])
-    }
-
-    private mutating func grade(_ quiz: QuizPlan, right: Bool, why: [String]) -> [Effect] {
+    mutating func grade(_ quiz: QuizPlan, right: Bool, why: [String]) -> [Effect] {
         let index = quiz.number - 1
         records[current].quizzes[index].tried = true
         records[current].quizzes[index].state = right ? .right : .open
         if !right { records[current].quizzes[index].wrongTries += 1 }
         return [.answered(quiz: quiz.number, right: right, why: why)]
-    }
-
-    /// The rule of earlier behaviours: a check grades predictions of a value, and asks wrong ones again.
-    mutating func gradePredictionsBySpelling() {
-        for quiz in step.quizzes {
-            guard case .waiting(let text) = records[current].quizzes[quiz.number - 1].state,
-                case .expression(let source, let within) = quiz.response,
-                let value = state.evaluator(stepStart).value(source)
-            else { continue }
-            let isRight = Answers.matches(text, value, within: within, style: plan.lab.numberStyle)
-            _ = grade(quiz, right: isRight, why: [])
-        }
     }
 
     /// The first question that is asked before the commands and has no answer yet.
