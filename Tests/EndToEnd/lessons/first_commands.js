@@ -35,8 +35,8 @@ void fork(() => {
     compare(shard + " data", stats.dataSize, last("shard_bytes"), 0)
     compare(shard + " disk", 100 * stats.fsUsedSize / stats.fsTotalSize, last("shard_disk"), 0)
     compare(shard + " chunks", sum(chunks.filter(entry => entry.shard == shard).map(entry => entry.nChunks)), last("chunk_counts"), 0)
-    // Optimes have whole seconds.
-    compare(shard + " lag", Math.max(...times) - Math.min(...times), last("shard_lag"), 1)
+    // Optimes have whole seconds, and the metric counts all of the batch that a secondary is applying.
+    compare(shard + " lag", Math.max(...times) - Math.min(...times), last("shard_lag"), 1.5)
     if (running.length > 0) compare(shard + " oldest query", Math.max(0, ...ages), last("queue"), 0.02)
   })
 
