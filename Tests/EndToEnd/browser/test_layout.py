@@ -39,6 +39,24 @@ def test_many_tasks(browser, program, tmp_path):
         assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
+def test_scene_fills_its_panel(learner):
+    """A learner can see a drawing that uses its panel, with each headline once, in small and large windows."""
+    person = learner()
+    person.open(PATH)
+    person.type("db.test_coll.insertOne({}).acknowledged")
+    scene = person.page.locator("#scene > svg")
+    for width, height, has_footer in ((1366, 768, True), (1366, 560, False), (1920, 1080, True)):
+        person.page.set_viewport_size({"width": width, "height": height})
+        person.page.locator("#scene > " + ("[data-footer]" if has_footer else ":not([data-footer])")).wait_for()
+        share = scene.evaluate("""svg => {
+            const { width, height } = svg.viewBox.baseVal
+            return width * height * svg.getScreenCTM().a ** 2 / (svg.clientWidth * svg.clientHeight)
+        }""")
+        assert share > 0.8, f"The scene fills {share:.0%} of its panel at {width} x {height}."
+        assert scene.locator("text:visible", has_text="Documents in").count() == 1
+        assert scene.evaluate(TEXT_PROBLEMS) == []
+
+
 def test_short_windows(learner):
     """A learner can read a few lines of output in a short window."""
     person = learner()
