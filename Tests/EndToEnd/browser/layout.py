@@ -11,6 +11,7 @@ TEXT_PROBLEMS = """scene => {
     const toScene = scene.getScreenCTM().inverse()
     const boxes = [...scene.querySelectorAll('text')]
         .filter(text => text.textContent.trim() && text.checkVisibility({ opacityProperty: true }))
+        .filter(text => text.getBoundingClientRect().width > 0)
         .map(text => {
             const { x, y, width, height } = text.getBBox()
             const matrix = toScene.multiply(text.getScreenCTM())

@@ -87,6 +87,10 @@ package struct ReplicasScene: Scene {
         canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
         if let values = view.values {
             canvas.named(["documents"]) { values.draw(in: panel) }
+        } else if canvas.options.isThumbnail, let documents = view.documents {
+            for (row, box) in zip(documents.rows, Rect(470, 20, 240, 260).rows(documents.rows.count, gap: 12)) {
+                canvas.node(box, "\(documents.collection) #\(row.id)", border: .good, fill: .tinted)
+            }
         } else if view.topic == .hardware, let hardware = view.hardware {
             CachePanel(view: view, hardware: hardware).draw(in: panel)
         } else if view.isOnlyRead, let failoverSettings = view.failoverSettings {

@@ -82,8 +82,9 @@ struct NodeBars {
         let received = scene.ownRun == nil || ring.moves?.isPreview == true ? 0 : ring.received[member.id] ?? 0
         if received > 0 { canvas.rect(bar(0, member.size, in: row), .shade, ink, radius: 5, key: "received") }
         canvas.rect(bar(0, staying - received, in: row), .solid, ink, radius: 5, key: "bar")
-        let moved = bar(staying - received, staying, in: row)
-        if moved.width > 52, moved.height >= 14, !ring.large.contains(where: { $0.mark.node == member.id }) {
+        // The label stays clear of the goal's lines.
+        let moved = bar(staying - received, min(staying, 85), in: row)
+        if moved.width > 48, moved.height >= 14, !ring.large.contains(where: { $0.mark.node == member.id }) {
             canvas.textIfFree("moved", at: moved.left.moved(6, 0), .small, .text, key: "moved")
         }
         if staying < member.size {

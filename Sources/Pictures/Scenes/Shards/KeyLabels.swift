@@ -62,7 +62,7 @@ struct KeyLabels {
         }
         let start = text(of: range.min)
         let end = text(of: range.max)
-        let open = low[0] == .minKey ? "< " + end : start + " \u{2013}"
+        let open = low[0] == .minKey ? "< " + end : "\u{2265} " + start
         return [["\(start) \u{2013} \(end)"], [start + " \u{2013}", end], [open]]
     }
 
@@ -75,7 +75,7 @@ struct KeyLabels {
         }
         let (start, end) = (text(low, at: index), text(high, at: index))
         if low == .minKey { return ["below " + end, "< " + end] }
-        return [high == .maxKey ? "from " + start : "\(start) \u{2013} \(end)", start + " \u{2013}"]
+        return [high == .maxKey ? "from " + start : "\(start) \u{2013} \(end)", "\u{2265} " + start]
     }
 
     private func text(_ value: BSONValue, at index: Int) -> String {

@@ -49,7 +49,7 @@ struct ShardRequestsDrawing {
                 own > 0 ? (own, arrivals.reduce(0, +)) : (sample.count(where: row.shards.contains), sample.count)
             guard part > 0 else { return }
             let ink: Ink = row.shards.count == 1 ? scene.ink(ofShard: row.shards[0]) : .accent
-            canvas.flow(lane, ink, spacing: 11 * Double(total) / Double(part), key: "dots")
+            canvas.flow(lane, ink, spacing: 7 * Double(total) / Double(part), key: "dots")
         }
     }
 

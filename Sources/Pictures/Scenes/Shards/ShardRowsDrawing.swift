@@ -61,6 +61,10 @@ struct ShardRowsDrawing {
     private var countInset: Double { canvas.pick(11, narrow: 6) }
     private func cornerRadius(of row: ShardRow) -> Double { min(9, row.box.height / 3) }
 
+    private var missesLatencyGoal: Bool? {
+        canvas.goal(for: "batchTime").map { (scene.load?.lastBatchSeconds ?? 0) > $0.limit }
+    }
+
     func draw() {
         for row in rows {
             switch row.content {
@@ -87,8 +91,7 @@ struct ShardRowsDrawing {
             shard.name, label: label.joined(separator: ", "), ink: scene.ink(ofShard: index),
             commands: scene.commands(forShard: shard.name)
         ) {
-            let maxSeconds = canvas.goal(for: "batchTime")?.limit ?? .infinity
-            let isSlow = state?.ink == .warning && scene.load?.lastBatchSeconds ?? 0 > maxSeconds
+            let isSlow = state?.ink == .warning && missesLatencyGoal == true
             if shard.hasPrimary, isSlow || scene.isQueried(row) {
                 canvas.rect(row.box, .tinted, isSlow ? .warning : .accent, radius: cornerRadius(of: row), key: "box")
             } else {
@@ -140,7 +143,8 @@ struct ShardRowsDrawing {
         guard let share = scene.utilisation[shard.name], share >= Self.busy || scene.options.contains(.batchTime) else {
             return nil
         }
-        return ("\(Figure.percent(min(share, 1))) busy", share >= Self.busy ? .warning : .dim)
+        let isStrained = share >= Self.busy && missesLatencyGoal != false
+        return ("\(Figure.percent(min(share, 1))) busy", isStrained ? .warning : .dim)
     }
 
     /// What the last requests did to the shards of a row.

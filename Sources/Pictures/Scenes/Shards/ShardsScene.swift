@@ -165,9 +165,9 @@ package struct ShardsScene: Scene {
 
     /// The shard that gets more than one and a half times its fair share of the new documents, and at least 30 %.
     var hotShard: Int? {
-        guard data.axis != nil, let arrivals, let most = arrivals.max(), most >= Self.minHotDocuments else {
-            return nil
-        }
+        // With `batchTime`, each row shows how busy its shard is instead.
+        guard data.axis != nil, !options.contains(.batchTime) else { return nil }
+        guard let arrivals, let most = arrivals.max(), most >= Self.minHotDocuments else { return nil }
         let limit: Double = max(1.5 / Double(arrivals.count), 0.3) * Double(arrivals.reduce(0, +))
         return Double(most) > limit ? arrivals.firstIndex(of: most) : nil
     }
