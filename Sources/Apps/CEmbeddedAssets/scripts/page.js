@@ -81,7 +81,7 @@ function needsRoom(entry) {
 // Makes room for the last entry and the command field. layout.css limits it.
 export function fitShell() {
   const entry = byId('entries').lastElementChild
-  const entryHeight = Math.max(entry ? Math.min(entry.offsetHeight, needsRoom(entry) ? Infinity : 55) : 0, 44)
+  const entryHeight = Math.max(entry && needsRoom(entry) ? entry.offsetHeight : 0, 44)
   const rest = [...byId('shell').querySelectorAll('.prompt, #driver-port')].reduce((sum, part) => sum + part.offsetHeight, 16)
   document.documentElement.style.setProperty('--shell-height', `${entryHeight + rest}px`)
 }
