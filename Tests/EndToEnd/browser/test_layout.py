@@ -97,6 +97,8 @@ def test_resizing(learner):
     page.reload()
     assert sizes() == resized, "The sizes are lost after an input and a reload."
     divider.press("Enter")
+    # The scene's default height depends on its width.
+    person.page.get_by_role("separator", name="Width of the text").press("Enter")
     assert sizes()[1] == height, "Enter does not reset the size."
 
 

@@ -180,7 +180,7 @@ struct RingWheel {
         // The label must stay clear of the text in the middle.
         let inner = point(large.mark.position, layout.pick(72, narrow: 34))
         let y = abs(inner.y - centre.y) > 30 ? inner.y : centre.y + (inner.y < centre.y ? -30 : 30)
-        let name = TextStyle.bold.fitting(large.name, in: 64)
+        let name = TextStyle.bold.fitting(large.name, in: 72)
         let reach: Double = layout.pick(52, narrow: 14)
         let x = min(max(inner.x, centre.x - reach), centre.x + reach)
         canvas.textIfFree(name, at: Point(x, y), .bold, ink(of: large.mark.node), anchor: .middle)
