@@ -11,9 +11,7 @@ pytestmark = pytest.mark.full
 @pytest.fixture(scope="module")
 def orders():
     with RealCluster(shards=2) as cluster, pymongo.MongoClient(cluster.uri) as client:
-        client.admin.command(
-            "shardCollection", "shop.orders", key={"customer": "hashed"}
-        )
+        client.admin.command("shardCollection", "shop.orders", key={"customer": "hashed"})
         client.shop.orders.insert_many(
             {
                 "customer": i % 599,
@@ -36,11 +34,7 @@ def examined(cursor, fields):
 
 
 def pack_next(orders, least):
-    return (
-        orders.find({"status": "open", "total": {"$gte": least}})
-        .sort("placed")
-        .limit(10)
-    )
+    return orders.find({"status": "open", "total": {"$gte": least}}).sort("placed").limit(10)
 
 
 def test_index_must_begin_with_the_field_of_the_filter(orders):
@@ -59,17 +53,11 @@ def test_equality_sort_range_reads_the_least(orders):
 
 def test_narrow_range_is_better_before_the_sort(orders):
     query = pack_next(orders, 498)
-    assert examined(query, ["status", "total", "placed"]) < 0.1 * examined(
-        query, ["status", "placed", "total"]
-    )
+    assert examined(query, ["status", "total", "placed"]) < 0.1 * examined(query, ["status", "placed", "total"])
 
 
 def test_index_that_lacks_the_sort_reads_all_matches(orders):
-    query = (
-        orders.find({"status": "open", "total": {"$gte": 50}})
-        .sort("customer")
-        .limit(10)
-    )
+    query = orders.find({"status": "open", "total": {"$gte": 50}}).sort("customer").limit(10)
     assert 1600 < examined(query, ["status", "placed", "total"]) < 1900
     assert examined(query, ["status", "customer", "total"]) < 50
 
@@ -78,13 +66,7 @@ def test_hidden_index_is_used_as_soon_as_it_is_visible_again(orders):
     name = orders.create_index("parcel")
     documents = []
     for hidden in (True, False):
-        orders.database.command(
-            "collMod", "orders", index={"name": name, "hidden": hidden}
-        )
-        documents.append(
-            orders.find({"parcel": "P7"}).explain()["executionStats"][
-                "totalDocsExamined"
-            ]
-        )
+        orders.database.command("collMod", "orders", index={"name": name, "hidden": hidden})
+        documents.append(orders.find({"parcel": "P7"}).explain()["executionStats"]["totalDocsExamined"])
     orders.drop_index(name)
     assert documents == [6000, 1]

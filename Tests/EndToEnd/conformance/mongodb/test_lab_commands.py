@@ -57,19 +57,14 @@ def settings_of(control):
         values = [slider["min"], slider["max"]]
     for part in (control, *choices):
         for software in SOFTWARE & part.get("real", {}).keys():
-            yield from (
-                part["real"][software].replace(f"${{{control['name']}}}", value)
-                for value in values
-            )
+            yield from (part["real"][software].replace(f"${{{control['name']}}}", value) for value in values)
 
 
 def entries():
     found = set()
     for file in (ROOT / "labs").glob("*/*.md"):
         text = file.read_text()
-        for entry in yaml.load(text.split("---\n")[1], yaml.BaseLoader).get(
-            "commands", []
-        ):
+        for entry in yaml.load(text.split("---\n")[1], yaml.BaseLoader).get("commands", []):
             is_mongodb = re.match(f"{SHELL}|{CONNECTION}|{PROGRAM}", entry["command"])
             if is_mongodb or entry["means"].startswith("MongoDB"):
                 found.add(entry["command"])
@@ -112,17 +107,13 @@ def primary_of(cluster):
 
 def run_in_shell(command, cluster, router, program):
     """ShardLab's shell stands in for mongosh: it turns the helpers into commands, which the server judges."""
-    lines = [
-        line for pattern, line in PREPARATIONS.items() if re.search(pattern, command)
-    ]
+    lines = [line for pattern, line in PREPARATIONS.items() if re.search(pattern, command)]
     server = f"127.0.0.1:{cluster.port}"
     command = command.replace("(host)", '("spare:27018")')
     if name := re.search(r'addShard\("([\w-]+)/', command):
         command = re.sub(HOST, cluster.start_spare(name[1], initiate=True), command)
     elif name := re.search(r'removeShard: "([\w-]+)"', command):
-        router.admin.command(
-            "addShard", f"{name[1]}/{cluster.start_spare(name[1], initiate=True)}"
-        )
+        router.admin.command("addShard", f"{name[1]}/{cluster.start_spare(name[1], initiate=True)}")
     elif name := re.search(r'rs\.initiate\(\{ _id: "([\w-]+)"', command):
         server = cluster.start_spare(name[1])
         command = re.sub(HOST, server, command)
@@ -134,13 +125,9 @@ def run_in_shell(command, cluster, router, program):
             if command.startswith("rs.remove"):
                 lines.append(f'rs.add({{ host: "{spare}", votes: 0, priority: 0 }})')
     if re.search(rf"{HOST}|addShard\(|rs\.add|host:", command):
-        assert {host.partition(":")[0] for host in re.findall(HOST, command)} == {
-            "127.0.0.1"
-        }, "it needs a spare host"
+        assert {host.partition(":")[0] for host in re.findall(HOST, command)} == {"127.0.0.1"}, "it needs a spare host"
     if not command.endswith(")"):
-        command = (
-            f'if ({command} === undefined) throw new Error("there is no such field")'
-        )
+        command = f'if ({command} === undefined) throw new Error("there is no such field")'
     script = "\n".join([PLACEHOLDERS, *lines, command])
     uri = f"mongodb://{server}/test?directConnection=true"
     program.output("shell", "--uri", uri, "--script", "-", input=script, timeout=600)
@@ -149,15 +136,10 @@ def run_in_shell(command, cluster, router, program):
 def connect_with(entry, cluster):
     """Reads and writes with the options of a connection string or of Node.js's client, which have the same names."""
     if entry.startswith("new MongoClient"):
-        options = "&".join(
-            f"{name}={value}" for name, value in re.findall(r'(\w+): "?(\w+)', entry)
-        )
+        options = "&".join(f"{name}={value}" for name, value in re.findall(r'(\w+): "?(\w+)', entry))
     else:
         options = entry.rpartition("?")[2].rstrip('"')
-    if (
-        re.search("readPreferenceTags|maxStalenessSeconds", options)
-        and "readPreference=" not in options
-    ):
+    if re.search("readPreferenceTags|maxStalenessSeconds", options) and "readPreference=" not in options:
         options += "&readPreference=nearest"
     with warnings.catch_warnings():
         # pymongo only warns about an option that it does not know.
@@ -168,9 +150,7 @@ def connect_with(entry, cluster):
 
 
 def run_program(entry, cluster, folder):
-    name, *arguments = shlex.split(
-        re.sub(HOST, f"127.0.0.1:{cluster.config_port}", entry)
-    )
+    name, *arguments = shlex.split(re.sub(HOST, f"127.0.0.1:{cluster.config_port}", entry))
     if name == "mongoimport":
         (folder / arguments[-1]).write_text('{ "id": 1 }\n')
         arguments += ["--host", f"127.0.0.1:{cluster.port}"]
@@ -178,9 +158,7 @@ def run_program(entry, cluster, folder):
         # The server reads its options and exits. Otherwise it would listen on all interfaces.
         arguments.append("--outputConfig")
     call = [require(name), *arguments]
-    result = subprocess.run(
-        call, cwd=folder, capture_output=True, text=True, timeout=120, check=False
-    )
+    result = subprocess.run(call, cwd=folder, capture_output=True, text=True, timeout=120, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
 
 
@@ -189,9 +167,7 @@ def test_mongodb_accepts(entry, cluster, router, program, tmp_path):
     if re.match(SHELL, entry):
         run_in_shell(entry, cluster, router, program)
     elif re.match(WRITE_OPTION, entry):
-        run_in_shell(
-            f"db.orders.insertOne(order, {{ {entry} }})", cluster, router, program
-        )
+        run_in_shell(f"db.orders.insertOne(order, {{ {entry} }})", cluster, router, program)
     elif re.match(CONNECTION, entry):
         connect_with(entry, cluster)
     elif re.match(PROGRAM, entry):
