@@ -41,7 +41,7 @@ extension ShardsScene {
             let subject = total == 1 ? "The new document" : shards == 1 ? "All " + documents : documents
             let owner = hottest.name + (data.axis?.segments.count == 1 ? ", which has the only chunk" : "")
             if shards > 1, hotShard != nil {
-                sentences.append("\(Figure.percent(hottest.share)) of the \(documents) went to \(owner).")
+                sentences.append("\(ShardRowsDrawing.count(inserted.max() ?? 0)) of the \(documents) went to \(owner).")
             } else {
                 sentences.append("\(subject) went to \(shards == 1 ? owner : "\(shards) shards").")
             }

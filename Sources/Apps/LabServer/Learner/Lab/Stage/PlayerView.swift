@@ -60,7 +60,7 @@ struct PlayerView {
             playable.runs[run].fork != nil
             ? "Play what happened on the copy."
             : playable.isTry
-                ? "Watch how this try went." : playable.isIncident ? "Watch the incident." : "Play the last wait."
+                ? "Watch how this try went." : playable.isIncident ? "Watch the incident." : "Play what happened."
         return """
             <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")>
               <div class="transport" role="group" aria-label="Playback">
