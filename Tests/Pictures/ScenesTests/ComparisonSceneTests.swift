@@ -13,6 +13,19 @@ import Wording
 @Suite struct ComparisonSceneTests {
     private func texts(_ scene: any Scene) -> [String] { RenderedScene(scene).texts.map(\.text) }
 
+    @Test func serversOnTheDearerLineAreNamed() throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            cost.compare({ cpus: 32, memoryGB: 128, diskGB: 2000 })
+            db.fleet.insertMany([{ servers: 9, hours: 3, bought: true }, { servers: 6, hours: 24, bought: true }])
+            """)
+        let scene = playground.scene(PurchaseScene.self, parts: ["shop.fleet"])
+        #expect(scene.caption == "9 bought for 3 hours a day: renting would be cheaper.")
+        #expect(Set(texts(scene)).isSuperset(of: ["9 bought", "6 bought \u{2713}"]))
+        playground.expectUsable(scene)
+    }
+
     @Test func measurementsAndTheirCurveAreDrawn() throws {
         var playground = Playground()
         playground.expectUsable(playground.scene(CapacityScene.self))

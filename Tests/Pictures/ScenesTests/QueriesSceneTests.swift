@@ -36,6 +36,14 @@ import Testing
             ])
     }
 
+    @Test func queriesAreListedByName() throws {
+        let names = ["My orders", "Oldest unpaid", "Track a parcel"]
+        var playground = try shop(documents: 40)
+        try playground.run("wait('1s')")
+        let texts = RenderedScene(playground.scene(QueriesScene.self)).texts.map(\.text).filter { names.contains($0) }
+        #expect(Array(texts.prefix(3)) == names)
+    }
+
     @Test func aLongBatchFillsItsShard() throws {
         var playground = try shop(documents: 40)
         try playground.run(#"load.start({ namespace: "shop.log" }); wait("2s")"#)

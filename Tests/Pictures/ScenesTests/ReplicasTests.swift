@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [("local", "Dirty read: 1"), ("majority", "Reads 4")])
+    @Test(arguments: [("local", "Dirty read"), ("majority", "Correct read")])
     func eachMemberShowsItsValue(level: String, card: String) throws {
         var playground = Playground()
         try playground.run(

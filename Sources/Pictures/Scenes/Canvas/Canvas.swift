@@ -37,6 +37,12 @@ package final class Canvas {
 
     func misses(_ measure: String) -> Bool { goal(for: measure).map { $0.figure != nil && !$0.isMet } ?? false }
 
+    /// Whether the measure's goal is missed, and this value is above its limit.
+    func exceeds(_ measure: String, _ value: Double) -> Bool {
+        guard let limit = goal(for: measure)?.limit else { return false }
+        return misses(measure) && value > limit
+    }
+
     /// The maximum of a scale: `needed`, or the largest value in any frame of the playback if that is greater.
     func extent(of scale: Scale, needed: Double) -> Double { max(needed, options.extents[scale] ?? 0) }
 

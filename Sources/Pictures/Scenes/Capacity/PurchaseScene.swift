@@ -1,6 +1,8 @@
+import BSON
 import CloudPlatform
 package import LabSandbox
 import LabViews
+import ShardCluster
 import Wording
 
 /// The monthly cost of a bought and a rented server, by hours of use per day.
@@ -9,13 +11,50 @@ package struct PurchaseScene: Scene {
     package static let title = "Buy or rent"
     package static let keywords = ["cost.compare"]
 
+    /// Servers that are all bought or all rented, and used for the same hours a day.
+    private struct Group: Equatable {
+        let text: String
+        let hours: Double
+        let isBought: Bool
+    }
+
     private let data: PurchaseSnapshot?
+    private let groups: [Group]
+    package let extraParts: [String]
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
         sandbox.platform.purchaseSnapshot == nil ? [] : ["comparison"]
     }
 
-    package init(_ sandbox: Sandbox, focus: Focus) { data = sandbox.platform.purchaseSnapshot }
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        data = sandbox.platform.purchaseSnapshot
+        let namespace = focus.names.first.flatMap { try? Namespace(parsing: $0) }
+        groups = (namespace.map { sandbox.cluster.latestDocuments(in: $0, limit: 8) } ?? []).compactMap { document in
+            guard let count = document["servers"]?.double, let hours = document["hours"]?.double, count > 0,
+                (0...24).contains(hours)
+            else { return nil }
+            let isBought = document["bought"] == .bool(true)
+            return Group(
+                text: "\(Figure.compact(count)) \(isBought ? "bought" : "rented")", hours: hours, isBought: isBought)
+        }
+        extraParts = groups.isEmpty ? [] : Array(focus.names.prefix(1))
+    }
+
+    private func costsMore(_ group: Group) -> Bool { group.isBought == (group.hours < 24 * (data?.breakEvenUse ?? 0)) }
+
+    /// A dot on the group's line, with a bar down to the other line if that is cheaper.
+    private func draw(_ group: Group, _ data: PurchaseSnapshot, in grid: ChartGrid, on canvas: Canvas) {
+        let rent = data.rentedAllDay * group.hours / 24
+        let point = grid.point(group.hours, group.isBought ? data.owned : rent)
+        let ink: Ink = costsMore(group) ? .warning : .good
+        canvas.stroke(.line(point, grid.point(group.hours, min(rent, data.owned))), ink, width: 5)
+        canvas.circle(point, radius: 7, .solid, ink)
+        let place = point.moved(group.hours < 12 ? 8 : -8, costsMore(group) ? -15 : 13)
+        let text = group.text + (costsMore(group) ? "" : " \u{2713}")
+        _ = [place, place.moved(0, -17)].contains {
+            canvas.textIfFree(text, at: $0, .bold, ink, anchor: group.hours < 12 ? .start : .end)
+        }
+    }
 
     package func draw(on canvas: Canvas, target: PurchaseScene?) {
         let most = data.map { max($0.owned, $0.rentedAllDay) } ?? 1_000
@@ -33,6 +72,7 @@ package struct PurchaseScene: Scene {
         let (owned, rented) = (grid.point(24, data.owned), grid.point(24, data.rentedAllDay))
         canvas.stroke(.line(grid.point(0, data.owned), owned), .owner(2), width: 3, key: "owned")
         canvas.stroke(.line(grid.point(0, 0), rented), .owner(1), width: 3, key: "rented")
+        for group in groups { draw(group, data, in: grid, on: canvas) }
         let anchor: Anchor = canvas.pick(.start, narrow: .end)
         canvas.textIfFree(
             "bought", at: canvas.pick(owned.moved(10, 0), narrow: owned.moved(-3, owned.y > rented.y ? 12 : -12)),
@@ -64,6 +104,11 @@ package struct PurchaseScene: Scene {
 
     package var caption: String {
         guard let data else { return "Run cost.compare to see what a bought and a rented server cost." }
+        if let group = groups.last(where: costsMore) {
+            return
+                "\(group.text) for \(Figure.decimal(group.hours)) hours a day: \(group.isBought ? "renting" : "buying") would be cheaper."
+        }
+        guard groups.isEmpty else { return "Each server is bought or rented, whichever is cheaper for its hours." }
         let size = "\(Figure.decimal(data.cpus)) processors, \(Figure.decimal(data.memoryGB)) GB of memory"
         return "A server with \(size) and a disk of \(Figure.grouped(data.diskGB)) GB, bought or rented."
     }

@@ -25,7 +25,8 @@ struct QueriesDrawing {
         self.scene = scene
         self.canvas = canvas
         let heaviest = scene.focused.sorted { scene.queries[$0].workShare > scene.queries[$1].workShare }
-        queries = heaviest.prefix(Ink.queryCount).sorted()
+        // By name, so that a query keeps its row and colour when its load is restarted.
+        queries = heaviest.prefix(Ink.queryCount).sorted { scene.queries[$0].name < scene.queries[$1].name }
         let room = canvas.bounds.height - Self.headingHeight - Self.titleHeight
         let rows = Double(queries.count)
         let busiest = scene.shards.indices.sorted { scene.shards[$0].utilisation > scene.shards[$1].utilisation }
@@ -159,6 +160,7 @@ struct QueriesDrawing {
             ("other queries", others, .dim), ("batches", shard.batches, .dim), ("resharding", shard.resharding, .text),
         ]
         let figure = shard.isDown ? "down" : Figure.percent(shard.utilisation)
+        let figureInk: Ink = canvas.exceeds("cpu", 100 * shard.utilisation) ? .warning : .text
         let command = SceneCommand("Show its operations", "db.currentOp({ shard: \(shard.name) })")
         canvas.part(shard.name, label: "\(shard.name), \(figure)", commands: [command]) {
             canvas.text(shard.name, at: Point(0, track.centre.y), .bold, maxWidth: track.x - 3, key: "title")
@@ -175,7 +177,7 @@ struct QueriesDrawing {
             }
             canvas.text(
                 figure, at: Point(width, track.centre.y), .bold,
-                shard.isDown || shard.utilisation > 0.99 ? .failure : .text,
+                shard.isDown || shard.utilisation > 0.99 ? .failure : figureInk,
                 anchor: .end, maxWidth: width - track.maxX, key: "cpu")
         }
     }

@@ -124,7 +124,10 @@ extension MembersByRegion {
                 canvas.rect(card, .outline, .rule, radius: 9, key: "box")
             }
             let inner = card.inset(canvas.pick(10, narrow: 6), 0)
-            let (note, ink) = note(on: client)
+            let maxAge = canvas.goal(for: "age")?.limit ?? 0
+            let (note, ink) = note(on: client, maxAge: maxAge)
+            let skipsFreshData = bypassedMember(of: client).map { Double($0.lagSeconds) < maxAge } ?? false
+            let isSlow = skipsFreshData || canvas.exceeds("latency", client.readMs ?? 0)
             if canvas.isNarrow {
                 canvas.text(title(of: client), at: Point(inner.x, card.y + 10), .bold, maxWidth: inner.width)
                 canvas.text(note, at: Point(inner.x, card.y + 24.8), .small, ink, maxWidth: inner.width + 4)
@@ -145,7 +148,8 @@ extension MembersByRegion {
             ]
             for (row, (name, ink, figure)) in rows.enumerated() {
                 let y: Double = card.y + canvas.pick(36, narrow: 40) + Double(row) * canvas.pick(18, narrow: 15.5)
-                let figureInk: Ink = waits && row == 1 ? .failure : figure == nil ? .dim : ink
+                let valueInk: Ink = isSlow && row == 0 ? .warning : ink
+                let figureInk: Ink = waits && row == 1 ? .failure : figure == nil ? .dim : valueInk
                 let indent: Double = canvas.pick(13, narrow: 0)
                 if !canvas.isNarrow { canvas.circle(Point(inner.x + 4, y), radius: 3.5, .solid, ink) }
                 canvas.text(name, at: Point(inner.x + indent, y), .small, canvas.pick(.dim, narrow: ink), maxWidth: 40)
@@ -156,10 +160,11 @@ extension MembersByRegion {
         }
     }
 
-    private func note(on client: RegionalClient) -> (String, Ink) {
+    private func note(on client: RegionalClient, maxAge: Double) -> (String, Ink) {
         if client.failed > 0 { return ("\(client.failed) failed", .failure) }
         let age = client.isRunning ? client.ageSeconds : client.maxAgeSeconds
-        if age >= Self.noticeableSeconds { return ("data \(Figure.decimal(age, places: 0)) s old", .warning) }
+        let ink: Ink = age <= maxAge ? .good : .warning
+        if age >= Self.noticeableSeconds { return ("data \(Figure.decimal(age, places: 0)) s old", ink) }
         return (client.readMs == nil ? "" : client.preference, .dim)
     }
 }

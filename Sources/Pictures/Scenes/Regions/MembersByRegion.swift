@@ -42,10 +42,21 @@ struct MembersByRegion: RegionContent {
         if case .users(let count) = client.kind { counted(count, "user") } else { client.name }
     }
 
+    /// A cut-off member in the client's region, if all of the client's reads go to other regions.
+    func bypassedMember(of client: RegionalClient) -> RegionalSet.Node? {
+        let asked = replicas.members.indices.filter { client.readRates[$0] > 0 }
+        guard client.isRunning, !asked.isEmpty else { return nil }
+        if asked.contains(where: { replicas.members[$0].region == client.region }) { return nil }
+        return replicas.members.first { $0.region == client.region && $0.isCutOff }
+    }
+
     var caption: String {
         if let down = replicas.members.first(where: \.isDown) {
             let writes = primary.map { "\(replicas.members[$0].name) takes the writes" } ?? "nobody takes writes"
             return "\(down.name) in \(snapshot.regions[down.region]) is down, and \(writes)."
+        }
+        if focus.names.contains("age"), let member = replicas.clients.compactMap({ bypassedMember(of: $0) }).first {
+            return "Reads from \(snapshot.regions[member.region]) skip the local member and travel to another region."
         }
         if let member = replicas.members.first(where: \.isCutOff) {
             return "\(member.name) in \(snapshot.regions[member.region]) is up, but cut off from the other members."

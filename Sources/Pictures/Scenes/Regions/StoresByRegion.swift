@@ -82,7 +82,10 @@ struct StoresByRegion: RegionContent {
     /// The time of a write relative to the first of the latest writes. Uses its timestamp if it has one.
     func timeText(of update: RegionalStore.Update, stamp noun: String = "timestamp") -> String {
         let offset: Double = (update.stampSeconds ?? update.seconds) - (current?.updates.first?.seconds ?? 0)
-        let span = abs(offset) < 0.000_5 ? "0 s" : (offset < 0 ? "\u{2212}" : "+") + Figure.span(seconds: abs(offset))
+        // Conflicting writes may be only milliseconds apart.
+        let size = abs(offset)
+        let length = size >= 1 && size < 10 ? "\(Figure.decimal(size, places: 3)) s" : Figure.span(seconds: size)
+        let span = size < 0.000_5 ? "0 s" : (offset < 0 ? "\u{2212}" : "+") + length
         guard let stamp = update.stampSeconds else { return "at " + span }
         // A hybrid clock that is behind increments a counter on the latest timestamp that it has seen.
         let counts = current?.updates.contains { $0.stampSeconds == stamp && $0.seconds < update.seconds } == true

@@ -13,12 +13,16 @@ struct CachePanel {
     func draw(in panel: MemberPanel) {
         let (canvas, area) = (panel.canvas, panel.area)
         let data = "\(Figure.decimal(hardware.workingSetGB, places: 1)) GB of data"
+        let smallest = hardware.machines.map(\.cacheGB).min() ?? 0
+        let unused = smallest - hardware.workingSetGB
+        let note = unused < 0 ? "striped: read from disk" : "\(Figure.decimal(unused, places: 1)) GB unused"
         if canvas.isNarrow {
-            panel.drawShortHeading("Caches", notes: [data, "striped: read from disk"])
+            panel.drawShortHeading("Caches", notes: [data, note])
         } else {
             let title = canvas.text("Caches", at: Point(area.x, 8), .bold, maxWidth: 70, key: "title")
             canvas.text(data, at: title.right.moved(8, 0), .small, maxWidth: 180, key: "data")
-            canvas.text("striped: read from the disk", at: Point(area.x, 25), .small, maxWidth: area.width)
+            let ink: Ink = canvas.goal(for: "cost") == nil ? .dim : canvas.misses("cost") ? .warning : .text
+            canvas.text(note, at: Point(area.x, 25), .small, ink, maxWidth: area.width)
         }
         let scale = (area.width - 22) / canvas.extent(of: .cache, needed: largestGB)
         for (index, row) in panel.rows(maxHeight: 44) {
@@ -44,7 +48,8 @@ struct CachePanel {
         }
         guard member.state == .running else { return canvas.rect(bar(0, machine.cacheGB), .dashed, .dim, key: "cache") }
         let cached = min(machine.cacheGB, hardware.workingSetGB)
-        canvas.rect(bar(0, machine.cacheGB), .tinted, member.ink, key: "cache")
+        let isOversized = canvas.misses("cost") && cached < machine.cacheGB
+        canvas.rect(bar(0, machine.cacheGB), .tinted, isOversized ? .warning : member.ink, key: "cache")
         canvas.rect(bar(0, cached), .solid, member.ink, key: "cached")
         if cached < hardware.workingSetGB {
             canvas.rect(bar(cached, hardware.workingSetGB), .hatched, .warning, key: "disk")

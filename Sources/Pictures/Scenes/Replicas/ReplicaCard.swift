@@ -56,9 +56,9 @@ struct ReplicaCard {
         }
         let value = panel.values[worst.member][worst.column]
         switch worst.quality {
-        case .current: say("Reads \(value)", .good, "This is the current \(panel.title).")
-        case .stale: say("Stale read: \(value)", .failure, "The primary has a newer \(panel.title).")
-        case .dirty: say("Dirty read: \(value)", .failure, "No majority has confirmed it, so it can be rolled back.")
+        case .current: say("Correct read", .good, "\(value) is the current \(panel.title).")
+        case .stale: say("Stale read", .failure, "The \(panel.title) is no longer \(value).")
+        case .dirty: say("Dirty read", .failure, "No majority has the value \(value), so it can be rolled back.")
         }
     }
 
@@ -110,6 +110,13 @@ struct ReplicaCard {
             (title, share) = ("CPU \(Figure.percent(view.maxCPU / 100))", view.maxCPU / 100)
             text = "\(busiest.name) is the busiest server."
             if view.maxCPU >= 90 { ink = .warning }
+            let loads: [Double] = view.group.members.filter { $0.role == .secondary && $0.state == .running }
+                .compactMap { $0.cpu }
+            let total: Double = loads.reduce(0, +)
+            if view.topic == .cpu, busiest.role == .secondary, total < 70 * Double(loads.count - 1) {
+                text = "This load does not need \(loads.count) replicas."
+                ink = .warning
+            }
         } else if failoverSettings.sentinels > 0 {
             title = "Sentinels"
             dots = (0..<failoverSettings.sentinels).map { $0 < failoverSettings.runningSentinels ? .good : nil }
@@ -128,7 +135,7 @@ struct ReplicaCard {
         let needed = "\(group.majority) of \(view.voters.count)"
         commands = [SceneCommand("List the events", "cluster.events({ last: \"5m\" })")]
         guard let primary = view.primary else {
-            say("No primary", .failure, "A candidate needs \(needed) votes. Until then, writes wait.")
+            say("No primary", .failure, "A candidate needs \(needed) votes. Until then, no write succeeds.")
             dots = view.voters.map { _ in nil }
             return
         }

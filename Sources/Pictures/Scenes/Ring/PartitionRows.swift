@@ -83,7 +83,10 @@ struct PartitionRows {
         let shown: Int = ring.firstPartitions.count
         let moved: Int = (0..<shown).count(where: hasMoved)
         guard moved > 0 else { return "Each tile is one of the first \(counted(shown, "partition"))." }
-        return "\(moved) of these \(shown) partitions \(moved == 1 ? "has" : "have") moved. "
+        let oldNodes = ring.firstPartitions.map { $0.origin }
+        let swapped = (0..<shown).count { hasMoved($0) && oldNodes.contains(ring.firstPartitions[$0].node) }
+        let detail = swapped > 0 ? ", \(swapped) between old nodes" : ""
+        return "\(moved) of these \(shown) partitions \(moved == 1 ? "has" : "have") moved\(detail). "
             + "Filled tiles have their former node's colour."
     }
 

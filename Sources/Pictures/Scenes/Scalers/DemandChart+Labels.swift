@@ -79,7 +79,7 @@ extension DemandChart {
         label("too few \(shape.lane.state.noun)s", shape.missingLabels, .bold, .failure)
         label("demand", shape.demandLabels, .bold, .text)
         label("starting", shape.startingLabels, .small, shape.lane.ink, anchor: .end)
-        if scene.lanes.count == 1 { label("paid, not used", shape.unusedLabels, .small, .dim) }
+        if scene.lanes.count == 1 { label("spare capacity", shape.unusedLabels, .small, .dim) }
         label("expected demand", shape.expectedLabels, .small, .dim)
         label("cooldown", shape.cooldownLabels, .small, .warning)
     }
@@ -88,7 +88,7 @@ extension DemandChart {
     func drawVerdict(on canvas: Canvas) {
         let verdicts = [
             (measure: "headroom", met: "enough headroom", missed: "too little headroom"),
-            (measure: "surplus", met: "no excess capacity", missed: "too much capacity"),
+            (measure: "surplus", met: "not oversized", missed: "too much capacity"),
             (measure: "cost", met: "within budget", missed: "over budget"),
         ].filter { canvas.goal(for: $0.measure)?.figure != nil }
         let missed = verdicts.first { canvas.misses($0.measure) }?.missed
