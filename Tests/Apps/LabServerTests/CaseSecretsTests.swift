@@ -221,7 +221,8 @@ struct CaseSecretsTests {
                     [labCase.id, labCase.title, "slowDisk", "slowness", "thinkTimeMs"]
                     + plan.steps.flatMap(\.hints) + plan.steps.flatMap(\.solutions).flatMap(\.commands)
                 for secret in secrets where secret.count > 7 && !common.contains(where: { $0.contains(secret) }) {
-                    #expect(!page.contains(secret) || secret.hasPrefix("wait"), "\(lab.id) gives away \(secret)")
+                    let isInEveryCase = secret.hasPrefix("wait") || secret == "load.pause()"
+                    #expect(!page.contains(secret) || isInEveryCase, "\(lab.id) gives away \(secret)")
                 }
             }
         }
