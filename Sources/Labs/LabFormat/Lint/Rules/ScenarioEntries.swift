@@ -75,8 +75,10 @@ enum ScenarioEntries: LabRule {
         func stem(_ name: String) -> String {
             String(name.prefix { $0 != "$" }.reversed().drop { $0.isNumber || $0 == "-" }.reversed())
         }
+        let sources = lab.setup.map(\.fragment.filled) + lab.steps.flatMap(\.code)
+        if sources.contains(where: { $0.containsBytes(of: "\"\(subject)\"") }) { return nil }
         var names: Set<String> = []
-        for code in lab.setup.map(\.fragment.filled) + lab.steps.flatMap(\.code) {
+        for code in sources {
             let pieces: [Substring] = code.split { "\"'`".contains($0) }
             names.formUnion(pieces.filter { $0.allSatisfy { !$0.isNewline && $0 != "(" } }.map(String.init))
         }
