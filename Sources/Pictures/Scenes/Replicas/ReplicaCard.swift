@@ -114,7 +114,7 @@ struct ReplicaCard {
                 .compactMap { $0.cpu }
             let total: Double = loads.reduce(0, +)
             if view.topic == .cpu, busiest.role == .secondary, total < 70 * Double(loads.count - 1) {
-                text = "This load does not need \(loads.count) replicas."
+                text = "With one replica fewer, it would be only \(Figure.whole(Int(total) / (loads.count - 1))) %."
                 ink = .warning
             }
         } else if failoverSettings.sentinels > 0 {

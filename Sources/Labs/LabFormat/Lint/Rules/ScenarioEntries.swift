@@ -76,7 +76,10 @@ enum ScenarioEntries: LabRule {
             String(name.prefix { $0 != "$" }.reversed().drop { $0.isNumber || $0 == "-" }.reversed())
         }
         let sources = lab.setup.map(\.fragment.filled) + lab.steps.flatMap(\.code)
-        if sources.contains(where: { $0.containsBytes(of: "\"\(subject)\"") }) { return nil }
+        for code in sources {
+            let pieces = Array(code.utf8).split(separator: UInt8(ascii: "\""))
+            if pieces.contains(ArraySlice(subject.utf8)) { return nil }
+        }
         var names: Set<String> = []
         for code in sources {
             let pieces: [Substring] = code.split { "\"'`".contains($0) }
