@@ -114,7 +114,7 @@ struct ReplicaCard {
                 .compactMap { $0.cpu }
             let total: Double = loads.reduce(0, +)
             if view.topic == .cpu, busiest.role == .secondary, total < 70 * Double(loads.count - 1) {
-                text = "With one replica fewer, it would be only \(Figure.whole(Int(total) / (loads.count - 1))) %."
+                text = "With one replica fewer, it would be at most \(Figure.whole(Int(total) / (loads.count - 1))) %."
                 ink = .warning
             }
         } else if failoverSettings.sentinels > 0 {
@@ -122,7 +122,7 @@ struct ReplicaCard {
             dots = (0..<failoverSettings.sentinels).map { $0 < failoverSettings.runningSentinels ? .good : nil }
             text = "\(failoverSettings.runningSentinels) of \(failoverSettings.sentinels) are watching the primary."
         } else {
-            title = failoverSettings.isAutomatic ? "Automatic failover" : "Manual failover"
+            title = failoverSettings.isAutomatic ? "Automatic failover" : "Health checks"
             text =
                 failoverSettings.isAutomatic
                 ? "A replica takes over when the primary's lease runs out."
