@@ -19,7 +19,7 @@ LAB = "mongodb/shard-keys"
 # The first key has a hot shard, the second spreads the inserts, and the third also targets the query.
 FIELDS = ["number", "customer", "zip"]
 # This is about the width of a README on GitHub. The image has more pixels, for dense screens.
-WIDTH, HEIGHT, SCALE = 840, 580, 1.4
+WIDTH, HEIGHT, SCALE = 840, 580, 1.3
 FRAME_MS = 50
 # The three keys take 12 s. That is a multiple of the period of the moving dots, so the loop has no jump.
 MOVE_MS, HOVER_MS, RESULT_MS = 600, 200, 3200
