@@ -112,7 +112,8 @@ struct ServicesSceneTests {
         #expect(keys.map(\.keyCount) == [10, 90, 400])
         // The 10th harmonic number divided by the 500th.
         #expect(abs(keys[0].share - 0.431) < 0.005)
-        #expect(Set(keys[0].sample) == [.cached] && keys[2].sample.contains(.evicted))
+        #expect(Set(keys[0].sample) == [.cached])
+        #expect(keys[2].sample.contains(.evicted))
         playground.expectUsable(scene)
         for (options, state) in [("changeEvery: '100ms'", CachedKeys.State.stale), ("ttl: '1s'", .expired)] {
             try playground.run("traffic.cache('shop/prices', { \(options) })")
@@ -127,8 +128,10 @@ struct ServicesSceneTests {
         try playground.run(code)
         let scene = playground.scene(ServicesScene.self)
         let call = try #require(scene.calls.first { $0.cache?.entries == 0 })
-        #expect(call.attemptRate == 0 && call.cache?.hitRate == nil)
-        #expect(texts(scene).contains("empty") && scene.caption.hasSuffix("is empty."))
+        #expect(call.attemptRate == 0)
+        #expect(call.cache?.hitRate == nil)
+        #expect(texts(scene).contains("empty"))
+        #expect(scene.caption.hasSuffix("is empty."))
         try playground.run("wait('2s')")
         let rate = try #require(playground.scene(ServicesScene.self).calls.first { $0.name == call.name }?.cache?.rate)
         #expect(abs(rate - 100) < 25)
