@@ -59,13 +59,6 @@ extension StoredCollection {
         return numbers.isEmpty ? 0..<0 : .min..<(.max)
     }
 
-    /// Removes and returns the documents of a range.
-    package mutating func extract(range: KeyRange, keyIndex: String) throws(CommandError) -> RangePayload {
-        let payload = try payload(of: range, keyIndex: keyIndex)
-        try remove(range: range, keyIndex: keyIndex)
-        return payload
-    }
-
     /// Inserts all documents or, if one of them is refused, none. An index that has seen an array among them remains multikey,
     /// as on the server.
     ///

@@ -20,10 +20,6 @@ extension StoredCollection {
         totals(in: range, keyIndex: keyIndex).count
     }
 
-    package func bytes(in range: KeyRange, keyIndex: String) -> Int64 {
-        totals(in: range, keyIndex: keyIndex).bytes
-    }
-
     /// The smallest key in a range with at least `afterBytes` of the range before it; nil if there is none.
     ///
     /// Returns the index's fields with their values, which can be a chunk's bound.

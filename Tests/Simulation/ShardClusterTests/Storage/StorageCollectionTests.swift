@@ -106,8 +106,8 @@ import Testing
         try collection.replace(id, with: ["_id": 1, "k": 9, "text": "longer than before"])
         #expect(try StorageFixtures.documents(collection).map { $0["k"] } == [2, 9])
         let size = collection.document(id)?.bytes.count ?? 0
-        #expect(collection.bytes(in: StorageFixtures.range(9, 10), keyIndex: "k_1") == Int64(size))
-        #expect(collection.bytes(in: .all, keyIndex: "_id_") == collection.dataBytes)
+        #expect(collection.totals(in: StorageFixtures.range(9, 10), keyIndex: "k_1").bytes == Int64(size))
+        #expect(collection.totals(in: .all, keyIndex: "_id_").bytes == collection.dataBytes)
         #expect(throws: CommandError.self) { try collection.replace(id, with: ["_id": 2, "k": 9]) }
         #expect(collection.document(id)?["_id"] == 1)
         collection.remove(id)
