@@ -17,9 +17,6 @@ package struct ShardFacts: Sendable, Hashable {
     /// Owned documents, of sharded and unsharded collections.
     package let documents: Int
     package let bytes: Int64
-    /// Orphaned documents that the range deleter has not deleted yet.
-    package let orphans: Int
-    package let isMigrating: Bool
 }
 
 /// A chunk and the size of its data.
@@ -30,13 +27,6 @@ package struct ChunkFacts: Sendable, Hashable {
     package let documents: Int
     package let bytes: Int64
     package let jumbo: Bool
-}
-
-/// A shard's role in a migration.
-package enum ShardActivity: Sendable, Hashable {
-    case serving
-    case donating(Migration.Phase)
-    case receiving(Migration.Phase)
 }
 
 extension Cluster {
@@ -61,8 +51,7 @@ extension Cluster {
             region: topology.shardRegions[shard.replicaSet.name],
             isDraining: shard.isDraining, joinedAt: shard.joinedAt,
             chunks: catalog.collections.reduce(0) { $0 + $1.1.chunks.count(on: id) },
-            documents: stored.count - orphans.count, bytes: stored.bytes - orphans.bytes, orphans: orphans.count,
-            isMigrating: migrations.involving(id) != nil)
+            documents: stored.count - orphans.count, bytes: stored.bytes - orphans.bytes)
     }
 
     /// The chunks of a sharded collection in key order; O(log n) each.
@@ -87,10 +76,5 @@ extension Cluster {
             owned.bytes -= orphan.bytes
         }
         return owned
-    }
-
-    package func activity(of shard: ShardID) -> ShardActivity {
-        guard let migration = migrations.involving(shard) else { return .serving }
-        return migration.from == shard ? .donating(migration.phase) : .receiving(migration.phase)
     }
 }

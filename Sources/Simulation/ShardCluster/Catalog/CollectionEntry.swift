@@ -35,8 +35,7 @@ package struct CollectionEntry: Sendable {
         self.unique = unique
         self.generation = generation
         self.chunks = chunks
-        table = RoutingTable(
-            namespace: namespace, uuid: uuid, pattern: pattern, generation: generation, chunks: chunks)
+        table = RoutingTable(namespace: namespace, pattern: pattern, generation: generation, chunks: chunks)
     }
 
     /// The violated invariants of its chunk map, which must cover the whole key space.
@@ -52,7 +51,6 @@ package struct CollectionEntry: Sendable {
     /// Changes the chunks and creates a new routing table.
     package mutating func change(_ body: (inout ChunkMap) -> Void) {
         body(&chunks)
-        table = RoutingTable(
-            namespace: namespace, uuid: uuid, pattern: pattern, generation: generation, chunks: chunks)
+        table = RoutingTable(namespace: namespace, pattern: pattern, generation: generation, chunks: chunks)
     }
 }

@@ -27,8 +27,6 @@ package enum CommandCosts {
     package static let initiate: Micros = .milliseconds(300)
     /// addShard of a running set: checks on the set, and the write to the catalog.
     package static let addShard: Micros = .milliseconds(600)
-    /// A router's refresh of its routing table after StaleConfig.
-    package static let refresh: Micros = 3_000
     /// Index entries that a build adds per second on a shard.
     package static let indexEntriesPerSecond: Int64 = 500_000
 

@@ -115,7 +115,6 @@ package struct ParticipantMetrics: Sendable, Hashable {
     package let reason: String
     package let applied: OpTime
     package let priority: Double
-    package internal(set) var newTermStart: Micros?
 }
 
 /// A member's term and last vote, which survive a restart.

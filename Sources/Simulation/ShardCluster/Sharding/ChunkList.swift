@@ -143,7 +143,6 @@ package final class ChunkBlock: Sendable {
     package let spans: [RoutingTable.Span]
     /// The number of chunks by shard slot; 0 for slots after the last.
     let counts: [Int32]
-    let jumboCount: Int
 
     /// - Parameter chunks: at least one, in key order.
     init(_ chunks: [Chunk]) {
@@ -151,17 +150,14 @@ package final class ChunkBlock: Sendable {
         lows = chunks.map { IndexKey($0.min.key) }
         var spans: [RoutingTable.Span] = []
         var counts: [Int32] = []
-        var jumbo = 0
         for chunk in chunks {
             if let last = spans.last, last.shard == chunk.shard { spans.removeLast() }
             spans.append(RoutingTable.Span(upper: chunk.max.key, shard: chunk.shard))
             while counts.count <= chunk.shard.slot { counts.append(0) }
             counts[chunk.shard.slot] += 1
-            if chunk.jumbo { jumbo += 1 }
         }
         self.spans = spans
         self.counts = counts
-        jumboCount = jumbo
     }
 
     func holds(_ shard: ShardID) -> Bool { shard.slot < counts.count && counts[shard.slot] > 0 }

@@ -5,8 +5,6 @@ package import QueryLanguage
 package struct BulkResult: Sendable {
     /// The number of documents on each shard. Shards that received none are omitted.
     package let perShard: [(shard: ShardID, count: Int64)]
-    /// How often the router had to refresh its routing table.
-    package let refreshes: Int
     /// Oplog entries on disturbed shards, which may still roll them back.
     var written: [OperationContext.Written] = []
 }
@@ -23,7 +21,6 @@ extension Cluster {
         try requireWritable(name)
         try requireNoMovePrimary(name)
         try createImplicitly(name)
-        let before = routers[router].refreshes
         let shape = BulkShape(batch)
         let parts = try bulkParts(of: shape, in: name, router: router)
         for part in parts {
@@ -43,8 +40,7 @@ extension Cluster {
             }
             recordBulk(batch, part, in: name, on: part.shard)
         }
-        return BulkResult(
-            perShard: parts.map { ($0.shard, $0.count) }, refreshes: routers[router].refreshes - before)
+        return BulkResult(perShard: parts.map { ($0.shard, $0.count) })
     }
 
     /// Distributes a batch over shards by a routing table that all of them accept.

@@ -30,7 +30,6 @@ extension Cluster {
     ) throws(CommandError) -> BulkResult {
         let shape = BulkShape(batch)
         try checkMemoryLimit(for: shape, in: name)
-        let before = routers[router].refreshes
         let request = CommandRequest(
             calledAs: "insert", document: ["insert": .string(name.collection)], database: name.database,
             node: topology.sharded ? .router(router) : defaultNode)
@@ -40,9 +39,7 @@ extension Cluster {
             let document = shape.document(rank: rank, number: batch.firstNumber &+ rank)
             counts[try insert(document, into: name, route).slot] += 1
         }
-        return BulkResult(
-            perShard: counts.indices.filter { counts[$0] > 0 }.map { (ShardID($0), counts[$0]) },
-            refreshes: routers[router].refreshes - before)
+        return BulkResult(perShard: counts.indices.filter { counts[$0] > 0 }.map { (ShardID($0), counts[$0]) })
     }
 
     /// Throws if the batch would exceed the limit on individually stored documents, which applies to the whole cluster.

@@ -11,17 +11,12 @@ package final class RoutingTable: Sendable {
     }
 
     package let namespace: Namespace
-    package let uuid: BSONBinary
     package let pattern: ShardKeyPattern
     package let generation: CollectionGeneration
     package let chunks: ChunkMap
 
-    package init(
-        namespace: Namespace, uuid: BSONBinary, pattern: ShardKeyPattern, generation: CollectionGeneration,
-        chunks: ChunkMap
-    ) {
+    package init(namespace: Namespace, pattern: ShardKeyPattern, generation: CollectionGeneration, chunks: ChunkMap) {
         self.namespace = namespace
-        self.uuid = uuid
         self.pattern = pattern
         self.generation = generation
         self.chunks = chunks

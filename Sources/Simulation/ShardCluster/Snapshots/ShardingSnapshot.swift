@@ -37,7 +37,6 @@ package struct ShardingSnapshot: Sendable, Equatable {
     package struct KeyChange: Sendable, Equatable {
         package let key: BSONDocument
         package let progress: Double
-        package let blocksWrites: Bool
     }
 
     /// A running moveCollection or unshardCollection, of any collection.
@@ -113,8 +112,7 @@ extension Cluster {
         }
         if let resharding, resharding.namespace == name, !resharding.endsUnsharded {
             snapshot.resharding = ShardingSnapshot.KeyChange(
-                key: resharding.pattern.document, progress: progress(of: resharding),
-                blocksWrites: resharding.blocksWrites)
+                key: resharding.pattern.document, progress: progress(of: resharding))
         }
         return snapshot
     }

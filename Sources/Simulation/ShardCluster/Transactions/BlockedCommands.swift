@@ -8,7 +8,6 @@ package struct BlockedCommand: Sendable {
     let database: String
     let node: NodeAddress
     let client: ClientID
-    let since: Micros
 }
 
 extension Cluster {
@@ -42,8 +41,7 @@ extension Cluster {
         let operation = operations.open(
             .blocked(
                 BlockedCommand(
-                    command: request.document, database: request.database, node: request.node, client: request.client,
-                    since: now)))
+                    command: request.document, database: request.database, node: request.node, client: request.client)))
         limit(operation, request)
         return operation
     }

@@ -73,9 +73,7 @@ extension Cluster {
         let serial = transactions.begin { serial in
             Transaction(
                 serial: serial, session: session.id, number: number, startedAt: moment, level: level,
-                readTimestamp: time, snapshot: stores, router: request.router,
-                lastActiveAt: moment,
-                expiresAt: moment + .seconds(60))
+                readTimestamp: time, snapshot: stores, router: request.router, expiresAt: moment + .seconds(60))
         }
         events.schedule(.transactionExpires(serial), at: now + .seconds(60))
         return serial

@@ -40,11 +40,7 @@ extension Cluster {
     ) -> CommandOutcome {
         guard case .reply(var reply, let latency) = outcome else { return outcome }
         if request.isOnRouter { reply.append("recoveryToken", recoveryToken(of: transactions[serial])) }
-        let moment = now
-        transactions.update(serial) {
-            $0.lastActiveAt = moment
-            $0.activeTime += latency
-        }
+        transactions.update(serial) { $0.activeTime += latency }
         if let failed = reply["writeErrors"]?.array?.first?.document {
             abort(serial, reason: failed["errmsg"]?.string ?? "a write failed")
         } else if let count = reply["nErrors"]?.int64, count > 0 {

@@ -25,7 +25,6 @@ package struct Transaction: Sendable {
     package internal(set) var coordinator: Coordinator?
     /// The router of its first statement.
     let router: Int
-    var lastActiveAt: Micros
     /// The total duration of its statements.
     var activeTime: Micros = 0
     /// The earliest time at which a participant's transactionLifetimeLimitSeconds expires.

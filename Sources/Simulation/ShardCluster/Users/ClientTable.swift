@@ -46,8 +46,6 @@ struct ClientTable: Sendable {
     /// The number of external connections ever opened.
     var totalOpened: Int64 = 0
 
-    var external: [Client] { clients.filter { $0.id.connection != nil } }
-
     func users(of id: ClientID) -> [AccountName] { clients.first { $0.id == id }?.users ?? [] }
 
     subscript(id: ClientID) -> Client {

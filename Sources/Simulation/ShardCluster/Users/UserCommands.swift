@@ -142,7 +142,7 @@ extension Cluster {
         let withPrivileges = try arguments.bool("showPrivileges") ?? false
         let matcher = try Matcher(try arguments.document("filter") ?? [:])
         var shown: [BSONValue] = []
-        for user in try accounts(named: request.target, in: request.database, shows: "usersInfo") {
+        for user in try accounts(named: request.target, in: request.database) {
             var document = user.shown(credentials: withCredentials)
             guard try matcher.matches(document) else { continue }
             if withPrivileges {
@@ -158,9 +158,7 @@ extension Cluster {
     }
 
     /// The accounts given by usersInfo's first field: 1, a name, `{user, db}`, `{forAllDBs: true}`, or a list of these.
-    private func accounts(
-        named target: BSONValue, in database: String, shows command: String
-    ) throws(CommandError) -> [UserAccount] {
+    private func accounts(named target: BSONValue, in database: String) throws(CommandError) -> [UserAccount] {
         switch target {
         case .string(let name): return users.user(AccountName(name, database)).map { [$0] } ?? []
         case .document(let document):
@@ -171,7 +169,7 @@ extension Cluster {
             // Privileges are checked only for the elements of the outer list.
             if targets.contains(where: { $0.array != nil }) { break }
             var found: [UserAccount] = []
-            for target in targets { found += try accounts(named: target, in: database, shows: command) }
+            for target in targets { found += try accounts(named: target, in: database) }
             return found
         default:
             if target.int64 == 1 { return users.users.filter { $0.name.database == database } }

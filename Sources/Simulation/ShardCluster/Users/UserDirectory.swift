@@ -1,67 +1,43 @@
 import BSON
 
 /// A user of admin.system.users.
-struct UserAccount: Sendable, Hashable {
+struct UserAccount: Sendable {
     let name: AccountName
     let id: BSONBinary
     var credentials: [(mechanism: ScramMechanism, credential: ScramCredential)]
     var roles: [AccountName]
     var customData: BSONDocument?
 
-    static func == (a: Self, b: Self) -> Bool { a.stored == b.stored }
-    func hash(into hasher: inout Hasher) { hasher.combine(name) }
-
     func credential(_ mechanism: ScramMechanism) -> ScramCredential? {
         credentials.first { $0.mechanism == mechanism }?.credential
     }
 
-    /// The stored document.
-    var stored: BSONDocument {
-        var document = head
-        document.append(
-            "credentials",
-            .document(BSONDocument(credentials.map { ($0.mechanism.rawValue, .document($0.credential.document)) })))
-        if let customData { document.append("customData", .document(customData)) }
-        document.append("roles", .array(roles.map { .document($0.roleDocument) }))
-        return document
-    }
-
     /// The document in usersInfo's reply.
     func shown(credentials withCredentials: Bool) -> BSONDocument {
-        var document = withCredentials ? stored : head
-        if !withCredentials {
-            if let customData { document.append("customData", .document(customData)) }
-            document.append("roles", .array(roles.map { .document($0.roleDocument) }))
-        }
-        document.append("mechanisms", .array(credentials.map { .string($0.mechanism.rawValue) }))
-        return document
-    }
-
-    private var head: BSONDocument {
-        [
+        var document: BSONDocument = [
             "_id": .string("\(name.database).\(name.name)"), "userId": .binary(id), "user": .string(name.name),
             "db": .string(name.database),
         ]
+        if withCredentials {
+            let stored = BSONDocument(credentials.map { ($0.mechanism.rawValue, .document($0.credential.document)) })
+            document.append("credentials", .document(stored))
+        }
+        if let customData { document.append("customData", .document(customData)) }
+        document.append("roles", .array(roles.map { .document($0.roleDocument) }))
+        document.append("mechanisms", .array(credentials.map { .string($0.mechanism.rawValue) }))
+        return document
     }
 }
 
 /// A user-defined role.
-struct RoleDefinition: Sendable, Hashable {
+struct RoleDefinition: Sendable {
     let name: AccountName
     var privileges: [Privilege]
     var roles: [AccountName]
-
-    var document: BSONDocument {
-        [
-            "_id": .string("\(name.database).\(name.name)"), "role": .string(name.name), "db": .string(name.database),
-            "privileges": .array(privileges.map { .document($0.document) }),
-            "roles": .array(roles.map { .document($0.roleDocument) }),
-        ]
-    }
 }
 
 /// A cluster's users and roles, which the config servers store for all routers.
-struct UserDirectory: Sendable, Hashable {
+struct UserDirectory: Sendable {
     /// Ordered by database and name.
     private(set) var users: [UserAccount] = []
     private(set) var roles: [RoleDefinition] = []

@@ -30,13 +30,13 @@ struct BalancingPhasesTests {
         _ = harness.cluster.begin(
             ["moveRange": "test.items", "toShard": "shard-02", "min": ["key": 50]], database: "admin")
         harness.advance(to: harness.cluster.now + .milliseconds(150))
-        #expect(harness.cluster.activity(of: ShardID(1)) == .receiving(harness.cluster.migrations.active[0].phase))
+        #expect(harness.cluster.migrations.involving(ShardID(1))?.to == ShardID(1))
         _ = try harness.cluster.insertBulk(
             Namespace("test", "items"),
             BulkBatch(field: "key", low: 0, width: 100, count: 1000, firstNumber: 10_000, padBytes: 959))
         harness.wait(seconds: 20)
         #expect(harness.documents() == [5500, 5500])
-        #expect(harness.cluster.activity(of: ShardID(1)) == .serving)
+        #expect(harness.cluster.migrations.involving(ShardID(1)) == nil)
         #expect(harness.faults == [])
     }
 

@@ -84,8 +84,7 @@ struct ShardingChunkMapTests {
             }
         }
         let table = RoutingTable(
-            namespace: Namespace("test", "items"), uuid: BSONBinary(subtype: 4, bytes: []),
-            pattern: try ShardKeyPattern(["key": 1]),
+            namespace: Namespace("test", "items"), pattern: try ShardKeyPattern(["key": 1]),
             generation: CollectionGeneration(epoch: Self.newID(), timestamp: BSONTimestamp(raw: 1)), chunks: map)
         for (low, high) in [(0, 5), (5, 25), (9_999, 10_001), (10_100, 17_000), (18_990, 19_011), (0, 20_000)] {
             let interval = KeyRange(low: Self.bound(Int64(low)).key, high: Self.bound(Int64(high)).key)

@@ -65,10 +65,11 @@ struct ShardingRoutingTests {
     @Test func bulkIsRouted() throws {
         var harness = try prepared()
         harness.run(["moveRange": "test.items", "toShard": "shard-02", "min": ["key": 30], "max": ["key": 60]])
+        let before = harness.cluster.routers[0].refreshes
         let result = try harness.cluster.insertBulk(
             name, BulkBatch(field: "key", low: 20, width: 20, count: 2000, firstNumber: 1000))
         #expect(result.perShard.map(\.count) == [1000, 1000])
-        #expect(result.refreshes == 1)
+        #expect(harness.cluster.routers[0].refreshes == before + 1)
         #expect(harness.documents() == [700 + 1000, 300 + 1000])
         #expect(harness.cluster.allViolations == [])
         #expect(throws: CommandError.self) {

@@ -36,11 +36,6 @@ extension Cluster {
         return catalog.views[name]?.collation ?? firstShare(of: name)?.options?.collation ?? .simple
     }
 
-    /// The collation by which a command or statement compares strings.
-    func collation(_ arguments: CommandArguments, on name: Namespace) throws(CommandError) -> Collation {
-        try arguments.collation() ?? defaultCollation(of: name)
-    }
-
     /// The constants of a command on a collection: its collation, and the values of its `let`.
     func constants(_ arguments: CommandArguments, on name: Namespace?) throws(CommandError) -> ExpressionConstants {
         var constants = constants()

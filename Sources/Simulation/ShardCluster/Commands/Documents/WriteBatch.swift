@@ -15,10 +15,10 @@ struct WriteBatch: Sendable {
     private(set) var written: [Int] = []
     var examined = 0
 
-    mutating func wrote(on shard: ShardID, _ count: Int = 1) {
+    mutating func wrote(on shard: ShardID) {
         if written.isEmpty { written = Array(repeating: 0, count: shard.slot + 1) }
         while written.count <= shard.slot { written.append(0) }
-        written[shard.slot] += count
+        written[shard.slot] += 1
     }
 
     /// Counts the earlier result of a retried statement.

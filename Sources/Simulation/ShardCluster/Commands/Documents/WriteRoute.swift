@@ -12,10 +12,6 @@ enum WriteRoute: Sendable {
         case .sharded(let table): table.shard(owning: try table.pattern.key(of: document))
         }
     }
-
-    var pattern: ShardKeyPattern? {
-        if case .sharded(let table) = self { table.pattern } else { nil }
-    }
 }
 
 extension Cluster {

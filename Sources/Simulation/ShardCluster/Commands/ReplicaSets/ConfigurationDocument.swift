@@ -11,7 +11,6 @@ struct ConfigurationDocument {
 
     let name: String
     let version: Int
-    let term: Int64?
     let entries: [Entry]
     let settings: SetSettings
     let writeConcernMajorityJournalDefault: Bool
@@ -39,7 +38,7 @@ struct ConfigurationDocument {
             throw .invalidReplicaSetConfig("BSON field 'version' value must be >= 1, actual value '\(number)'")
         }
         version = Int(number)
-        term = try reader.integer("term")
+        _ = try reader.integer("term")
         let protocolVersion = try reader.integer("protocolVersion") ?? 1
         guard protocolVersion == 1 else {
             throw .invalidReplicaSetConfig(

@@ -6,7 +6,6 @@ import SimKernel
 package struct AwaitedStepDown: Sendable {
     let set: SetRef
     let member: Int
-    let began: Micros
     let waitUntil: Micros
     let stepDownUntil: Micros
     let force: Bool
@@ -30,7 +29,7 @@ extension Cluster {
         guard self[set, member].isPrimary else { throw .notWritablePrimary("not primary so can't step down") }
         disturb(set)
         let asked = AwaitedStepDown(
-            set: set, member: member, began: now, waitUntil: now + .seconds(min(catchUp, 31_536_000)),
+            set: set, member: member, waitUntil: now + .seconds(min(catchUp, 31_536_000)),
             stepDownUntil: now + .seconds(min(span, 31_536_000)), force: force)
         if hasSuccessor(asked) {
             finishStepDown(asked)

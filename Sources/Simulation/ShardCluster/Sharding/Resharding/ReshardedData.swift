@@ -4,7 +4,6 @@ import QueryLanguage
 /// The documents that the donors of a resharding own.
 struct ReshardedData {
     struct Donor {
-        let shard: ShardID
         /// Without orphans, and with an index on the new key.
         let stored: StoredCollection
         let keyIndex: String
@@ -24,7 +23,7 @@ struct ReshardedData {
     ) throws(CommandError) {
         self.pattern = pattern
         var prepared: [Donor] = []
-        for (shard, given) in donors {
+        for (_, given) in donors {
             var stored = given
             if stored.keyIndex(for: pattern) == nil {
                 do throws(CommandError) {
@@ -39,7 +38,7 @@ struct ReshardedData {
             guard let index = stored.keyIndex(for: pattern) else {
                 throw CommandError(.internalError, "\(given.namespace) has no index of its new shard key")
             }
-            prepared.append(Donor(shard: shard, stored: stored, keyIndex: index))
+            prepared.append(Donor(stored: stored, keyIndex: index))
         }
         self.donors = prepared
     }

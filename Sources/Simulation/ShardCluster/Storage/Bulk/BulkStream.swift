@@ -27,9 +27,6 @@ struct BulkStream {
         for index in heap.indices.reversed() { siftDown(from: index) }
     }
 
-    /// The result of the next call of `next`.
-    var first: Item? { heap.first?.item }
-
     mutating func next() -> Item? {
         guard let top = heap.first else { return nil }
         if let item = heap[0].walk.next() {
