@@ -101,9 +101,7 @@ package struct CandidateMetrics: Sendable, Hashable {
     package let priority: Double
     package let timeoutMillis: Int64
     package let priorPrimary: Int?
-    package internal(set) var operationsToCatchUp: Int?
     package internal(set) var newTermStart: Micros?
-    package internal(set) var majorityWrite: Micros?
 }
 
 /// `electionParticipantMetrics` of replSetGetStatus.

@@ -68,9 +68,6 @@ struct SessionTable: Sendable {
     /// Expired sessions are dropped whenever the table has grown to a multiple of this number.
     private static let reapingCount = 1_000
 
-    var isEmpty: Bool { entries.isEmpty }
-    var count: Int { entries.count }
-
     subscript(session: SessionID) -> Entry? { entries[session] }
 
     /// - Parameter oplog: decides which of the session's writes are still valid.

@@ -41,7 +41,6 @@ struct CursorTable: Sendable {
 
     /// Least recently used first.
     var open: [OpenCursor] { uses.compactMap(current) }
-    var count: Int { entries.count }
 
     mutating func insert(_ cursor: OpenCursor) {
         remove(cursor.id)

@@ -110,17 +110,11 @@ struct AccessPlan: Sendable {
         case .union(let scans):
             var seen: Set<KeyString> = []
             for scan in scans {
-                var own = ReadStatistics()
-                var returned = 0
-                let continues = try scan.visit(stored, &own) { (record, document) throws(CommandError) in
-                    returned += 1
+                let continues = try scan.visit(stored, &statistics) { (record, document) throws(CommandError) in
                     guard seen.insert(KeyString(document["_id"] ?? .null)).inserted else { return true }
                     fetched += 1
                     return try body(record, document)
                 }
-                own.returned = returned
-                statistics.keysExamined += own.keysExamined
-                statistics.branches.append(own)
                 if !continues { return }
             }
         }

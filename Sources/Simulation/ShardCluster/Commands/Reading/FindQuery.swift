@@ -77,8 +77,6 @@ struct ReadStatistics: Sendable {
     var keysExamined = 0
     var documentsExamined = 0
     var returned = 0
-    /// For an `$or` that scans several indexes, the statistics of each scan.
-    var branches: [ReadStatistics] = []
 }
 
 /// The first documents of a query's result.

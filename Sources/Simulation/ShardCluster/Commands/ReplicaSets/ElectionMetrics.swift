@@ -15,11 +15,7 @@ extension Cluster {
         if let prior = metrics.priorPrimary {
             document.append("priorPrimaryMemberId", .integer(self[set, prior].id))
         }
-        if let count = metrics.operationsToCatchUp { document.append("numCatchUpOps", .int64(Int64(count))) }
         if let start = metrics.newTermStart { document.append("newTermStartDate", .date(VirtualDate.ms(start))) }
-        if let write = metrics.majorityWrite {
-            document.append("wMajorityWriteAvailabilityDate", .date(VirtualDate.ms(write)))
-        }
         return document
     }
 
