@@ -62,8 +62,6 @@ struct RunningStatement: Sendable {
     /// Whether the statement moved a document to another shard, which servers do in a transaction.
     var becameTransaction = false
 
-    init(id: StatementID) { self.id = id }
-
     mutating func wrote(_ written: Written) { if first == nil { first = written } else { others.append(written) } }
 }
 

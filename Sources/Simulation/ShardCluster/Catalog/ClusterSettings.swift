@@ -35,8 +35,6 @@ package struct ClusterSettings: Sendable, Hashable {
         }
     }
 
-    package init() {}
-
     /// Inserts or replaces a document.
     ///
     /// - Throws: BadValue (2), DocumentValidationFailure (121).

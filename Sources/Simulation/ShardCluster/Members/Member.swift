@@ -34,15 +34,6 @@ package struct Member: Sendable, Hashable {
     package internal(set) var installed = SetConfiguration.Version(term: 1, number: 1)
     package internal(set) var election = ElectionState()
 
-    init(id: Int, host: String, role: Role, startedAt: Micros, applied: OpTime, durable: OpTime) {
-        self.id = id
-        self.host = host
-        self.role = role
-        self.startedAt = startedAt
-        self.applied = applied
-        self.durable = durable
-    }
-
     package enum Role: Sendable, Hashable {
         case primary(electedAt: Micros)
         case secondary(syncSource: Int?)
@@ -118,6 +109,4 @@ package struct MemberSettings: Sendable, Hashable {
     package var secondaryDelaySecs: Int64 = 0
     /// 0 or 1.
     package var votes = 1
-
-    package init() {}
 }

@@ -22,18 +22,6 @@ package struct NodeDescription: Sendable {
     package let failsHello: Bool
     /// The SCRAM mechanisms of each user, by "database.name".
     package let mechanisms: [String: [String]]
-
-    package init(
-        node: NodeAddress, name: String, reachability: Reachability = .reachable, hello: BSONDocument,
-        failsHello: Bool = false, mechanisms: [String: [String]] = [:]
-    ) {
-        self.node = node
-        self.name = name
-        self.reachability = reachability
-        self.hello = hello
-        self.failsHello = failsHello
-        self.mechanisms = mechanisms
-    }
 }
 
 extension CommandDefinition {

@@ -58,8 +58,6 @@ package struct SetSettings: Sendable, Hashable {
     package var catchUpTakeoverDelayMillis: Int64 = 30_000
     /// Custom write concerns by name, for example `{multiRegion: {region: 2}}`.
     package var getLastErrorModes: BSONDocument = [:]
-
-    package init() {}
 }
 
 extension ReplicaSet {

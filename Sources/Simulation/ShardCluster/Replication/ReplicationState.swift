@@ -22,10 +22,5 @@ package struct ReplicationState: Sendable, Hashable {
         let duration: Micros
     }
 
-    init(committed: OpTime = .none, known: [OpTime] = []) {
-        self.committed = committed
-        self.known = known
-    }
-
     func known(of member: Int) -> OpTime { member < known.count ? known[member] : .none }
 }

@@ -104,14 +104,6 @@ package struct ServerProcess: Sendable, Hashable {
 
     static let logLimit = 100
 
-    init(host: String, line: ServerCommandLine, key: String?, pid: Int, startedAt: Micros) {
-        self.host = host
-        self.line = line
-        self.key = key
-        self.pid = pid
-        self.startedAt = startedAt
-    }
-
     /// "host:port"
     package var name: String { "\(host):\(line.port)" }
 

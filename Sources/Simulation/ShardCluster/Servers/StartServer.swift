@@ -26,7 +26,7 @@ extension Cluster {
                 throw .badValue("A sandbox runs at most \(ServerRegistry.processLimit) processes.")
             }
             servers.processes.append(
-                ServerProcess(host: host, line: line, key: key, pid: servers.takePID(), startedAt: now))
+                ServerProcess(host: host, line: line, pid: servers.takePID(), startedAt: now, key: key))
             index = servers.processes.count - 1
         }
         begin(server: index)

@@ -11,9 +11,4 @@ package struct Router: Sendable {
     package var refreshes = 0
     /// Requests that a shard has refused with StaleConfig.
     package var staleConfigErrors = 0
-
-    package init(host: String, startedAt: Micros) {
-        self.host = host
-        self.startedAt = startedAt
-    }
 }

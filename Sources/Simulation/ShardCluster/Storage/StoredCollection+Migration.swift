@@ -7,8 +7,6 @@ package struct RangePayload: Sendable {
     package internal(set) var documents: [BSONDocument] = []
     var runs: [BulkRun] = []
 
-    package init() {}
-
     package var totals: DocumentTotals {
         let real = documents.reduce(DocumentTotals()) {
             $0 + DocumentTotals(count: 1, bytes: Int64($1.bytes.count))

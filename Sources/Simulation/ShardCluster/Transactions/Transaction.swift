@@ -3,7 +3,7 @@ package import SimKernel
 
 /// A multi-document transaction.
 package struct Transaction: Sendable {
-    package enum State: Sendable, Hashable {
+    package enum State: String, Sendable, Hashable {
         case inProgress
         case committing
         case committed
@@ -47,7 +47,7 @@ package struct Transaction: Sendable {
 ///
 /// The copies are copy-on-write.
 package struct Participant: Sendable {
-    package enum State: Sendable, Hashable {
+    package enum State: String, Sendable, Hashable {
         case inProgress
         case prepared
         case committed

@@ -50,7 +50,7 @@ extension Cluster {
 
     private func fact(_ participant: Participant) -> BSONDocument {
         [
-            "shard": .string(self[participant.shard].name), "state": .string(participant.shownState),
+            "shard": .string(self[participant.shard].name), "state": .string(participant.state.rawValue),
             "readOnly": .bool(participant.isReadOnly),
         ]
     }
@@ -89,22 +89,6 @@ extension Cluster {
 extension Transaction {
     var shownState: String {
         if state == .committing, participants.contains(where: { $0.state == .prepared }) { return "prepared" }
-        switch state {
-        case .inProgress: return "inProgress"
-        case .committing: return "committing"
-        case .committed: return "committed"
-        case .aborted: return "aborted"
-        }
-    }
-}
-
-extension Participant {
-    var shownState: String {
-        switch state {
-        case .inProgress: "inProgress"
-        case .prepared: "prepared"
-        case .committed: "committed"
-        case .aborted: "aborted"
-        }
+        return state.rawValue
     }
 }

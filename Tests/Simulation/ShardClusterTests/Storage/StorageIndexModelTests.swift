@@ -1,7 +1,8 @@
 import BSON
 import QueryLanguage
-import ShardCluster
 import Testing
+
+@testable import ShardCluster
 
 /// Compares the index tree with a sorted array.
 @Suite struct StorageIndexModelTests {

@@ -1,7 +1,8 @@
 import BSON
-import ShardCluster
 import SimKernel
 import Testing
+
+@testable import ShardCluster
 
 @Suite struct StorageOplogTests {
     private func entry(_ n: Int, term: Int64 = 1) -> OplogEntry {

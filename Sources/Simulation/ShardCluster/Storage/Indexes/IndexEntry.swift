@@ -7,13 +7,8 @@ struct IndexEntry: Sendable {
 
 /// Number and BSON bytes of a set of documents.
 package struct DocumentTotals: Sendable, Hashable {
-    package var count: Int
-    package var bytes: Int64
-
-    package init(count: Int = 0, bytes: Int64 = 0) {
-        self.count = count
-        self.bytes = bytes
-    }
+    package var count: Int = 0
+    package var bytes: Int64 = 0
 
     package static func + (a: DocumentTotals, b: DocumentTotals) -> DocumentTotals {
         DocumentTotals(count: a.count &+ b.count, bytes: a.bytes &+ b.bytes)

@@ -5,7 +5,7 @@ import QueryLanguage
 package typealias HashedKeyFunction = @Sendable (BSONValue) -> Int64
 
 /// The keys that a document has in an index.
-enum DocumentKeys {
+enum DocumentKeys: Equatable {
     case one(IndexKey)
     /// The distinct keys of a document with an array, or none if the index skips the document. `arrays` has a bit mask per
     /// field: the components of its path that are arrays.

@@ -158,13 +158,3 @@ extension IndexDefinition {
         return try fields.keys(of: document)
     }
 }
-
-extension DocumentKeys: Equatable {
-    static func == (a: DocumentKeys, b: DocumentKeys) -> Bool {
-        switch (a, b) {
-        case (.one(let x), .one(let y)): x == y
-        case (.many(let x, let arraysOfX), .many(let y, let arraysOfY)): x == y && arraysOfX == arraysOfY
-        default: false
-        }
-    }
-}

@@ -19,28 +19,9 @@ package struct OplogEntry: Sendable, Hashable {
     /// The document, the change or the command.
     package let object: BSONDocument
     /// Which document an update changes.
-    package let target: BSONDocument?
+    package private(set) var target: BSONDocument?
     /// What change streams report; entries are compared without it.
     private(set) var record: ChangeRecord?
-
-    package init(
-        optime: OpTime, operation: OplogOperation, namespace: String, object: BSONDocument,
-        target: BSONDocument? = nil
-    ) {
-        self.optime = optime
-        self.operation = operation
-        self.namespace = namespace
-        self.object = object
-        self.target = target
-    }
-
-    init(
-        optime: OpTime, operation: OplogOperation, namespace: String, object: BSONDocument,
-        target: BSONDocument? = nil, record: ChangeRecord?
-    ) {
-        self.init(optime: optime, operation: operation, namespace: namespace, object: object, target: target)
-        self.record = record
-    }
 
     package static func == (left: Self, right: Self) -> Bool {
         left.optime == right.optime && left.operation == right.operation && left.namespace == right.namespace
@@ -82,11 +63,6 @@ package struct OplogEntry: Sendable, Hashable {
 package struct OpTime: Sendable, Hashable, Comparable {
     package let timestamp: BSONTimestamp
     package let term: Int64
-
-    package init(timestamp: BSONTimestamp, term: Int64) {
-        self.timestamp = timestamp
-        self.term = term
-    }
 
     /// The point before any entry, with the values that the server prints for it.
     package static let none = OpTime(timestamp: BSONTimestamp(seconds: 0, increment: 0), term: -1)
