@@ -71,11 +71,8 @@ extension Cluster {
             zone.namespace == name ? ZoneRange(namespace: name, range: extended(zone.range), zone: zone.zone) : zone
         }
         for slot in shards.indices {
-            shards[slot].orphans = shards[slot].orphans.map { orphan in
-                guard orphan.namespace == name else { return orphan }
-                return OrphanRange(
-                    id: orphan.id, namespace: name, range: extended(orphan.range), documents: orphan.documents,
-                    bytes: orphan.bytes, deleteAt: orphan.deleteAt)
+            for (index, orphan) in shards[slot].orphans.enumerated() where orphan.namespace == name {
+                shards[slot].orphans[index].range = extended(orphan.range)
             }
         }
         logConfigChange("refineCollectionShardKey.end", name.text, details: details)

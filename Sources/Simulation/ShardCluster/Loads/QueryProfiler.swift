@@ -183,9 +183,7 @@ extension Cluster {
 
     /// The shards that an up-to-date router asks; none if the database does not exist.
     package func shards(holding name: Namespace, matching matcher: Matcher? = nil) -> [ShardID] {
-        guard let table = routingTable(of: name) else {
-            return catalog.database(name.database).map { [$0.primary] } ?? []
-        }
+        guard let table = routingTable(of: name) else { return primaryShard(of: name.database) }
         return matcher.map { table.shards(matching: $0, rules: rules) } ?? table.chunks.shards
     }
 }

@@ -65,7 +65,7 @@ extension Cluster {
         guard isReachable(node) else { throw .hostUnreachable("no node of this cluster is listening at that address") }
         guard !network.hasNoFaults, let process = process(at: node), !reaches(.client, process) else { return }
         let host = host(of: node)
-        guard !isGone(process) || !network.isOpen(from: .client, to: process) else {
+        guard isRunning(process) || !network.isOpen(from: .client, to: process) else {
             throw .hostUnreachable(
                 "Error connecting to \(host) :: caused by :: onInvoke :: caused by :: Connection refused")
         }
@@ -79,7 +79,7 @@ extension Cluster {
     package func reachability(of node: NodeAddress) -> Reachability {
         guard isReachable(node) else { return .down }
         guard let process = process(at: node) else { return .reachable }
-        if isGone(process) { return network.isOpen(from: .client, to: process) ? .down : .silent }
+        if !isRunning(process) { return network.isOpen(from: .client, to: process) ? .down : .silent }
         return network.hasNoFaults || reaches(.client, process) ? .reachable : .silent
     }
 
@@ -92,14 +92,6 @@ extension Cluster {
         case .primary(let shard): primary(of: .shard(shard), seenBy: .client).map { .member(.shard(shard), $0) }
         case .config: primary(of: .config, seenBy: .client).map { .member(.config, $0) }
         case .server, .nowhere: nil
-        }
-    }
-
-    private func isGone(_ process: NodeID) -> Bool {
-        switch process {
-        case .member(let set, let member): self[set, member].isDown
-        case .router(let router): routers[router].isDown
-        case .client: false
         }
     }
 

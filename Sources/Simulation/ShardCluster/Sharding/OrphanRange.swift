@@ -5,8 +5,8 @@ package import SimKernel
 /// has removed them.
 package struct OrphanRange: Sendable, Hashable {
     package let id: UInt32
-    package let namespace: Namespace
-    package let range: ShardKeyRange
+    package var namespace: Namespace
+    package var range: ShardKeyRange
     package let documents: Int
     package let bytes: Int64
     package var deleteAt: Micros

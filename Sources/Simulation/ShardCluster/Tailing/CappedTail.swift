@@ -71,7 +71,7 @@ extension Cluster {
             readsMajority: request.readConcern.level == .majority, awaitsData: try arguments.bool("awaitData") ?? false,
             query: query, position: position)
         return try openCursor(
-            .capped(tail), namespace: name.text, count: try Self.batchSize(arguments) ?? CrudLimits.firstBatch,
+            .capped(tail), namespace: name.text, count: try Self.bound(arguments, "batchSize") ?? CrudLimits.firstBatch,
             hasNoTimeout: try arguments.bool("noCursorTimeout") ?? false)
     }
 

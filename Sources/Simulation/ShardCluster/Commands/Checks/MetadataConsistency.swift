@@ -38,9 +38,7 @@ extension Cluster {
             found += rangeFindings(of: name).map(\.document)
             if checksIndexes { found += indexFindings(of: name).map(\.document) }
         }
-        let cursor = OpenCursor(
-            id: newCursorID(), namespace: "\(request.database).$cmd.aggregate", origin: .results, pending: found[...],
-            readCount: found.count, isExhausted: true, lastUsed: now)
+        let cursor = newCursor(over: found, in: "\(request.database).$cmd.aggregate")
         let size = options["batchSize"]?.int64.map { Int(clamping: max(0, $0)) }
         return .reply(success(try firstBatch(cursor, size)), latency: CommandCosts.catalogRead)
     }

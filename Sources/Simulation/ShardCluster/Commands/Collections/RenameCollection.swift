@@ -92,11 +92,8 @@ extension Cluster {
             $0.namespace == old ? ZoneRange(namespace: new, range: $0.range, zone: $0.zone) : $0
         }
         for slot in shards.indices {
-            shards[slot].orphans = shards[slot].orphans.map { orphan in
-                guard orphan.namespace == old else { return orphan }
-                return OrphanRange(
-                    id: orphan.id, namespace: new, range: orphan.range, documents: orphan.documents,
-                    bytes: orphan.bytes, deleteAt: orphan.deleteAt)
+            for (index, orphan) in shards[slot].orphans.enumerated() where orphan.namespace == old {
+                shards[slot].orphans[index].namespace = new
             }
         }
         logConfigChange("renameCollection", old.text, details: ["to": .string(new.text)])

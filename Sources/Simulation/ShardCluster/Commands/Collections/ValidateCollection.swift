@@ -22,7 +22,6 @@ extension Cluster {
                 "Running the validate command with both { background: true } and { full: true } is not supported.")
         }
         let isOnlyMetadata = options["metadata"]?.truthy == true
-        let isRouted = if case .router = request.node { true } else { false }
         var raw = BSONDocument()
         var documents = 0
         let budget = rules.computesBulkReads ? StepBudget() : nil
@@ -31,7 +30,7 @@ extension Cluster {
             documents = max(documents, stored.count)
             let refused = isOnlyMetadata ? 0 : try stored.refusedCount(budget)
             var report = stored.validationReport(isOnlyMetadata: isOnlyMetadata, refused: refused, at: clock.latest)
-            if !isRouted { return .reply(success(report), latency: DocumentCosts.count(documents)) }
+            if !request.isOnRouter { return .reply(success(report), latency: DocumentCosts.count(documents)) }
             report.append("ok", .double(1))
             raw.append(self[shard].name, .document(report))
         }

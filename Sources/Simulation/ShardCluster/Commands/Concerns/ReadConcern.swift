@@ -28,12 +28,7 @@ package struct ReadConcern: Sendable, Hashable {
         let fields = try CommandArguments(
             statement: document, at: "readConcern",
             fields: ["level", "afterOpTime", "afterClusterTime", "atClusterTime", "provenance"])
-        if let name = try fields.string("level") {
-            guard let level = Level(rawValue: name) else {
-                throw .badValue("Enumeration value '\(name)' for field 'readConcern.level' is not a valid value.")
-            }
-            self.level = level
-        }
+        level = try fields.choice("level")
         let afterOpTime = try fields.document("afterOpTime")
         afterClusterTime = try fields.timestamp("afterClusterTime")
         atClusterTime = try fields.timestamp("atClusterTime")

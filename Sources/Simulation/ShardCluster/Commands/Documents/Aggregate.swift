@@ -74,9 +74,7 @@ extension Cluster {
 
     private static func batchSize(in options: BSONDocument) throws(CommandError) -> Int? {
         let fields = try CommandArguments(statement: options, at: "cursor", fields: ["batchSize"])
-        guard let size = try fields.integer("batchSize") else { return nil }
-        guard size >= 0 else { throw .badValue("BSON field 'batchSize' value must be >= 0, actual value '\(size)'") }
-        return Int(clamping: size)
+        return try bound(fields, "batchSize")
     }
 
     /// Writes the results if the pipeline has an output stage, and otherwise opens a cursor on them.
@@ -99,9 +97,7 @@ extension Cluster {
             }
             results = []
         }
-        let cursor = OpenCursor(
-            id: newCursorID(), namespace: namespace, origin: .results, pending: results[...], readCount: results.count,
-            isExhausted: true, lastUsed: now, ownBytes: results.reduce(0) { $0 + $1.bytes.count })
+        let cursor = newCursor(over: results, in: namespace, ownBytes: results.reduce(0) { $0 + $1.bytes.count })
         return .reply(success(try firstBatch(cursor, size)), latency: latency)
     }
 
@@ -146,7 +142,7 @@ extension Cluster {
     ) throws(CommandError) -> ([BSONDocument], Micros) {
         let budget = environment.budget
         if let (document, latency) = try counted(by: pipeline, query, source, budget) {
-            return (try pipeline.afterFirst.results(of: document.map { [$0] } ?? [], environment), latency)
+            return (try pipeline.droppingFirst().results(of: document.map { [$0] } ?? [], environment), latency)
         }
         var results: [BSONDocument] = []
         var bytes = 0
@@ -242,7 +238,4 @@ extension Pipeline {
         guard stages.count > 1, case .limit(let count) = stages[1] else { return (pattern, nil) }
         return (pattern, count)
     }
-
-    /// The pipeline without its first stage.
-    var afterFirst: Pipeline { droppingFirst() }
 }

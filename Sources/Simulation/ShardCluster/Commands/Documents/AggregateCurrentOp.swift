@@ -73,9 +73,7 @@ extension Cluster {
             Array(stages.dropFirst()), variables: constants.variables.keys, constants: constants)
         let environment = self.environment(request.database, constants, StepBudget(), request)
         let results = try rest.results(of: begun, environment)
-        let cursor = OpenCursor(
-            id: newCursorID(), namespace: namespace, origin: .results, pending: results[...],
-            readCount: results.count, isExhausted: true, lastUsed: now)
+        let cursor = newCursor(over: results, in: namespace)
         return .reply(success(try firstBatch(cursor, batchSize)), latency: CommandCosts.catalogRead)
     }
 

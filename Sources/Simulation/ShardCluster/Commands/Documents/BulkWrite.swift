@@ -25,9 +25,7 @@ extension Cluster {
             }
             if report.errorCount > 0, batch.isOrdered { break }
         }
-        let cursor = OpenCursor(
-            id: newCursorID(), namespace: "admin.$cmd.bulkWrite", origin: .results, pending: report.documents[...],
-            readCount: report.documents.count, isExhausted: true, lastUsed: now)
+        let cursor = newCursor(over: report.documents, in: "admin.$cmd.bulkWrite")
         var reply = try firstBatch(cursor, batch.batchSize ?? .max)
         reply.append(fieldsOf: report.counts)
         return .reply(success(reply), latency: latency)

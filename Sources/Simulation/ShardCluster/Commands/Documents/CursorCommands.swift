@@ -11,7 +11,7 @@ extension Cluster {
             throw Self.notALong(request.target, "getMore.getMore")
         }
         let collection = try arguments.require(try arguments.string("collection"), "collection")
-        let size = try Self.batchSize(arguments)
+        let size = try Self.bound(arguments, "batchSize")
         guard var cursor = cursors.take(id, at: now) else {
             throw CommandError(
                 .cursorNotFound, request.isOnRouter ? "Cursor not found (id: \(id))." : "cursor id \(id) not found")
@@ -97,6 +97,13 @@ extension Cluster {
     /// Positive, and never 0, which means "no cursor".
     mutating func newCursorID() -> Int64 { Int64(bitPattern: generator.next() >> 1) | 1 }
 
+    /// A cursor whose results have all been computed.
+    mutating func newCursor(over results: [BSONDocument], in namespace: String, ownBytes: Int = 0) -> OpenCursor {
+        OpenCursor(
+            id: newCursorID(), namespace: namespace, origin: .results, pending: results[...], readCount: results.count,
+            isExhausted: true, lastUsed: now, ownBytes: ownBytes)
+    }
+
     /// The reply of a command such as listIndexes, whose first batch by default has everything.
     mutating func reply(
         listing documents: [BSONDocument], in namespace: String, _ arguments: CommandArguments
@@ -107,18 +114,7 @@ extension Cluster {
             let whole = Self.reply(firstBatch: documents, id: 0, namespace: namespace)
             return .reply(success(whole), latency: CommandCosts.catalogRead)
         }
-        let cursor = OpenCursor(
-            id: newCursorID(), namespace: namespace, origin: .results, pending: documents[...],
-            readCount: documents.count, isExhausted: true, lastUsed: now)
+        let cursor = newCursor(over: documents, in: namespace)
         return .reply(success(try firstBatch(cursor, size)), latency: CommandCosts.catalogRead)
-    }
-
-    /// - Throws: BadValue (2) for a negative number.
-    static func batchSize(_ arguments: CommandArguments) throws(CommandError) -> Int? {
-        guard let size = try arguments.integer("batchSize") else { return nil }
-        guard size >= 0 else {
-            throw .badValue("BSON field 'batchSize' value must be >= 0, actual value '\(size)'")
-        }
-        return Int(clamping: size)
     }
 }

@@ -11,7 +11,7 @@ extension Cluster {
         if try arguments.bool("tailable") ?? false {
             return try openTailableCursor(on: name, query, arguments, request)
         }
-        let size = try Self.batchSize(arguments)
+        let size = try Self.bound(arguments, "batchSize")
         let isSingle = try arguments.bool("singleBatch") ?? false
         var source = try source(of: name, for: query.matcher, request)
         // A random filter is read to the end at once, because a second read would choose other documents.

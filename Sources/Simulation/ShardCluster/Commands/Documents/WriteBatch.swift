@@ -69,15 +69,7 @@ struct WriteBatch: Sendable {
                 .invalidLength,
                 "Write batch sizes must be between 1 and \(CrudLimits.batch). Got \(values.count) operations.")
         }
-        var statements: [BSONDocument] = []
-        statements.reserveCapacity(values.count)
-        for value in values {
-            guard case .document(let document) = value else {
-                throw .wrongType(value, at: "\(arguments.command).\(field).\(statements.count)", expected: "object")
-            }
-            statements.append(document)
-        }
-        return statements
+        return try arguments.documents(field)
     }
 
     /// Fast path that reads an array of documents directly; nil for anything else.
