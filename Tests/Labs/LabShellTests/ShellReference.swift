@@ -2,9 +2,11 @@ import CloudPlatform
 import PlatformCore
 import Signatures
 
+@testable import LabShell
+
 extension Shell {
     /// Docs/reference/Shell.md: everything that the shell has, from its tables.
-    package static func reference() -> String {
+    static func reference() -> String {
         var text = """
             # The shell
 
