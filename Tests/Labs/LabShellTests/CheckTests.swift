@@ -10,9 +10,10 @@ import Testing
         if !after.isEmpty { _ = bench.run(after) }
         let before = bench.sandbox.stateHash()
         let result = CheckRun.evaluate(
-            try CheckScript.parse(source).get(), shell: bench.shell, sandbox: bench.sandbox, start: start)
+            try CheckScript.parse(source).get(), measuring: [], shell: bench.shell, sandbox: bench.sandbox, start: start
+        )
         #expect(bench.sandbox.stateHash() == before)
-        return result
+        return result.outcomes
     }
 
     @Test func trueAssertionsHold() throws {
@@ -47,7 +48,7 @@ import Testing
         let result = try outcomes(source)
         #expect(result.count == 1)
         #expect(result[0].holds == false)
-        #expect(result[0].explanation.first?.hasPrefix(explanation) == true, "\(result[0].explanation)")
+        #expect(result[0].findings.first?.hasPrefix(explanation) == true, "\(result[0].findings)")
     }
 
     /// Only the first of them tells the learner anything.
@@ -76,10 +77,11 @@ import Testing
         let bench = Bench()
         let limits = ShellLimits(steps: 10_000, outputBytes: 1000, objects: 1000)
         let result = CheckRun.evaluate(
-            script, shell: bench.shell, sandbox: bench.sandbox, start: bench.sandbox, limits: limits)
+            script, measuring: [], shell: bench.shell, sandbox: bench.sandbox, start: bench.sandbox, limits: limits
+        ).outcomes
         #expect(result.map(\.holds) == [true, false, false])
         #expect(
-            result[2].explanation == [
+            result[2].findings == [
                 "This takes more than 10000 steps. Check for an infinite loop, or split the work into smaller inputs."
             ])
     }

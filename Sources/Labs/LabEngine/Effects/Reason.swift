@@ -1,27 +1,20 @@
-package import LabShell
+import LabShell
 
 /// Why a part of a step does not hold: one false assertion, empty blank or open question.
 package struct Reason: Sendable, Hashable {
     /// The assertion's source; empty for a question or a blank.
     package var assertion: String
     /// The values of both sides, or what is missing.
-    package var findings: [Finding]
+    package var details: [String]
     /// Advice for the learner, usually the author's.
     package var message: String?
     package var remedy: Remedy?
     /// The conditions of the advice that failed, which only the lab's tests report.
     var skippedConditions: [ChosenAdvice.SkippedCondition] = []
-
-    /// The findings as plain text.
-    package var details: [String] { findings.map(\.text) }
-
-    package var comparisons: [Comparison] {
-        findings.compactMap { if case .comparison(let comparison) = $0 { comparison } else { nil } }
-    }
 }
 
 extension Reason {
     package init(assertion: String = "", notes: [String] = [], message: String? = nil, remedy: Remedy? = nil) {
-        self.init(assertion: assertion, findings: notes.map(Finding.note), message: message, remedy: remedy)
+        self.init(assertion: assertion, details: notes, message: message, remedy: remedy)
     }
 }

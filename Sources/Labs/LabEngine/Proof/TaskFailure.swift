@@ -22,7 +22,7 @@ struct TaskFailure {
         let run = session.evaluator.run(script, listsConstants: true)
         let failures = zip(script.assertions, run.outcomes).filter { !$1.holds && !$1.isConsequence }
         guard let (first, _) = failures.first else { return nil }
-        self.init(failures.map { Reason(assertion: $1.source, findings: $1.findings) })
+        self.init(failures.map { Reason(assertion: $1.source, notes: $1.findings) })
         line = fence + script.line(of: first)
         if !run.constants.isEmpty { text += "; constants: " + run.constants.joined(separator: ", ") }
     }

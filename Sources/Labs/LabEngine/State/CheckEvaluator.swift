@@ -67,7 +67,7 @@ struct CheckEvaluator {
         var reason =
             check.isSecret
             ? Reason(notes: advice == nil ? ["not done yet"] : [], message: advice)
-            : Reason(assertion: outcome.source, findings: outcome.findings, message: advice)
+            : Reason(assertion: outcome.source, notes: outcome.findings, message: advice)
         reason.skippedConditions = chosen.skipped
         return reason
     }

@@ -8,12 +8,9 @@ package struct AssertionOutcome: Sendable, Hashable {
     package var source: String
     package var holds: Bool
     /// Why it is false: the value of each side, what is missing, or where two values differ.
-    package var findings: [Finding]
+    package var findings: [String]
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
-
-    /// The findings as plain text.
-    package var explanation: [String] { findings.map(\.text) }
 }
 
 /// What one run of a check found.
@@ -31,14 +28,8 @@ package enum CheckRun {
     ///
     /// If a `const` fails, every assertion that uses it is false, and its error is the explanation.
     ///
-    /// - Parameter start: the sandbox as the step began.
-    package static func evaluate(
-        _ script: CheckScript, shell: Shell, sandbox: Sandbox, start: Sandbox, limits: ShellLimits = .check
-    ) -> [AssertionOutcome] {
-        evaluate(script, measuring: [], shell: shell, sandbox: sandbox, start: start, limits: limits).outcomes
-    }
-
-    /// Evaluates the check, then `expressions`, which may use the check's constants but cannot change an outcome.
+    /// `start` is the sandbox as the step began. `expressions` are evaluated last: they may use the check's constants
+    /// but cannot change an outcome.
     package static func evaluate(
         _ script: CheckScript, measuring expressions: [Expression], shell: Shell, sandbox: Sandbox, start: Sandbox,
         limits: ShellLimits = .check, listsConstants: Bool = false
@@ -62,7 +53,7 @@ package enum CheckRun {
         if let error = result.error {
             // A limit was exceeded: assertions that were not reached are false.
             for assertion in script.assertions.dropFirst(outcomes.count) {
-                outcomes.append(AssertionOutcome(source: assertion.source, holds: false, findings: [.note(error.text)]))
+                outcomes.append(AssertionOutcome(source: assertion.source, holds: false, findings: [error.text]))
             }
         }
         return CheckResult(outcomes: outcomes, numbers: numbers, constants: constants)
@@ -70,12 +61,12 @@ package enum CheckRun {
 
     /// Evaluates one expression, such as a goal or a quiz answer, on copies of the shell and the sandbox.
     package static func value(
-        of expression: Expression, shell: Shell, sandbox: Sandbox, start: Sandbox, limits: ShellLimits = .check
+        of expression: Expression, shell: Shell, sandbox: Sandbox, start: Sandbox
     ) -> ShellResult {
         var shell = shell
         var sandbox = sandbox
         sandbox.waitsBehindLoads = false
-        return shell.evaluate(on: &sandbox, start: start, limits: limits) { (machine) throws(Interruption) in
+        return shell.evaluate(on: &sandbox, start: start, limits: .check) { (machine) throws(Interruption) in
             try machine.evaluate(expression)
         }
     }
@@ -166,12 +157,12 @@ struct CheckMachine {
     ) throws(Interruption) -> AssertionOutcome {
         var outcome = AssertionOutcome(source: assertion.source, holds: false, findings: [])
         if let actionFailure {
-            outcome.findings = [.note("an action before it failed: \(actionFailure)")]
+            outcome.findings = ["an action before it failed: \(actionFailure)"]
             return outcome
         }
         let used = assertion.expression.namesUsed
         for (name, reason) in failed.sorted(by: { $0.key < $1.key }) where used.contains(name) {
-            outcome.findings = [.note("\(name): \(reason)")]
+            outcome.findings = ["\(name): \(reason)"]
             return outcome
         }
         let outerScope = machine.scope
@@ -184,7 +175,7 @@ struct CheckMachine {
         } catch {
             machine.scope = outerScope
             machine.depth = outerDepth
-            outcome.findings = [.note(try Explanation.reason(error, in: &machine))]
+            outcome.findings = [try Explanation.reason(error, in: &machine)]
         }
         return outcome
     }

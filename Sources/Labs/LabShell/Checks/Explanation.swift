@@ -4,11 +4,11 @@ import ShellSyntax
 struct Explanation {
     struct Verdict {
         let holds: Bool
-        let findings: [Finding]
+        let findings: [String]
 
         static let passed = Verdict(holds: true, findings: [])
 
-        static func failed(_ note: String) -> Verdict { Verdict(holds: false, findings: [.note(note)]) }
+        static func failed(_ note: String) -> Verdict { Verdict(holds: false, findings: [note]) }
     }
 
     /// The check's constants that the assertion uses.
@@ -51,12 +51,10 @@ struct Explanation {
         let value = try machine.binary(op, first, second, left, right)
         if isTruthy(value) { return .passed }
         let unit = units.unit(of: left) ?? units.unit(of: right)
-        let comparison = Comparison(
-            left: operand(first, unit: unit, in: &machine), right: operand(second, unit: unit, in: &machine),
-            constants: usedConstants(in: &machine, besides: [left, right]))
-        var findings = [Finding.comparison(comparison)]
+        let sides = "left \(text(first, unit: unit, in: &machine)), right \(text(second, unit: unit, in: &machine))"
+        var findings = [sides + suffix(in: &machine, besides: [left, right])]
         if case .object = first, case .object = second, op.isEquality {
-            findings.append(.note("== compares object identity; use same(a, b) to compare contents"))
+            findings.append("== compares object identity; use same(a, b) to compare contents")
         }
         return Verdict(holds: false, findings: findings)
     }
@@ -111,16 +109,8 @@ struct Explanation {
         return machine.describe(value)
     }
 
-    private func operand(_ value: Value, unit: String?, in machine: inout Machine) -> Comparison.Operand {
-        var isNumber = false
-        if case .number(let number) = value { isNumber = number.isFinite }
-        return Comparison.Operand(text(value, unit: unit, in: &machine), isNumber: isNumber)
-    }
-
-    private func suffix(in machine: inout Machine) -> String { Finding.suffix(usedConstants(in: &machine)) }
-
     /// `before 4.2 s`: the constants that the assertion uses, except those that are one of its sides.
-    private func usedConstants(in machine: inout Machine, besides sides: [Expression] = []) -> [String] {
+    private func suffix(in machine: inout Machine, besides sides: [Expression] = []) -> String {
         let bare = sides.compactMap { if case .identifier(let name) = $0.withoutParentheses.kind { name } else { nil } }
         var parts: [String] = []
         for (name, unit) in constants where !bare.contains(name) {
@@ -132,7 +122,7 @@ struct Explanation {
             case .undefined: break
             }
         }
-        return parts
+        return parts.isEmpty ? "" : " (" + parts.joined(separator: ", ") + ")"
     }
 
     /// Why an assertion could not be evaluated. Rethrows uncatchable errors, which end the whole check.

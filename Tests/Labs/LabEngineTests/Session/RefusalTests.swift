@@ -39,10 +39,7 @@ struct RefusalTests {
     @Test("A false comparison carries both values")
     func comparison() throws {
         let reasons = try Shop.session().verdictsWithAdvice[0].reasons
-        let counted = Comparison(left: .init("1", isNumber: true), right: .init("3", isNumber: true))
-        let null = Comparison.Operand("null", isNumber: false)
-        #expect(reasons.first?.comparisons == [Comparison(left: null, right: null)])
-        #expect(reasons.last?.comparisons == [counted])
+        #expect(reasons.first?.details == ["left null, right null"])
         #expect(reasons.last?.details == ["left 1, right 3"])
     }
 
