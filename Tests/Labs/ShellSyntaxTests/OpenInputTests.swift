@@ -55,3 +55,13 @@ import Testing
         }
     }
 }
+
+extension OpenInput {
+    /// Whether a text is still incomplete after its last line.
+    static func isOpen(_ text: String) -> Bool {
+        var input = OpenInput()
+        var isOpen = false
+        for line in text.split(separator: "\n", omittingEmptySubsequences: false) { isOpen = input.append(line) }
+        return isOpen
+    }
+}

@@ -4,7 +4,6 @@ struct Lexer: Sendable {
     let bytes: [UInt8]
     var position = 0
     private(set) var comments: [Comment] = []
-    private var lineHasToken = false
 
     init(_ text: String) { bytes = Array(text.utf8) }
 
@@ -21,7 +20,6 @@ struct Lexer: Sendable {
         guard let first = byte() else {
             return Token(kind: .end, span: SourceSpan(start: start, end: start), newlineBefore: newline)
         }
-        lineHasToken = true
         let kind = try kind(startingWith: first)
         return Token(kind: kind, span: SourceSpan(start: start, end: position), newlineBefore: newline)
     }
@@ -83,7 +81,6 @@ struct Lexer: Sendable {
             case 0x0A:
                 position += 1
                 newline = true
-                lineHasToken = false
             case UInt8(ascii: "/") where byte(1) == UInt8(ascii: "/"): lineComment()
             case UInt8(ascii: "/") where byte(1) == UInt8(ascii: "*"):
                 if try blockComment() { newline = true }
@@ -112,7 +109,6 @@ struct Lexer: Sendable {
             if current == UInt8(ascii: "*"), byte(1) == UInt8(ascii: "/") {
                 position += 2
                 add(comment: start, position, content: start + 2, position - 2, isLine: false)
-                if newline { lineHasToken = false }
                 return newline
             }
             if current == 0x0A { newline = true }
@@ -127,9 +123,7 @@ struct Lexer: Sendable {
         var to = contentEnd
         while from < to, bytes[from].isWhitespace { from += 1 }
         while to > from, bytes[to - 1].isWhitespace { to -= 1 }
-        comments.append(
-            Comment(
-                span: SourceSpan(start: start, end: end), text: text(from, to), isLine: isLine, ownLine: !lineHasToken))
+        comments.append(Comment(span: SourceSpan(start: start, end: end), text: text(from, to), isLine: isLine))
     }
 }
 
@@ -196,6 +190,4 @@ package struct Comment: Sendable, Hashable {
     /// The text without the comment markers and surrounding whitespace.
     package var text: String
     package var isLine: Bool
-    /// True if only whitespace comes before it on its line.
-    package var ownLine: Bool
 }

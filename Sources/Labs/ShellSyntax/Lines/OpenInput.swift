@@ -10,18 +10,10 @@ package struct OpenInput: Sendable {
 
     package init() {}
 
-    /// True for an incomplete text: one that ends where a value, a name or a body must follow (`1 +`, `if (ready)`), or
-    /// inside a bracket, a template string or a comment.
+    /// Adds a line, and returns whether the input is still incomplete: it ends where a value, a name or a body must
+    /// follow (`1 +`, `if (ready)`), or inside a bracket, a template string or a comment.
     ///
     /// A mismatched closing bracket is an error that further lines cannot correct.
-    package static func isOpen(_ text: String) -> Bool {
-        var input = OpenInput()
-        var isOpen = false
-        for line in text.split(separator: "\n", omittingEmptySubsequences: false) { isOpen = input.append(line) }
-        return isOpen
-    }
-
-    /// Adds a line, and returns whether the input is still incomplete.
     package mutating func append(_ line: some StringProtocol) -> Bool {
         let isFirst = text.isEmpty
         if !isFirst { text += "\n" }

@@ -8,11 +8,6 @@ package struct SourceSpan: Sendable, Hashable {
         self.end = end
     }
 
-    /// The smallest span that contains both.
-    package func joined(with other: SourceSpan) -> SourceSpan {
-        SourceSpan(start: min(start, other.start), end: max(end, other.end))
-    }
-
     /// The span in a text that contains this one's text at `offset`.
     package func shifted(by offset: Int) -> SourceSpan {
         SourceSpan(start: start + offset, end: end + offset)

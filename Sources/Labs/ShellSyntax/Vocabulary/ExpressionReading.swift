@@ -90,7 +90,6 @@ extension VocabularyReader {
         guard let table = vocabulary.types[type] else { return nil }
         if let member = table.members[name] { return member }
         if let others = table.others, !called { return Vocabulary.Member(type: others) }
-        if table.isOpen { return nil }
         if let missing = UnavailableNames.method(name, of: type, at: span) {
             problems.append(missing)
             return nil

@@ -17,13 +17,10 @@ package struct Vocabulary: Sendable {
         /// The type of a member that the table does not list, such as a collection of `db`; nil makes such a member an
         /// error.
         package var others: String?
-        /// True if JavaScript adds members that the table does not list.
-        package var isOpen: Bool
 
-        package init(members: [String: Member], others: String? = nil, isOpen: Bool = false) {
+        package init(members: [String: Member], others: String? = nil) {
             self.members = members
             self.others = others
-            self.isOpen = isOpen
         }
     }
 
