@@ -12,9 +12,6 @@ extension VocabularyReader {
             guard let base = type(of: base) else { return nil }
             return member(name, of: base, at: span, called: false)?.type
         case .call(let callee, let arguments, _): return typeOfCall(callee, arguments)
-        case .new(let callee, let arguments):
-            read(callee)
-            for argument in arguments { read(argument.expression) }
         case .chain(let inner), .parenthesised(let inner): return type(of: inner)
         case .index(let base, let key, _):
             read(key)
@@ -27,40 +24,13 @@ extension VocabularyReader {
             read(value)
             read(target)
         case .update(_, _, let target): read(target)
-        default: readParts(expression)
+        case .unary(.typeof, let operand):
+            // `typeof` accepts a name that is not declared.
+            if case .identifier = operand.kind { break }
+            read(operand)
+        default: for part in expression.parts { read(part) }
         }
         return nil
-    }
-
-    private mutating func readParts(_ expression: Expression) {
-        switch expression.kind {
-        case .template(_, let values), .sequence(let values): for value in values { read(value) }
-        case .array(let elements): for element in elements { read(element.expression) }
-        case .object(let properties): for property in properties { read(property) }
-        case .unary(.typeof, let operand):
-            // `typeof` of an undeclared name is not an error.
-            if case .identifier = operand.kind { return }
-            read(operand)
-        case .unary(_, let operand): read(operand)
-        case .binary(_, let left, let right), .logical(_, let left, let right):
-            read(left)
-            read(right)
-        case .conditional(let test, let then, let other):
-            read(test)
-            read(then)
-            read(other)
-        default: break
-        }
-    }
-
-    private mutating func read(_ property: Expression.Property) {
-        switch property {
-        case .keyed(let key, let value):
-            if case .computed(let name) = key { read(name) }
-            read(value)
-        case .shorthand(let name, let span, _): _ = typeOfName(name, span)
-        case .spread(let value): read(value)
-        }
     }
 
     mutating func read(_ target: AssignmentTarget) {

@@ -15,28 +15,14 @@ extension Expression {
             }
             throw .location(
                 40069, "Cannot execute a switch statement where all the cases evaluate to false without a default")
-        case .object(let fields): return try Self.areConstants(fields.map(\.value))
-        case .array(let parts), .and(let parts), .or(let parts), .ifNull(let parts):
-            return try Self.areConstants(parts)
+        case .object, .array, .and, .or, .ifNull, .conditional: return try Self.areConstants(parts)
         case .call(let function, let operands):
             let areConstants = try Self.areConstants(operands)
             return function.isFolded ? try computed(areConstants) : false
-        case .guarded(_, let operands, let onNull, let onError):
-            return try computed(Self.areConstants(operands + [onNull, onError].compactMap { $0 }))
+        case .guarded: return try computed(Self.areConstants(parts))
         case .metered(let inner, _): return try inner.computeConstants()
-        case .conditional(let condition, let then, let otherwise):
-            return try Self.areConstants([condition, then, otherwise])
-        case .binding(let variables, let body):
-            try Self.areConstants(variables.map(\.value) + [body])
-            return false
-        case .map(let input, _, let body):
-            try Self.areConstants([input, body])
-            return false
-        case .filter(let input, _, let condition, let limit):
-            try Self.areConstants([input, condition, limit].compactMap { $0 })
-            return false
-        case .reduce(let input, let initial, let body):
-            try Self.areConstants([input, initial, body])
+        case .binding, .map, .filter, .reduce:
+            try Self.areConstants(parts)
             return false
         }
     }
