@@ -10,6 +10,10 @@ protocol StageRun: AnyObject {
     func finish(to next: StageOutput) throws(CommandError) -> Bool
 }
 
+extension StageRun {
+    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
+}
+
 /// One run of a pipeline: documents are pushed into the first stage, and results go to `output`.
 package final class PipelineRun {
     private let stages: [any StageRun]

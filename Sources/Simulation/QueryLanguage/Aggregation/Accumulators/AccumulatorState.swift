@@ -68,7 +68,7 @@ struct AccumulatorState: Sendable {
         case .deviation: addDeviation(new)
         case .percentile:
             if let new, new.isNumber, !MatchComparison.isNaN(new) { try collect(new) }
-        case .mergeObjects: try merge(new)
+        case .mergeObjects: try merged.merge(new)
         case .firstN:
             if values.count < maxCount { try collect(new ?? .null) }
         case .lastN:
@@ -112,16 +112,6 @@ struct AccumulatorState: Sendable {
         let distance = number - mean
         mean += distance / Double(count)
         squares += distance * (number - mean)
-    }
-
-    private mutating func merge(_ new: BSONValue?) throws(CommandError) {
-        guard let new, !new.isNullish else { return }
-        guard let document = new.document else {
-            throw .location(
-                40400,
-                "$mergeObjects requires object inputs, but input \(new.valueText) is of type \(new.typeName)")
-        }
-        try merged.set(fieldsOf: document)
     }
 
     var result: BSONValue {

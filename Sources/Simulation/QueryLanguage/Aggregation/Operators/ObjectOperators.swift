@@ -6,16 +6,7 @@ extension ExpressionOperator {
         ExpressionOperator("$mergeObjects", atLeast: 0) { operands throws(CommandError) in
             var result = MergedFields()
             let inputs = operands.count == 1 ? operands[0]?.array?.map(Optional.some) ?? operands : operands
-            for operand in inputs {
-                guard let operand, !operand.isNullish else { continue }
-                guard let document = operand.document else {
-                    throw .location(
-                        40400,
-                        "$mergeObjects requires object inputs, but input \(operand.valueText) is of type \(operand.typeName)"
-                    )
-                }
-                try result.set(fieldsOf: document)
-            }
+            for operand in inputs { try result.merge(operand) }
             return .document(result.document)
         },
         ExpressionOperator("$objectToArray", 1) { operands throws(CommandError) in
@@ -117,7 +108,13 @@ struct MergedFields: Sendable {
 
     var document: BSONDocument { BSONDocument(fields) }
 
-    mutating func set(fieldsOf document: BSONDocument) throws(CommandError) {
+    mutating func merge(_ input: BSONValue?) throws(CommandError) {
+        guard let input, !input.isNullish else { return }
+        guard let document = input.document else {
+            throw .location(
+                40400, "$mergeObjects requires object inputs, but input \(input.valueText) is of type \(input.typeName)"
+            )
+        }
         if document.bytes.count > 1_024 { try WorkMeter.charge(document.count / 4) }
         for (name, value) in document { set(name, value) }
     }

@@ -93,8 +93,6 @@ final class GraphLookupRun: StageRun {
         return try next(try DocumentStage.set(stage.name, to: .array(found), in: document))
     }
 
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
-
     private func search(from document: BSONDocument) throws(CommandError) -> [BSONValue] {
         let all = try loaded()
         var frontier: [BSONValue] = []

@@ -136,8 +136,6 @@ final class LookupRun: StageRun {
         return try next(try DocumentStage.set(stage.name, to: .array(found.map(BSONValue.document)), in: document))
     }
 
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
-
     private func candidates(
         for document: BSONDocument, _ constants: ExpressionConstants
     ) throws(CommandError) -> [BSONDocument] {

@@ -12,8 +12,6 @@ final class DocumentRun: StageRun {
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         try next(try stage.apply(to: document, constants))
     }
-
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
 
 /// Runs `$documents`. Like the server, it treats a value that is not an array as an empty one.
@@ -51,8 +49,6 @@ final class MatchRun: StageRun {
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         try matcher.matches(document, constants) ? try next(document) : true
     }
-
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
 
 final class LimitRun: StageRun {
@@ -65,8 +61,6 @@ final class LimitRun: StageRun {
         left -= 1
         return try next(document) && left > 0
     }
-
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
 
 final class SkipRun: StageRun {
@@ -79,8 +73,6 @@ final class SkipRun: StageRun {
         left -= 1
         return true
     }
-
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
 
 final class UnwindRun: StageRun {
@@ -91,6 +83,4 @@ final class UnwindRun: StageRun {
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         try stage.unwind(document, to: next)
     }
-
-    func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
 }
