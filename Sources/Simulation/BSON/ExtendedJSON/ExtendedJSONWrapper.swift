@@ -13,15 +13,13 @@ enum ExtendedJSONWrapper {
         ]
         guard known.contains(key) else { return nil }
         if key == "$date", case .date = content { return nil }
-        guard pairs.count == 1, let value = try read(key, content, position) else {
+        guard pairs.count == 1, let value = try read(key, content) else {
             throw BSONError(.syntax("invalid value for \(key)"), at: position)
         }
         return value
     }
 
-    private static func read(
-        _ key: String, _ content: BSONValue, _ position: Int
-    ) throws(BSONError) -> BSONValue? {
+    private static func read(_ key: String, _ content: BSONValue) throws(BSONError) -> BSONValue? {
         switch key {
         case "$oid": return content.string.flatMap(ObjectID.init(hex:)).map(BSONValue.objectID)
         case "$numberInt": return content.string.flatMap { Int32($0) }.map(BSONValue.int32)

@@ -3,8 +3,6 @@ struct ExtendedJSONWriter {
     let isRelaxed: Bool
     private(set) var bytes: [UInt8] = []
 
-    init(isRelaxed: Bool) { self.isRelaxed = isRelaxed }
-
     mutating func write(_ value: BSONValue) {
         switch value {
         case .double(let number): writeDouble(number)

@@ -52,17 +52,13 @@ package struct KeyRows {
                 rest = rest.dropFirst()
             }
         }
-
-        var elements: [BSONValue]? {
-            if case .array(let elements) = value { elements } else { nil }
-        }
     }
 
     private mutating func expand(_ paths: [[String]], _ given: [State], fixed: Set<Int> = []) throws(CommandError) {
         var states = given
         for index in states.indices where !fixed.contains(index) { try states[index].advance() }
-        let open = states.indices.filter { !fixed.contains($0) && states[$0].elements != nil }
-        guard let first = open.first, let elements = states[first].elements else {
+        let open = states.indices.filter { !fixed.contains($0) && states[$0].value.array != nil }
+        guard let first = open.first, let elements = states[first].value.array else {
             if !rows.isEmpty {
                 repeatedBytes += states.reduce(0) { $0 + $1.value.memoryBytes }
                 try ValueLimits.check(bytes: repeatedBytes)

@@ -12,8 +12,6 @@ struct MatchParser {
 
     private let variables: [String]
 
-    private init(variables: [String]) { self.variables = variables }
-
     static func parse(_ filter: BSONDocument, variables: [String] = []) throws(CommandError) -> MatchNode {
         var parser = MatchParser(variables: variables)
         return try parser.filter(filter)

@@ -12,7 +12,6 @@ package struct Pattern: Sendable, Hashable {
         case javaScript
     }
 
-    let dialect: Dialect
     let program: PatternProgram
     let lookarounds: [Lookaround]
     let source: BSONRegex
@@ -23,7 +22,6 @@ package struct Pattern: Sendable, Hashable {
         guard pattern.utf8.count <= Self.patternBytes else { throw Self.tooLarge }
         var parser = PatternParser(pattern, flags: try PatternFlags(options), dialect: dialect)
         program = try PatternProgram(try parser.parse(), dialect: dialect)
-        self.dialect = dialect
         lookarounds = parser.lookarounds
         let instructions = lookarounds.reduce(program.instructions.count) { $0 + $1.instructionCount }
         WorkMeter.spend(2 + instructions / 4)

@@ -46,7 +46,7 @@ enum Conversion {
         case .binary: return .binary(try uuid(value))
         case _ where value.type == type: return value
         case .string: return .string(try string(value))
-        case .bool: return .bool(isTrue(value))
+        case .bool: return .bool(value.truthy)
         case .int32:
             let whole = try whole(value, to: type)
             guard let small = Int32(exactly: whole) else {
@@ -89,9 +89,6 @@ enum Conversion {
     private static func overflow(_ value: BSONValue) -> CommandError {
         failed("Conversion would overflow target type in $convert with no onError value: \(value.valueText)")
     }
-
-    /// True for all values except zero, including every string.
-    private static func isTrue(_ value: BSONValue) -> Bool { value.truthy }
 
     static func string(_ value: BSONValue) throws(CommandError) -> String {
         switch value {

@@ -24,8 +24,6 @@ struct DateText {
         return try reader.fields.milliseconds(&reader.scanner, in: zone, end: end, zoneText: reader.zoneText)
     }
 
-    private init(scanner: DateScanner) { self.scanner = scanner }
-
     private mutating func readPart() {
         guard let character = scanner.current else { return }
         switch character {

@@ -44,8 +44,6 @@ struct WideCoefficient: Sendable, Hashable, Comparable {
     /// Nil if it has more than 128 bits.
     var narrow: UInt128? { high == 0 ? low : nil }
 
-    var isZero: Bool { high == 0 && low == 0 }
-
     /// The number of decimal digits; 0 for zero.
     var digits: Int {
         var count = 0
