@@ -102,7 +102,7 @@ let bsonConstructors: [MemberTable] = [
         "UUID", [.any("text").optional], "A UUID; generates a new one if no argument is given",
         example: "UUID(\"123e4567-e89b-12d3-a456-426614174000\")"
     ) { machine, call in
-        if call[0].isNullish { return .binary(machine.newUUID()) }
+        if call[0].isNullish { return .binary(.uuid(machine.randomWord(), machine.randomWord())) }
         guard let uuid = BSONBinary(uuid: try machine.text(of: call[0], at: call.span)) else {
             throw wrong(machine, call, "a UUID", "UUID(\"123e4567-e89b-12d3-a456-426614174000\")")
         }
@@ -124,17 +124,6 @@ let bsonConstructors: [MemberTable] = [
 ]
 
 extension Machine {
-    fileprivate mutating func newUUID() -> BSONBinary {
-        var bytes: [UInt8] = []
-        for _ in 0..<2 {
-            let word = randomWord()
-            for shift in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: word >> UInt64(8 * shift))) }
-        }
-        bytes[6] = bytes[6] & 0x0F | 0x40
-        bytes[8] = bytes[8] & 0x3F | 0x80
-        return BSONBinary(subtype: 4, bytes: bytes)
-    }
-
     fileprivate func receiverBSON(_ call: Call) -> BSONValue {
         if case .object(let reference) = call.receiver, case .bson(let value) = state.heap[reference] { return value }
         return .null

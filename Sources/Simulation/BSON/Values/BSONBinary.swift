@@ -17,6 +17,17 @@ package struct BSONBinary: Sendable, Hashable {
         self.init(subtype: 4, bytes: bytes)
     }
 
+    /// A version 4 UUID from two random words.
+    package static func uuid(_ first: UInt64, _ second: UInt64) -> BSONBinary {
+        var bytes: [UInt8] = []
+        for word in [first, second] {
+            bytes += (0..<8).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }
+        }
+        bytes[6] = bytes[6] & 0x0F | 0x40
+        bytes[8] = bytes[8] & 0x3F | 0x80
+        return BSONBinary(subtype: 4, bytes: bytes)
+    }
+
     /// The 8-4-4-4-12 form of a UUID; `nil` for other subtypes and lengths.
     package var uuidText: String? {
         guard subtype == 4, bytes.count == 16 else { return nil }

@@ -64,12 +64,6 @@ extension Cluster {
 
     /// A version 4 UUID from the cluster's seeded generator.
     mutating func newUUID() -> BSONBinary {
-        var bytes: [UInt8] = []
-        for word in [generator.next(), generator.next()] {
-            bytes += (0..<8).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }
-        }
-        bytes[6] = bytes[6] & 0x0F | 0x40
-        bytes[8] = bytes[8] & 0x3F | 0x80
-        return BSONBinary(subtype: 4, bytes: bytes)
+        .uuid(generator.next(), generator.next())
     }
 }

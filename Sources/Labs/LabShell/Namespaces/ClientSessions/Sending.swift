@@ -133,16 +133,11 @@ extension Machine {
     /// Creates a session with an ID that is unique on this sandbox. All shells start with the same seed, so the
     /// sandbox's trace is mixed in.
     mutating func newSession(_ kind: ClientSession.Kind, defaults: BSONDocument = [:]) -> ClientSession {
-        var bytes: [UInt8] = []
         let moment = world.simulation?.cluster.trace.value ?? 0
-        for word in [randomWord() ^ moment, randomWord() &+ moment] {
-            bytes += (0..<8).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }
-        }
-        bytes[6] = bytes[6] & 0x0F | 0x40
-        bytes[8] = bytes[8] & 0x3F | 0x80
+        let id = BSONBinary.uuid(randomWord() ^ moment, randomWord() &+ moment)
         var home = connection
         home.session = nil
-        return ClientSession(id: BSONBinary(subtype: 4, bytes: bytes), kind: kind, defaults: defaults, home: home)
+        return ClientSession(id: id, kind: kind, defaults: defaults, home: home)
     }
 
     /// Whether a command is a retryable write. Multi-document and unacknowledged writes are not.

@@ -27,14 +27,7 @@ struct ProbeSessions: Sendable {
     }
 
     private mutating func add(_ generator: inout Generator) -> Int {
-        var bytes: [UInt8] = []
-        for _ in 0..<2 {
-            let word = generator.next()
-            bytes += (0..<8).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }
-        }
-        bytes[6] = bytes[6] & 0x0F | 0x40
-        bytes[8] = bytes[8] & 0x3F | 0x80
-        ids.append(BSONBinary(subtype: 4, bytes: bytes))
+        ids.append(.uuid(generator.next(), generator.next()))
         numbers.append(0)
         return ids.count - 1
     }
