@@ -84,8 +84,9 @@ private let stringParts: [Method] = [
             parts = try machine.split(text, by: regex, at: call.span)
         } else {
             let separator = try machine.argument(call, 0)
-            parts = (separator.isEmpty ? text.unicodeScalars.map { String($0) } : text.parts(between: separator))
-                .map { .string($0) }
+            let texts =
+                separator.isEmpty ? text.unicodeScalars.map { String($0) } : StringFunctions.split(text, by: separator)
+            parts = texts.map { .string($0) }
         }
         try machine.step(parts.count / 64, at: call.span)
         if !call[1].isNullish { parts = Array(parts.prefix(Int(max(0, min(try machine.number(of: call[1]), 1e9))))) }
@@ -200,20 +201,6 @@ extension String {
                 return utf8.count * count
             }
         }
-    }
-
-    /// Splits the string at a separator, which must not be empty. Runs in linear time.
-    func parts(between separator: String) -> [String] {
-        let bytes = Array(utf8)
-        let search = TextSearch(Array(separator.utf8))
-        var parts: [String] = []
-        var start = 0
-        while let found = search.firstMatchOffset(in: bytes, from: start) {
-            parts.append(String(decoding: bytes[start..<found], as: UTF8.self))
-            start = found + search.needle.count
-        }
-        parts.append(String(decoding: bytes[start...], as: UTF8.self))
-        return parts
     }
 }
 

@@ -32,18 +32,14 @@ extension Machine {
     private func fits(_ value: Value, _ kind: Parameter.Kind) -> Bool {
         switch kind {
         case .any: return true
-        case .string: if case .string = value { return true } else { return false }
+        case .string: return isString(value)
         case .number: return isNumeric(value)
         case .boolean: if case .bool = value { return true } else { return false }
         case .document: return isDocument(value)
         case .array: return isArray(value)
         case .function: return isCallable(value)
-        case .span:
-            if case .string = value { return true }
-            return isNumeric(value)
-        case .stringOrDocument:
-            if case .string = value { return true }
-            return isDocument(value)
+        case .span: return isString(value) || isNumeric(value)
+        case .stringOrDocument: return isString(value) || isDocument(value)
         case .documentOrArray: return isDocument(value) || isArray(value)
         }
     }

@@ -156,8 +156,5 @@ struct BracketScan: Sendable {
 
 extension UInt8 {
     /// Part of a name or a number; every byte of a character beyond ASCII counts.
-    fileprivate var isWordPart: Bool {
-        isDigit || self == UInt8(ascii: "_") || self == UInt8(ascii: "$") || self >= 0x80
-            || (self | 0x20 >= UInt8(ascii: "a") && self | 0x20 <= UInt8(ascii: "z"))
-    }
+    fileprivate var isWordPart: Bool { isNamePart || self >= 0x80 }
 }

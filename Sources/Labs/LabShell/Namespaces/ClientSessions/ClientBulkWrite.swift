@@ -61,12 +61,7 @@ extension Machine {
         }
         let place = batch.place(of: write["namespace"]?.string ?? "")
         if name == "insertOne" {
-            var document = write["document"]?.document ?? [:]
-            if document["_id"] == nil {
-                var identified: BSONDocument = ["_id": .objectID(newObjectID())]
-                identified.append(fieldsOf: document)
-                document = identified
-            }
+            let document = withID(write["document"]?.document ?? [:])
             batch.insertedIDs.append(document["_id"])
             return batch.operations.append(["insert": place, "document": .document(document)])
         }

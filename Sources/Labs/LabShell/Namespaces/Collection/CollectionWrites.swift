@@ -42,7 +42,7 @@ extension Machine {
     mutating func withID(_ document: BSONDocument) -> BSONDocument {
         if document["_id"] != nil { return document }
         var identified: BSONDocument = ["_id": .objectID(newObjectID())]
-        for (key, value) in document { identified.append(key, value) }
+        identified.append(fieldsOf: document)
         return identified
     }
 

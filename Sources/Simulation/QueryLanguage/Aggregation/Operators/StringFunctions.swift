@@ -1,7 +1,7 @@
 import BSON
 
 /// String functions that count in bytes or scalars, as the operators do.
-enum StringFunctions {
+package enum StringFunctions {
     /// An operand of `$toLower` and similar operators as text: numbers and dates are converted, null is empty.
     static func coerced(_ value: BSONValue?) throws(CommandError) -> String {
         guard let value, !value.isNullish else { return "" }
@@ -32,7 +32,7 @@ enum StringFunctions {
     }
 
     /// Splits at up to `limit` occurrences of `separator`, which must not be empty.
-    static func split(_ text: String, by separator: String, limit: Int = .max) -> [String] {
+    package static func split(_ text: String, by separator: String, limit: Int = .max) -> [String] {
         let bytes = Array(text.utf8)
         let search = TextSearch(Array(separator.utf8))
         var pieces: [String] = []
