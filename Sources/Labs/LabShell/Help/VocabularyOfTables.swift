@@ -23,7 +23,7 @@ extension Shell {
             globals[name] = Vocabulary.Member(arity: nil, type: constructor == nil ? name : nil)
             if let constructor {
                 globals[name] = Vocabulary.Member(
-                    arity: constructor.lintArity, type: nil, signature: constructor.signature)
+                    arity: constructor.arity, type: nil, signature: constructor.signature)
             }
         }
         for name in Tables.values { globals[name] = Vocabulary.Member() }
@@ -33,7 +33,7 @@ extension Shell {
 
     private static func member(_ method: Method, of owner: String?) -> Vocabulary.Member {
         var member = Vocabulary.Member(
-            arity: method.isProperty ? nil : method.lintArity, type: method.result,
+            arity: method.isProperty ? nil : method.arity, type: method.result,
             signature: (owner.map { $0 + "." } ?? "") + method.signature, parameters: method.parameters)
         if let declared = owner.flatMap({ Platform.methods[$0 + "." + method.name] }) {
             member.change = declared.change
@@ -43,8 +43,4 @@ extension Shell {
         }
         return member
     }
-}
-
-extension Method {
-    fileprivate var lintArity: ClosedRange<Int> { arity }
 }

@@ -84,7 +84,7 @@ struct Inspector {
         switch machine.state.heap[reference] {
         case .document(let fields):
             if level > Self.depthLimit { return "[Object]" }
-            return object(fields, base: "", reference, level, &machine)
+            return object(fields, reference, level, &machine)
         case .error(let fields): return error(fields)
         case .array(let values):
             if level > Self.depthLimit { return "[Array]" }
@@ -129,7 +129,7 @@ struct Inspector {
     }
 
     private mutating func object(
-        _ fields: PropertyMap, base: String, _ reference: Reference, _ level: Int, _ machine: inout Machine
+        _ fields: PropertyMap, _ reference: Reference, _ level: Int, _ machine: inout Machine
     ) -> String {
         if fields.count == 0 { return "{}" }
         enter(reference, level)
@@ -145,7 +145,7 @@ struct Inspector {
         }
         open.removeLast()
         note(more: fields.count - shown, &entries)
-        return combine(entries, "{", "}", base: base, level: level, isGrouped: false)
+        return combine(entries, "{", "}", level: level, isGrouped: false)
     }
 
     private mutating func array(
@@ -167,11 +167,11 @@ struct Inspector {
             var grouped = grouped(entries, alignRight: allNumbers)
             if grouped.count != entries.count {
                 note(more: values.count - shown, &grouped)
-                return combine(grouped, "[", "]", base: "", level: level, isGrouped: true)
+                return combine(grouped, "[", "]", level: level, isGrouped: true)
             }
         }
         note(more: values.count - shown, &entries)
-        return combine(entries, "[", "]", base: "", level: level, isGrouped: false)
+        return combine(entries, "[", "]", level: level, isGrouped: false)
     }
 
     private mutating func note(more count: Int, _ entries: inout [String]) {
@@ -193,7 +193,7 @@ struct Inspector {
             indentation -= 2
         }
         open.removeLast()
-        return combine(entries, base + " {", "}", base: "", level: level, isGrouped: false)
+        return combine(entries, base + " {", "}", level: level, isGrouped: false)
     }
 
     private mutating func map(
@@ -210,7 +210,7 @@ struct Inspector {
         }
         indentation -= 2
         open.removeLast()
-        return combine(entries, base + " {", "}", base: "", level: level, isGrouped: false)
+        return combine(entries, base + " {", "}", level: level, isGrouped: false)
     }
 
     private mutating func enter(_ reference: Reference, _ level: Int) {

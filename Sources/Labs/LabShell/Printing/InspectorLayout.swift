@@ -2,10 +2,10 @@
 /// everything else one entry per line.
 extension Inspector {
     func combine(
-        _ entries: [String], _ opening: String, _ closing: String, base: String, level: Int, isGrouped: Bool
+        _ entries: [String], _ opening: String, _ closing: String, level: Int, isGrouped: Bool
     ) -> String {
         if lastLevel - level < Self.compact, !isGrouped {
-            let start = entries.count + indentation + opening.utf16.count + base.utf16.count + 10
+            let start = entries.count + indentation + opening.utf16.count + 10
             if fits(entries, from: start) {
                 let joined = entries.joined(separator: ", ")
                 if !joined.utf8.contains(0x0A) { return "\(opening) \(joined) \(closing)" }

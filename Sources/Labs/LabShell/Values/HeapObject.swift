@@ -61,14 +61,9 @@ struct Scope: Sendable {
     var names: [String] = []
     var bindings: [Binding] = []
     var parent: Reference?
-    var isFunction: Bool
+    var isFunction: Bool = false
     /// Whether a closure has captured the scope, so that it outlives its block.
     var isCaptured = false
-
-    init(parent: Reference? = nil, isFunction: Bool = false) {
-        self.parent = parent
-        self.isFunction = isFunction
-    }
 
     struct Binding: Sendable {
         var value: Value

@@ -6,7 +6,6 @@ struct MapEntries: Sendable {
     private var places: [Key: Int] = [:]
 
     var count: Int { places.count }
-    var isEmpty: Bool { places.isEmpty }
     var keys: [Value] { entries.compactMap { $0?.key } }
     var values: [Value] { entries.compactMap { $0?.value } }
 

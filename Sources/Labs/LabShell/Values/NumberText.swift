@@ -59,8 +59,7 @@ enum NumberText {
         let cut = digits.count - places
         let whole = String(decoding: digits[..<cut], as: UTF8.self)
         let fraction = places > 0 ? "." + String(decoding: digits[cut...], as: UTF8.self) : ""
-        let isNegative = number < 0 && (digits.contains { $0 != 0x30 })
-        return (isNegative || (number < 0 && !digits.contains { $0 != 0x30 }) ? "-" : "") + whole + fraction
+        return (number < 0 ? "-" : "") + whole + fraction
     }
 
     /// `toExponential`: one digit before the point and `places` after it, or as many as needed if `places` is nil.

@@ -10,13 +10,9 @@ private enum Change {
 private func modifying(_ name: String, _ summary: String, _ change: Change, explains: Bool = false) -> Method {
     var parameters: [Parameter] = [.document("filter")]
     switch change {
-    case .update: parameters.append(.of(.documentOrArray, "update"))
-    case .replace: parameters.append(.document("replacement"))
-    case .remove: break
-    }
-    switch change {
-    case .update: parameters.append(.options(CollectionOptions.findOneAndUpdate).optional)
-    case .replace: parameters.append(.options(CollectionOptions.findOneAndReplace).optional)
+    case .update:
+        parameters += [.of(.documentOrArray, "update"), .options(CollectionOptions.findOneAndUpdate).optional]
+    case .replace: parameters += [.document("replacement"), .options(CollectionOptions.findOneAndReplace).optional]
     case .remove: parameters.append(.options(CollectionOptions.findOneAndDelete).optional)
     }
     return Method(
