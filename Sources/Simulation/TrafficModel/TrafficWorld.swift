@@ -5,7 +5,7 @@ package import SimKernel
 ///
 /// It is a value with its own clock, event queue and generator; the platform advances it between its own events. Its
 /// interface:
-/// - servers: `addServers`, `drain`, `readings(of:)` and `utilisation(of:since:)`, by service name;
+/// - servers: `addServers`, `scale` and `utilisation(of:since:)`, by service name;
 /// - clients: `start` with `isRecorded`, then `takeRecords(of:)` after each advance, which gives each request's
 ///   scheduled, actual and end times, its outcome and its endpoint;
 /// - figures: `figures(of:from:to:)` over any window;

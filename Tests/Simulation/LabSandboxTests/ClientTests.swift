@@ -1,8 +1,9 @@
 import BSON
-import LabSandbox
 import ShardCluster
 import SimKernel
 import Testing
+
+@testable import LabSandbox
 
 /// Commands of external clients, which never move the clock.
 @Suite struct ClientTests {
@@ -24,7 +25,7 @@ import Testing
         #expect(sandbox.poll().isEmpty)
         sandbox.advanceClock(to: .milliseconds(10))
         #expect(sandbox.poll().map(\.latency) == [0])
-        #expect(!sandbox.hasParkedCommands)
+        #expect(sandbox.parked.compactMap(\.client).isEmpty)
     }
 
     @Test func theReplyForAClosedConnectionIsDropped() {

@@ -29,7 +29,7 @@ import Testing
         while let popped = queue.pop() {
             #expect(Planned(time: popped.time, number: popped.event) == sorted.removeFirst())
         }
-        #expect(sorted.isEmpty && queue.isEmpty)
+        #expect(sorted.isEmpty && queue.count == 0)
     }
 
     @Test func aCopyIsIndependent() {

@@ -27,9 +27,6 @@ struct ParkedCommand: Sendable {
 }
 
 extension Sandbox {
-    /// Whether a client is waiting for an answer.
-    package var hasParkedCommands: Bool { parked.contains { $0.client != nil } }
-
     /// The time of the next event or of the next held reply, whichever is first.
     package var nextClientEventTime: Micros? {
         var next: Micros? = nextEventTime

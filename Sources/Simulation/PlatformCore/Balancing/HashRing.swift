@@ -44,17 +44,6 @@ package struct HashRing: HashScheme {
         return points[start].node
     }
 
-    /// The fraction of the ring that each node owns.
-    package func shares(of count: Int) -> [Double] {
-        var shares = [Double](repeating: 0, count: count)
-        var before = points[points.count - 1].position
-        for point in points {
-            shares[point.node] += Double(point.position &- before) * 0x1p-64
-            before = point.position
-        }
-        return points.count == 1 ? [1] : shares
-    }
-
     /// The first point at or after the key, wrapping around at the end of the ring.
     private func point(of key: UInt64) -> Int {
         var low = 0

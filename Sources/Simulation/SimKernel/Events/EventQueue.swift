@@ -36,9 +36,6 @@ package struct EventQueue<Event: Sendable>: Sendable {
     @inlinable
     package var count: Int { heap.count + (front == nil ? 0 : 1) }
 
-    @inlinable
-    package var isEmpty: Bool { count == 0 }
-
     @inlinable @inline(__always)
     package var nextTime: Micros? { front?.time ?? heap.first?.time }
 

@@ -2,40 +2,9 @@ import PlatformCore
 package import QueryLanguage
 package import SimKernel
 
-/// What one server has done since it joined.
-package struct ServerReading: Sendable, Hashable {
-    package let name: String
-    /// STARTING, UP, DRAINING or DOWN.
-    package let state: String
-    package let workers: Int
-    package let busy: Int
-    package let queued: Int
-    package let arrivals: Int64
-    package let done: Int64
-    package let failed: Int64
-    /// Worker-microseconds used and available. The ratio of their increases between two readings is the utilisation.
-    package let work: Micros
-    package let capacity: Micros
-    /// When its process last came up.
-    package let since: Micros
-}
-
 /// The interface that scalers, stress tests and shell methods use.
 extension TrafficWorld {
     package var serviceNames: [String] { services.map(\.settings.name) }
-
-    /// The servers of a service, including those that are starting or down.
-    package func readings(of service: String) throws(CommandError) -> [ServerReading] {
-        services[try place(ofService: service)].servers.map { index in
-            let server = servers[Int(index)]
-            let (work, capacity) = server.integrals(now)
-            return ServerReading(
-                name: server.name, state: server.state.rawValue.uppercased(), workers: Int(server.workers),
-                busy: Int(server.busy), queued: Int(server.queued), arrivals: server.arrivals - server.checks,
-                done: server.done - server.checksDone, failed: server.failed - server.checksFailed, work: work,
-                capacity: capacity, since: server.since)
-        }
-    }
 
     /// Each server's utilisation since `time`, with a resolution of one second and a history of at least 15 minutes;
     /// nil for a server that did not run.
@@ -72,11 +41,6 @@ extension TrafficWorld {
             throw .badValue("\(service) may have from 1 to \(TrafficService.serverLimit) servers.")
         }
         return (0..<count).map { _ in servers[addServer(to: place, isUp: false)].name }
-    }
-
-    /// Drains a server: it gets no new users, serves existing ones during `grace`, and is removed once it is idle.
-    package mutating func drain(_ server: String, grace: Micros = 0) throws(CommandError) {
-        drain(server: try place(ofServer: server), grace: grace)
     }
 
     /// Sets a service's number of servers by starting new ones or draining the newest.

@@ -117,3 +117,16 @@ import Testing
         #expect(keys.prefix(500).allSatisfy { ring.node(of: $0) == 5 - turned.node(of: $0) })
     }
 }
+
+extension HashRing {
+    /// The fraction of the ring that each node owns.
+    fileprivate func shares(of count: Int) -> [Double] {
+        var shares = [Double](repeating: 0, count: count)
+        var before = points[points.count - 1].position
+        for point in points {
+            shares[point.node] += Double(point.position &- before) * 0x1p-64
+            before = point.position
+        }
+        return points.count == 1 ? [1] : shares
+    }
+}

@@ -53,3 +53,29 @@ struct Replications {
         abs(mean - expected) <= 3 * standardError + slack * expected
     }
 }
+
+/// What one server has done since it joined, excluding health checks.
+struct ServerReading {
+    let name: String
+    let state: String
+    let arrivals: Int64
+    let done: Int64
+    /// Available worker-microseconds.
+    let capacity: Micros
+}
+
+extension TrafficWorld {
+    /// The servers of a service, including those that are starting or down.
+    func readings(of service: String) throws -> [ServerReading] {
+        services[try place(ofService: service)].servers.map { index in
+            let server = servers[Int(index)]
+            return ServerReading(
+                name: server.name, state: server.state.rawValue.uppercased(), arrivals: server.arrivals - server.checks,
+                done: server.done - server.checksDone, capacity: server.integrals(now).capacity)
+        }
+    }
+
+    mutating func drain(_ server: String, grace: Micros = 0) throws {
+        drain(server: try place(ofServer: server), grace: grace)
+    }
+}
