@@ -1,5 +1,5 @@
 /// Lines `name=value`, as the proofs' scripts read them.
-struct PropertyFile: Sendable, Hashable {
+struct PropertyFile: Sendable {
     private let values: [(name: String, value: String)]
 
     struct Problem: Error, Hashable {
@@ -32,17 +32,6 @@ struct PropertyFile: Sendable, Hashable {
             throw Problem(message: "KeyError: '\(name)'. The properties file has no \(name)=...")
         }
         return value
-    }
-
-    static func == (left: PropertyFile, right: PropertyFile) -> Bool {
-        left.values.elementsEqual(right.values) { $0 == $1 }
-    }
-
-    func hash(into hasher: inout Hasher) {
-        for entry in values {
-            hasher.combine(entry.name)
-            hasher.combine(entry.value)
-        }
     }
 
     private static func trimmed(_ text: some StringProtocol) -> String {

@@ -35,7 +35,7 @@ package struct Volume: Sendable, Hashable {
 }
 
 /// The volume of each shard, in order of joining.
-package struct Hardware: Sendable, Hashable {
+package struct Hardware: Sendable {
     private var standard: Volume
     private var volumes: [(shard: String, volume: Volume)] = []
 
@@ -68,16 +68,6 @@ package struct Hardware: Sendable, Hashable {
     mutating func changeVolumes(_ change: (inout Volume) -> Void) {
         change(&standard)
         for index in volumes.indices { change(&volumes[index].volume) }
-    }
-
-    package static func == (left: Hardware, right: Hardware) -> Bool {
-        left.standard == right.standard
-            && left.volumes.elementsEqual(right.volumes) { $0.shard == $1.shard && $0.volume == $1.volume }
-    }
-
-    package func hash(into hasher: inout Hasher) {
-        hasher.combine(standard)
-        for entry in volumes { hasher.combine(entry.shard) }
     }
 
     func hash(into trace: inout TraceHash) {

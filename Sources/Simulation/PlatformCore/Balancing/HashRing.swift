@@ -1,12 +1,6 @@
-/// A scheme that maps a key's hash to a node.
-package protocol HashScheme: Sendable {
-    /// Returns an index into the scheme's list of nodes.
-    func node(of key: UInt64) -> Int
-}
-
 /// Karger's consistent hashing (1997): each node has many points on a ring, and a key belongs to the first point at or
 /// after its hash. With n nodes of k points each, the loads' relative standard deviation is sqrt((n - 1) / (n k + 1)).
-package struct HashRing: HashScheme {
+package struct HashRing: Sendable {
     package struct Point: Sendable {
         package let position: UInt64
         package let node: Int
@@ -32,6 +26,7 @@ package struct HashRing: HashScheme {
         }
     }
 
+    /// Returns an index into the list of nodes.
     package func node(of key: UInt64) -> Int { points[point(of: key)].node }
 
     /// Walks the ring from the key's position to the first node that `accept` takes; the key's own node if none is.

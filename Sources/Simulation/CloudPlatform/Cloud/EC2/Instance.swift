@@ -2,7 +2,7 @@ import BSON
 package import SimKernel
 
 /// An EC2 instance.
-package struct Instance: Sendable, Hashable {
+package struct Instance: Sendable {
     package enum State: String, Sendable {
         case pending, running
         case shuttingDown = "shutting-down"
@@ -53,10 +53,6 @@ package struct Instance: Sendable, Hashable {
         document.append("tags", .document(tagged))
         return document
     }
-
-    package static func == (left: Instance, right: Instance) -> Bool { left.document == right.document }
-
-    package func hash(into hasher: inout Hasher) { hasher.combine(document) }
 }
 
 /// An EC2 instance type, with the properties that affect a load generator.

@@ -2,7 +2,7 @@ import BSON
 import SimKernel
 
 /// One acknowledged write, as seen by a global observer.
-struct WriteRecord: Sendable, Hashable {
+struct WriteRecord: Sendable {
     enum Kind: String, Sendable, Hashable {
         case put
         case increment
@@ -28,15 +28,4 @@ struct WriteRecord: Sendable, Hashable {
     var isReplaced = false
     /// When a site first dropped it in favour of another one.
     var dropped: (time: Micros, site: Int, kept: Int)?
-
-    static func == (left: Self, right: Self) -> Bool {
-        left.key == right.key && left.site == right.site && left.time == right.time && left.value == right.value
-            && left.stamp == right.stamp && left.dropped?.kept == right.dropped?.kept
-    }
-
-    func hash(into hasher: inout Hasher) {
-        hasher.combine(key)
-        hasher.combine(site)
-        hasher.combine(time)
-    }
 }
