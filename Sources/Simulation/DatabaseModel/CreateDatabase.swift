@@ -35,9 +35,7 @@ extension DatabaseRegistry {
             let next = (now / ReplicatedDatabase.tick + 1) * ReplicatedDatabase.tick
             outbox.schedule(.tick, at: next)
         }
-        createdCount += 1
-        var database = ReplicatedDatabase(
-            id: createdCount, name: name, settings, generator: generator.split())
+        var database = ReplicatedDatabase(name: name, settings, generator: generator.split())
         for _ in 0...replicas {
             let index = database.addMember(.running, at: now)
             database.members[index].answers = .up

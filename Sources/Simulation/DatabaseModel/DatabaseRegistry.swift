@@ -15,8 +15,6 @@ package struct DatabaseRegistry: Sendable, Subsystem {
     /// The hosts' total capacity, shared by all members.
     package internal(set) var cpus = 16.0
     package internal(set) var memoryBytes: Int64 = 68_719_476_736
-    /// The number of databases ever created.
-    var createdCount = 0
     /// Whether the next tick is scheduled.
     var isTicking = false
 

@@ -36,7 +36,6 @@ package struct ReplicatedDatabase: Sendable {
         let fields: [(String, BSONValue)]
     }
 
-    let id: Int
     package let name: String
     package var settings: DatabaseSettings
     /// In the order of joining.
@@ -72,8 +71,7 @@ package struct ReplicatedDatabase: Sendable {
     var readTimes = MeanTime()
     var writeTimes = MeanTime()
 
-    init(id: Int, name: String, _ settings: DatabaseSettings, generator: Generator) {
-        self.id = id
+    init(name: String, _ settings: DatabaseSettings, generator: Generator) {
         self.name = name
         self.settings = settings
         self.generator = generator

@@ -67,9 +67,6 @@ package struct TrafficWorld: Sendable, Subsystem {
 
     package var nextEventTime: Micros? { queue.nextTime }
 
-    /// The number of scheduled events.
-    package var pending: Int { queue.count }
-
     /// Sets the clock while nothing is scheduled.
     package mutating func idle(until time: Micros) { now = max(now, time) }
 

@@ -90,9 +90,6 @@ import Testing
         for number in 1_000..<1_300 { numbers.append(number) }
         #expect(Array(snapshot) == Array(0..<1_000))
         #expect(numbers[600] == -1 && numbers.count == 1_300 && numbers.last == 1_299)
-        #expect(numbers.removeLast() == 1_299)
-        while numbers.count > 0 { _ = numbers.removeLast() }
-        #expect(numbers.removeLast() == nil)
     }
 
     @Test func hashTellsOrderValuesAndLengthsApart() {

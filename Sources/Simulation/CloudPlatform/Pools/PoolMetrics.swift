@@ -25,7 +25,6 @@ extension PooledClient {
 
 /// The metrics of a run's requests that ended in the last interval.
 struct PoolRunSample: Sendable {
-    private(set) var failed = 0
     /// In milliseconds: the latencies of answered requests, and the waits of all requests for a connection.
     private(set) var times: [Double] = []
     private(set) var waits: [Double] = []
@@ -37,8 +36,6 @@ struct PoolRunSample: Sendable {
             waits.append(request.waited.inSeconds * 1_000)
             if request.problem == nil {
                 times.append((request.ended - request.started).inSeconds * 1_000)
-            } else {
-                failed += 1
             }
         }
     }

@@ -52,16 +52,6 @@ package struct PersistentArray<Element: Sendable>: Sendable, RandomAccessCollect
         tail.append(element)
     }
 
-    @inlinable
-    package mutating func removeLast() -> Element? {
-        let element = tail.popLast()
-        if tail.isEmpty, let full = blocks.popLast() {
-            tail = full
-            tailStart -= Self.blockCount
-        }
-        return element
-    }
-
     package mutating func removeAll() { self = Self() }
 }
 

@@ -23,7 +23,6 @@ struct CircuitBreaker: Sendable {
     private(set) var since: Micros = 0
     /// Attempts that were not sent.
     private(set) var refused: Int64 = 0
-    private(set) var changes: Int64 = 0
     private var failures: [Bool] = []
     private var next = 0
     private var failed = 0
@@ -85,7 +84,6 @@ struct CircuitBreaker: Sendable {
     private mutating func transition(_ other: State, at now: Micros) {
         state = other
         since = now
-        changes &+= 1
         failures = []
         (next, failed, sent, judged) = (0, 0, 0, 0)
     }

@@ -22,7 +22,7 @@ import Testing
         var pool = ConnectionPool(server: 0)
         pool.ready()
         for id in 0..<connections {
-            pool.begin(UInt32(id), at: 0)
+            pool.begin(UInt32(id))
             put(&pool, UInt32(id), at: Micros(id))
         }
         return pool
@@ -50,14 +50,14 @@ import Testing
         #expect(pool.wanted(settings) == 1)
         for request in 0..<9 { pool.enqueue(request) }
         #expect(pool.wanted(settings) == 2)
-        pool.begin(1, at: 0)
-        pool.begin(2, at: 0)
+        pool.begin(1)
+        pool.begin(2)
         #expect(pool.wanted(settings) == 0)
         for id in [1, 2] as [UInt32] { put(&pool, id, at: 1) }
         _ = pool.checkOut(at: 1)
         _ = pool.checkOut(at: 1)
         for id in [3, 4, 5] as [UInt32] {
-            pool.begin(id, at: 2)
+            pool.begin(id)
             put(&pool, id, at: 2)
             _ = pool.checkOut(at: 2)
         }
@@ -96,7 +96,7 @@ import Testing
         let uri = try DriverURI(
             "mongodb://app:secret@a:1,b:2/shop?replicaSet=rs&readPreference=nearest&readPreferenceTags=region:EU,use:app"
                 + "&readpreferencetags=&maxPoolSize=15&retryWrites=false&w=2&tls=true")
-        #expect(uri.hosts == ["a:1", "b:2"] && uri.user == "app")
+        #expect(uri.hosts == ["a:1", "b:2"])
         #expect(
             uri.options == [
                 "replicaSet": "rs", "readPreference": "nearest", "maxPoolSize": .int64(15), "retryWrites": false,

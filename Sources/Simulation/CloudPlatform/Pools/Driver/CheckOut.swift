@@ -46,7 +46,7 @@ extension Platform {
         for _ in 0..<pools.clients[client].pools[place].wanted(settings) {
             let id = pools.clients[client].nextConnection
             pools.clients[client].nextConnection += 1
-            pools.clients[client].pools[place].begin(id, at: now)
+            pools.clients[client].pools[place].begin(id)
             record(.created, client, place, id)
             let ready = now + Self.handshakes * server.roundTrip + Self.passwordHashing
             queue.schedule(.pool(.connected(client: Int32(client), connection: id)), at: ready)

@@ -13,7 +13,6 @@ struct Connection: Sendable, Hashable {
     let id: UInt32
     /// The pool's generation when it was created. A connection of an older generation is stale.
     let generation: Int
-    let created: Micros
     var state = State.pending
 
     var isPending: Bool { state == .pending }

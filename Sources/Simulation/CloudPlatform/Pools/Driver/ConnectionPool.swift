@@ -71,8 +71,8 @@ package struct ConnectionPool: Sendable, Hashable {
         return max(0, min(room, need))
     }
 
-    mutating func begin(_ id: UInt32, at now: Micros) {
-        connections.append(Connection(id: id, generation: generation, created: now))
+    mutating func begin(_ id: UInt32) {
+        connections.append(Connection(id: id, generation: generation))
         counts.created += 1
     }
 

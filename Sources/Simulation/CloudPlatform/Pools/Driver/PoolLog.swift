@@ -31,11 +31,9 @@ struct PoolLog: Sendable {
     }
 
     private(set) var entries = PersistentArray<Entry>()
-    private(set) var total: Int64 = 0
 
     mutating func append(_ entry: Entry) {
         if entries.count == 2 * Self.kept { entries = PersistentArray(entries.dropFirst(Self.kept)) }
         entries.append(entry)
-        total += 1
     }
 }

@@ -11,7 +11,6 @@ struct MemberStation: Sendable, Hashable {
     private var disk = ServerQueue(servers: 1)
     /// The number of operations in progress.
     private(set) var active = 0
-    private(set) var peakActive = 0
 
     init(node: NodeID, cores: Int) {
         self.node = node
@@ -22,7 +21,6 @@ struct MemberStation: Sendable, Hashable {
     /// Queues an operation for a core, and returns when it will finish there.
     mutating func compute(_ work: Double, contention: Double, at now: Micros) -> Micros {
         active += 1
-        peakActive = max(peakActive, active)
         let crowd = 1 + contention * Double(max(0, active - cores))
         return processor.accept(at: now, service: .seconds(work * crowd))
     }

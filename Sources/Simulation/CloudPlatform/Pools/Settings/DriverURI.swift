@@ -6,7 +6,6 @@ import Signatures
 /// Parses `mongodb://user@host,host/database?name=value&...` into hosts and options with canonical names.
 struct DriverURI: Sendable, Hashable {
     let hosts: [String]
-    let user: String?
     /// Numbers and flags are converted. `readPreferenceTags` may be repeated, and becomes an array of documents.
     let options: BSONDocument
 
@@ -34,7 +33,6 @@ struct DriverURI: Sendable, Hashable {
             separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         let address = halves[0].split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)[0]
         let parts = address.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
-        user = parts.count > 1 ? String(parts[0].split(separator: ":").first ?? "") : nil
         hosts = (parts.last ?? "").split(separator: ",").map(String.init)
         guard !hosts.isEmpty else { throw Self.problem("a host is needed after \"mongodb://\"") }
         var options = BSONDocument()

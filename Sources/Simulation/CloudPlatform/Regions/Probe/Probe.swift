@@ -82,7 +82,6 @@ struct ProbeTally: Sendable {
     private(set) var successes: Int64 = 0
     private(set) var failures: Int64 = 0
     private(set) var staleReads: Int64 = 0
-    private(set) var maxStaleness: Micros = 0
     /// The latency of the last successful operation.
     private(set) var lastLatency: Micros?
 
@@ -93,8 +92,6 @@ struct ProbeTally: Sendable {
         } else {
             failures += 1
         }
-        guard let staleness = operation.staleness else { return }
-        staleReads += 1
-        maxStaleness = max(maxStaleness, staleness)
+        if operation.staleness != nil { staleReads += 1 }
     }
 }

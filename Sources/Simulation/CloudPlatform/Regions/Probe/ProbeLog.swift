@@ -4,8 +4,6 @@ import SimKernel
 /// All probes' writes to one target. Reads are checked against this log for staleness.
 struct ProbeLog: Sendable {
     struct Write: Sendable, Hashable {
-        /// Nil for the insert of a new document, which no read looks for.
-        let key: Int?
         let started: Micros
         /// When the client received the acknowledgement; nil until then, and forever if the write failed.
         var acknowledged: Micros?
@@ -20,13 +18,14 @@ struct ProbeLog: Sendable {
 
     init(target: ProbeSpecification.Target) { self.target = target }
 
+    /// - Parameter key: Nil for the insert of a new document, which no read looks for.
     mutating func begin(key: Int?, leader: Int, at time: Micros) -> Int {
         if let key {
             while chains.count <= key { chains.append([]) }
             while chains[key].count <= leader { chains[key].append([]) }
             chains[key][leader].append(writes.count)
         }
-        writes.append(Write(key: key, started: time))
+        writes.append(Write(started: time))
         return writes.count - 1
     }
 
