@@ -1,6 +1,7 @@
-import CloudPlatform
 import ShardCluster
 import Testing
+
+@testable import CloudPlatform
 
 @Suite struct KeyDistributionTests {
     private let keys = KeyInterval(field: "key", low: 0, high: 99_999)

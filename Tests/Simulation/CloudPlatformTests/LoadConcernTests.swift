@@ -1,9 +1,10 @@
 import BSON
-import CloudPlatform
 import QueryLanguage
 import ShardCluster
 import SimKernel
 import Testing
+
+@testable import CloudPlatform
 
 /// When a load's batches are acknowledged, and which of them a failover loses.
 @Suite struct LoadConcernTests {

@@ -22,21 +22,6 @@ package struct LoadSpecification: Sendable, Hashable {
     /// Nil if the client sets none, so the cluster's default applies.
     package let writeConcern: WriteConcern?
 
-    package init(
-        namespace: Namespace, batch: Int64, thinkTime: Micros, clients: Int, keys: KeyDistribution, reads: Double,
-        documentBytes: Int64, batches: Int64?, writeConcern: WriteConcern? = nil
-    ) {
-        self.namespace = namespace
-        self.batch = batch
-        self.thinkTime = thinkTime
-        self.clients = clients
-        self.keys = keys
-        self.reads = reads
-        self.documentBytes = documentBytes
-        self.batches = batches
-        self.writeConcern = writeConcern
-    }
-
     /// The specification for resending this many documents of a batch.
     func again(_ documents: Int64) -> LoadSpecification {
         LoadSpecification(

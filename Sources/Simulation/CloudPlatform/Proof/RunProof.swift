@@ -96,7 +96,7 @@ extension Platform {
             namespace: ProofScript.namespace, batch: ProofPlan.batch, thinkTime: .seconds(1),
             clients: script.plan.clients(inRound: 1),
             keys: .uniform(KeyInterval(field: "key", low: 0, high: 100_000)), reads: 0,
-            documentBytes: LoadSpecification.smallestDocument, batches: Int64(script.plan.batches))
+            documentBytes: LoadSpecification.smallestDocument, batches: Int64(script.plan.batches), writeConcern: nil)
         let host = LoadHost(
             clientFactor: script.instance.type.clientFactor, inClusterRegion: script.instance.region == region)
         do {

@@ -5,11 +5,6 @@ package struct Series: Sendable, Hashable {
     package struct Point: Sendable, Hashable {
         package let time: Micros
         package let value: Double
-
-        package init(time: Micros, value: Double) {
-            self.time = time
-            self.value = value
-        }
     }
 
     private var points = PersistentArray<Point>()

@@ -20,20 +20,11 @@ package struct BalancerSettings: Sendable, Hashable {
         /// A header that the request must carry.
         package var header: Header?
         package var services: [String]
-
-        package init(services: [String]) {
-            self.services = services
-        }
     }
 
     package struct Header: Sendable, Hashable {
         package var name: String
         package var value: String
-
-        package init(name: String, value: String) {
-            self.name = name
-            self.value = value
-        }
     }
 
     /// The settings of health checks.
@@ -83,11 +74,6 @@ package struct BalancerSettings: Sendable, Hashable {
     package struct Weight: Sendable, Hashable {
         package var name: String
         package var weight: Int
-
-        package init(name: String, weight: Int) {
-            self.name = name
-            self.weight = weight
-        }
     }
 
     package init(name: String, services: [String]) {

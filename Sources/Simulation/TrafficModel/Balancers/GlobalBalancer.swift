@@ -15,10 +15,6 @@ package struct GlobalSettings: Sendable, Hashable {
     package struct Member: Sendable, Hashable {
         package var balancer: String
         package var weight = 1
-
-        package init(balancer: String) {
-            self.balancer = balancer
-        }
     }
 
     package var name: String
@@ -30,11 +26,6 @@ package struct GlobalSettings: Sendable, Hashable {
     package var fall = 2
     /// How long clients cache an answer, under the latency and failover policies.
     package var ttl: Micros = 0
-
-    package init(name: String, members: [Member]) {
-        self.name = name
-        self.members = members
-    }
 }
 
 /// A DNS-style balancer over balancers: it tells clients which one to use, and sees no requests itself.

@@ -20,22 +20,12 @@ package struct ClientSettings: Sendable, Hashable {
         package var ramp: Micros = 0
         /// How long a user stays before a new one takes their place; nil for no limit.
         var sessionLength: Micros?
-
-        package init(count: Int, thinkTime: Micros) {
-            self.count = count
-            self.thinkTime = thinkTime
-        }
     }
 
     package struct Endpoint: Sendable, Hashable {
         package var path: String
         /// The endpoint's share of the requests is its weight divided by the sum of all weights.
         package var weight: Double
-
-        package init(path: String, weight: Double) {
-            self.path = path
-            self.weight = weight
-        }
     }
 
     /// The retry policy.
@@ -50,8 +40,6 @@ package struct ClientSettings: Sendable, Hashable {
         package var hasJitter = true
         /// The retry budget, in retries per request; nil for no limit.
         package var budget: Double?
-
-        package init() {}
     }
 
     /// The settings of the circuit breaker.
@@ -66,8 +54,6 @@ package struct ClientSettings: Sendable, Hashable {
         package var open: Micros = .seconds(30 as Int64)
         /// The number of trial attempts while half-open.
         package var probes = 10
-
-        package init() {}
     }
 
     package var name: String

@@ -7,11 +7,6 @@ package struct RateSchedule: Sendable, Hashable {
         package var at: Micros
         /// Requests per second.
         package var rate: Double
-
-        package init(at: Micros, rate: Double) {
-            self.at = at
-            self.rate = rate
-        }
     }
 
     /// In time order, starting at 0. The last point's rate continues indefinitely.

@@ -7,11 +7,6 @@ package struct ServiceSettings: Sendable, Hashable {
         /// A path prefix: "/api" also matches all paths below it. The longest match wins.
         package var path: String
         package var mean: Micros
-
-        package init(path: String, mean: Micros) {
-            self.path = path
-            self.mean = mean
-        }
     }
 
     package enum Sessions: Sendable, Hashable {

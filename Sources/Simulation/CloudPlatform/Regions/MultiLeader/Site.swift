@@ -10,11 +10,6 @@ struct Site: Sendable, Hashable {
     private(set) var revision = 0
     var writes: UInt32 = 0
 
-    init(region: String, clock: SiteClock) {
-        self.region = region
-        self.clock = clock
-    }
-
     func state(_ key: Int) -> KeyState? { key < states.count ? states[key] : nil }
 
     mutating func set(_ state: KeyState, forKey key: Int) {
