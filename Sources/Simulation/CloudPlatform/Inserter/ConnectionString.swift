@@ -8,9 +8,7 @@ struct ConnectionString: Sendable, Hashable {
     /// The text of `w`, if it has one.
     let acknowledgement: String?
 
-    struct Problem: Error, Hashable {
-        let message: String
-    }
+    typealias Problem = PropertyFile.Problem
 
     private static let scheme = "mongodb://"
     private static let dnsScheme = "mongodb+srv://"

@@ -89,11 +89,7 @@ struct InserterProperties: Sendable, Hashable {
         let file = try PropertyFile(text, script: InserterSource.fileName)
         let uri = try file.required("uri")
         let name = file["namespace"] ?? "scale_test.inserts"
-        do throws(ConnectionString.Problem) {
-            connection = try ConnectionString(uri)
-        } catch {
-            throw Problem(message: error.message)
-        }
+        connection = try ConnectionString(uri)
         do throws(CommandError) {
             namespace = try Namespace(parsing: name)
         } catch {

@@ -92,11 +92,9 @@ extension Platform {
         return nil
     }
 
-    func logTime() -> String { CalendarText.text(now) }
-
     mutating func logInserter(_ index: Int, _ line: String) {
         let inserter = inserters[index]
-        files.append(logTime() + " " + line, to: inserter.logName, at: .instance(inserter.instance.id))
+        files.append(CalendarText.text(now) + " " + line, to: inserter.logName, at: .instance(inserter.instance.id))
     }
 
     mutating func endInserter(_ index: Int, _ reason: String) {

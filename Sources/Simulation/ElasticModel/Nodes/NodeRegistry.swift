@@ -32,12 +32,8 @@ package struct NodeRegistry: Sendable {
 
     /// Binary search: `nodes` is sorted by id.
     func index(of id: Int) -> Int? {
-        var (low, high) = (0, nodes.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if nodes[middle].id < id { low = middle + 1 } else { high = middle }
-        }
-        return low < nodes.count && nodes[low].id == id ? low : nil
+        let index = nodes.indices.partitioningIndex { nodes[$0].id >= id }
+        return index < nodes.count && nodes[index].id == id ? index : nil
     }
 
     /// The node's index, unless it is gone or its process has changed state since `incarnation`.

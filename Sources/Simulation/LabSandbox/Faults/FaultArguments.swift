@@ -66,14 +66,10 @@ struct FaultArguments {
     func number(_ index: Int, _ name: String, in range: ClosedRange<Double>) throws(CommandError) -> Double {
         guard let number = value(index)?.double, range.contains(number) else {
             throw .badValue(
-                "\(method): \(name) must be a number from \(Self.text(range.lowerBound)) to \(Self.text(range.upperBound))."
+                "\(method): \(name) must be a number from \(Exposition.number(range.lowerBound)) to \(Exposition.number(range.upperBound))."
             )
         }
         return number
-    }
-
-    private static func text(_ number: Double) -> String {
-        Int64(exactly: number).map(String.init) ?? "\(number)"
     }
 
     /// How long the fault lasts; nil if it lasts until it is ended.

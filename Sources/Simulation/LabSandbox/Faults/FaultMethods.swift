@@ -103,7 +103,7 @@ extension Sandbox {
     }
 
     private mutating func isolate(_ node: NodeID, for span: Micros?) throws(CommandError) -> BSONValue {
-        let others = allNodes.filter { $0 != node }
+        let others = cluster.allNodes.filter { $0 != node }
         try requireOpen(([node], others), bothWays: true)
         return begin(.partition(from: [node], to: others, twoWay: true), "faults.isolate", for: span)
     }
@@ -119,10 +119,6 @@ extension Sandbox {
         guard !isOpen else { return }
         throw .illegalOperation(
             "These nodes are already partitioned. Use faults.heal() to reconnect them.")
-    }
-
-    private var allNodes: [NodeID] {
-        cluster.allMembers + cluster.routers.indices.map { .router($0) } + [.client]
     }
 
     private mutating func loseRegion(_ region: String, for span: Micros?) throws(CommandError) -> BSONValue {

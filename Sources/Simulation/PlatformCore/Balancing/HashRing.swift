@@ -1,3 +1,5 @@
+import SimKernel
+
 /// Karger's consistent hashing (1997): each node has many points on a ring, and a key belongs to the first point at or
 /// after its hash. With n nodes of k points each, the loads' relative standard deviation is sqrt((n - 1) / (n k + 1)).
 package struct HashRing: Sendable {
@@ -41,12 +43,7 @@ package struct HashRing: Sendable {
 
     /// The first point at or after the key, wrapping around at the end of the ring.
     private func point(of key: UInt64) -> Int {
-        var low = 0
-        var high = points.count
-        while low < high {
-            let middle = (low + high) / 2
-            if points[middle].position < key { low = middle + 1 } else { high = middle }
-        }
-        return low == points.count ? 0 : low
+        let index = points.partitioningIndex { $0.position >= key }
+        return index == points.count ? 0 : index
     }
 }

@@ -14,9 +14,7 @@ extension TrafficWorld {
     /// The services to which a balancer or global balancer can send requests. `target` is that of a `TrafficClient`.
     package func services(behind target: Int32) -> [Int] {
         let members = target >= 0 ? [target] : globals[-2 - Int(target)].members.map(\.balancer)
-        let names: [String] = members.flatMap { b -> [String] in
-            balancers[Int(b)].settings.routes.flatMap(\.services) + balancers[Int(b)].settings.backup
-        }
+        let names = members.flatMap { balancers[Int($0)].settings.serviceNames }
         return services.indices.filter { names.contains(services[$0].settings.name) }
     }
 

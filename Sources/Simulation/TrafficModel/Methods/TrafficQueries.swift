@@ -10,17 +10,22 @@ extension TrafficWorld {
             "inFlight": .number(clients[place].inFlight),
             "success": sum.success.map { .double($0) } ?? .null,
             "throughput": .double(throughput(sum, place, window)),
-            "meanMs": sum.latencies.mean.map { .double($0 / 1_000) } ?? .null,
         ]
-        for (name, percent) in [("p50Ms", 50.0), ("p90Ms", 90), ("p95Ms", 95), ("p99Ms", 99)] {
-            document.append(name, Self.milliseconds(sum.latencies.percentile(percent)))
-        }
-        document.append("maxMs", sum.latencies.count == 0 ? .null : Self.milliseconds(sum.latencies.max))
+        for (name, value) in Self.latencies(sum.latencies) { document.append(name, value) }
         document.append("errors", .document(TrafficWorld.errors(sum)))
         document.append("retries", .number(sum.retries))
         if let breaker = clients[place].breaker { document.append("breaker", .string(breaker.state.rawValue)) }
         appendFigures(ofCall: place, sum, to: &document)
         return document
+    }
+
+    static func latencies(_ histogram: LatencyHistogram) -> [(String, BSONValue)] {
+        let percentiles = [("p50Ms", 50.0), ("p90Ms", 90), ("p95Ms", 95), ("p99Ms", 99)].map { key, percent in
+            (key, milliseconds(histogram.percentile(percent)))
+        }
+        let mean: BSONValue = histogram.mean.map { .double($0 / 1_000) } ?? .null
+        return [("meanMs", mean)] + percentiles
+            + [("maxMs", histogram.count == 0 ? .null : milliseconds(histogram.max))]
     }
 
     /// Answered requests per second, over the part of the window since the clients started.

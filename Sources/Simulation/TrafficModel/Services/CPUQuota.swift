@@ -34,12 +34,8 @@ struct CPUQuota: Sendable {
 
     mutating func begin(_ request: Int32, work: Micros) {
         let due = progress + Double(work)
-        var (low, high) = (0, entries.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if entries[middle].due > due { low = middle + 1 } else { high = middle }
-        }
-        entries.insert(Entry(due: due, request: request), at: low)
+        let index = entries.partitioningIndex { $0.due <= due }
+        entries.insert(Entry(due: due, request: request), at: index)
         epoch &+= 1
     }
 

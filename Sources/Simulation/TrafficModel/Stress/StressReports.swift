@@ -65,19 +65,10 @@ extension StressTest {
             "requests": .number(tally.ended), "failed": .number(tally.ended - tally.answered),
             "success": tally.success.map { .double($0) } ?? .null, "throughput": .double(tally.throughput(over: span)),
         ]
-        for (key, value) in Self.latencies(tally.service) { document.append(key, value) }
+        for (key, value) in TrafficWorld.latencies(tally.service) { document.append(key, value) }
         document.append(
-            "corrected", plan.hasSchedule ? .document(BSONDocument(Self.latencies(tally.corrected))) : .null)
+            "corrected", plan.hasSchedule ? .document(BSONDocument(TrafficWorld.latencies(tally.corrected))) : .null)
         return document
-    }
-
-    private static func latencies(_ histogram: LatencyHistogram) -> [(String, BSONValue)] {
-        let percentiles = [("p50Ms", 50.0), ("p90Ms", 90), ("p95Ms", 95), ("p99Ms", 99)].map { key, percent in
-            (key, TrafficWorld.milliseconds(histogram.percentile(percent)))
-        }
-        let mean: BSONValue = histogram.mean.map { .double($0 / 1_000) } ?? .null
-        return [("meanMs", mean)] + percentiles
-            + [("maxMs", histogram.count == 0 ? .null : TrafficWorld.milliseconds(histogram.max))]
     }
 
     func document(_ window: StressWindow) -> BSONDocument {

@@ -40,13 +40,9 @@ struct StressTarget: Sendable, Hashable {
 
     var text: String {
         switch figure {
-        case .throughput: "> \(Self.number(bound)) requests/s"
-        case .success: "> \(Self.number(bound))"
-        case .p50, .p90, .p95, .p99, .max, .mean: "< \(Self.number(bound)) ms"
+        case .throughput: "> \(Exposition.number(bound)) requests/s"
+        case .success: "> \(Exposition.number(bound))"
+        case .p50, .p90, .p95, .p99, .max, .mean: "< \(Exposition.number(bound)) ms"
         }
-    }
-
-    private static func number(_ value: Double) -> String {
-        Int64(exactly: value).map { "\($0)" } ?? "\(value)"
     }
 }
