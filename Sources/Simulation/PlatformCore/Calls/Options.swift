@@ -104,6 +104,16 @@ package struct Options {
         return word
     }
 
+    /// The enum case that an option names.
+    package func choice<Choice: CaseIterable & RawRepresentable>(
+        _ key: String, of type: Choice.Type
+    ) throws(CommandError) -> Choice? where Choice.RawValue == String {
+        guard let word = try string(key) else { return nil }
+        if let choice = Choice(rawValue: word) { return choice }
+        let known = Choice.allCases.map { $0.rawValue }.joined(separator: ", ")
+        throw .badValue("\(owner): there is no \(key) \"\(word)\". Expected one of: \(known).")
+    }
+
     /// A span of time in its declared range; `text` writes the bounds in the error.
     package func span(
         _ key: String, boundsAs text: (Micros) -> String = Options.text

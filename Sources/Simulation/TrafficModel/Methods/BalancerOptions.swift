@@ -14,13 +14,7 @@ extension BalancerSettings {
     /// Applies the given options, and keeps the others.
     mutating func read(_ options: Options, isNew: Bool) throws(CommandError) {
         try readRoutes(options, isNew: isNew)
-        if let text = try options.string("algorithm") {
-            guard let known = BalancingAlgorithm(rawValue: text) else {
-                let all = BalancingAlgorithm.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("\(options.owner): there is no algorithm \"\(text)\". Expected one of: \(all).")
-            }
-            algorithm = known
-        }
+        algorithm = try options.choice("algorithm", of: BalancingAlgorithm.self) ?? algorithm
         if let number = try options.integer("layer") {
             guard let known = Layer(rawValue: Int(number)) else {
                 throw .badValue("\(options.owner): layer must be 4 (connections) or 7 (requests), not \(number).")
@@ -154,13 +148,7 @@ extension GlobalSettings {
         guard (1...32).contains(members.count) else {
             throw .badValue("\(options.owner) needs to, its balancers in failover order.")
         }
-        if let text = try options.string("policy") {
-            guard let known = Policy(rawValue: text) else {
-                let all = Policy.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("\(options.owner): there is no policy \"\(text)\". Expected one of: \(all).")
-            }
-            policy = known
-        }
+        policy = try options.choice("policy", of: Policy.self) ?? policy
         if let given = try options.options("weights") {
             guard policy == .weight else {
                 throw .badValue("\(options.owner): weights only apply to policy \"weight\".")

@@ -21,7 +21,7 @@ extension ServiceSettings {
         servers = Int(try options.integer("servers") ?? Int64(servers))
         workers = Int(try options.integer("workers") ?? Int64(workers))
         time.mean = try options.span("time") ?? time.mean
-        time.distribution = try Self.distribution(options) ?? time.distribution
+        time.distribution = try options.choice("distribution", of: ServiceTime.Distribution.self) ?? time.distribution
         time.variation = try options.number("variation") ?? time.variation
         if options.value("variation") != nil, time.distribution != .lognormal {
             throw .badValue("\(options.owner): variation only applies to distribution \"lognormal\".")
@@ -73,15 +73,6 @@ extension ServiceSettings {
                 "\(options.owner): memory.base exceeds the limit, so a server would be killed at startup. Raise the limit."
             )
         }
-    }
-
-    private static func distribution(_ options: Options) throws(CommandError) -> ServiceTime.Distribution? {
-        guard let text = try options.string("distribution") else { return nil }
-        guard let distribution = ServiceTime.Distribution(rawValue: text) else {
-            let known = ServiceTime.Distribution.allCases.map(\.rawValue).joined(separator: ", ")
-            throw .badValue("\(options.owner): there is no distribution \"\(text)\". Expected one of: \(known).")
-        }
-        return distribution
     }
 
     /// "memory", or `{ store: name }`.

@@ -50,13 +50,7 @@ struct RebalancerSettings: Sendable, Hashable {
     ///
     /// - Throws: BadValue (2) or TypeMismatch (14) for an invalid option.
     mutating func read(_ options: Options) throws(CommandError) {
-        if let name = try options.string("strategy") {
-            guard let strategy = PlacementStrategy(rawValue: name) else {
-                throw .badValue(
-                    "\(options.owner): there is no strategy \"\(name)\". Expected one of: \(PlacementStrategy.names).")
-            }
-            self.strategy = strategy
-        }
+        strategy = try options.choice("strategy", of: PlacementStrategy.self) ?? strategy
         if let name = try options.string("measure") {
             guard let measure = Measure(rawValue: name) else {
                 throw .badValue("\(options.owner): measure must be \"bytes\" or \"requests\", not \"\(name)\".")

@@ -21,7 +21,6 @@ enum PlacementStrategy: String, Sendable, CaseIterable {
     case roundRobin = "ROUND_ROBIN"
     case loadBased = "LOAD_BASED"
 
-    static let names = allCases.map(\.rawValue).joined(separator: ", ")
     private static let domain = KeyHash.of("partition")
 
     static func ringPosition(of partition: Int) -> UInt64 { KeyHash.of(domain, UInt64(partition)) }
