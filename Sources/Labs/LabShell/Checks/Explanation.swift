@@ -109,7 +109,7 @@ struct Explanation {
         return machine.describe(value)
     }
 
-    /// `before 4.2 s`: the constants that the assertion uses, except those that are one of its sides.
+    /// ` (before 4.2 s)`: the constants that the assertion uses, except those that are one of its sides.
     private func suffix(in machine: inout Machine, besides sides: [Expression] = []) -> String {
         let bare = sides.compactMap { if case .identifier(let name) = $0.withoutParentheses.kind { name } else { nil } }
         var parts: [String] = []
