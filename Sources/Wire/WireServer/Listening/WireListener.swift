@@ -67,8 +67,6 @@ package final class WireListener: Sendable {
         }
     }
 
-    package func publish(_ nodes: [NodeDescription]) { send([], publishing: nodes) }
-
     /// Call it before publishing an earlier state, whose primaries drivers would otherwise reject as stale.
     package func noteRewind(closingConnections: Bool) {
         update.withLock { $0.isRewind = true }

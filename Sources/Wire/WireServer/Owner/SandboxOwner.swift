@@ -1,7 +1,7 @@
 import BSON
 import Dispatch
 package import LabSandbox
-package import QueryLanguage
+import QueryLanguage
 import ShardCluster
 import SimKernel
 import Synchronization
@@ -62,32 +62,10 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
     /// A copy of the sandbox as it is now.
     package func snapshot() -> Sandbox { wait { $0.current.sandbox } }
 
-    /// Runs `body` between two commands of clients. If it lets time pass, the clock continues from there.
-    package func perform<Value>(_ body: (inout Sandbox) -> Value) -> Value {
-        wait { live in
-            let before: Micros = live.current.sandbox.now
-            defer { live.current.clock.skip(live.current.sandbox.now - before) }
-            live.mayHaveChangedNodes = true
-            return body(&live.current.sandbox)
-        }
-    }
-
-    package func save(as name: String) throws(CommandError) { try attempt { try $0.save(as: name) } }
-
-    package func restore(_ name: String) throws(CommandError) { try attempt { try $0.restore(name) } }
-
     /// Runs an admin command of the process that started the sandbox. Command and reply are Extended JSON.
     package func administer(json: String) -> String {
         let reply: BSONDocument = wait { $0.administer(json: json) }
         return ExtendedJSON.relaxed(.document(reply))
-    }
-
-    private func attempt(_ body: (inout LiveSandbox) throws -> Void) throws(CommandError) {
-        let failure: CommandError? = wait { live in
-            do { try body(&live) } catch { return error as? CommandError }
-            return nil
-        }
-        if let failure { throw failure }
     }
 
     /// A routine command runs on the network thread if nothing else is running, which saves two thread switches.
