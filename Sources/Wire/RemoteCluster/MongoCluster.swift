@@ -52,21 +52,12 @@ package final class MongoCluster: RemoteCluster {
     package var date: Int64 { Int64(Date().timeIntervalSince1970 * 1_000) }
 
     package func open(_ address: String) -> Result<String, RemoteError> {
-        do throws(RemoteError) {
-            return .success(node(for: try Self.address(address, library, password: readPassword)))
-        } catch {
-            return .failure(error)
-        }
+        Result { () throws(RemoteError) in node(for: try Self.address(address, library, password: readPassword)) }
     }
 
     package func open(member host: String) -> Result<String, RemoteError> {
         let address: ConnectionString = first.address.member(host)
-        do throws(RemoteError) {
-            try library.validate(address)
-            return .success(node(for: address))
-        } catch {
-            return .failure(error)
-        }
+        return Result { () throws(RemoteError) in try library.validate(address) }.map { _ in node(for: address) }
     }
 
     /// Equal addresses share their clients. After `db.auth`, or with another password, the name gets a number.
