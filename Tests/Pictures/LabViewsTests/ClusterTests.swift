@@ -11,10 +11,10 @@ import Testing
         ClusterPicture(
             shards: [
                 .init(
-                    name: "shard-01", tier: "M40", isDraining: false, chunks: 2, documents: 5_000_000,
+                    name: "shard-01", isDraining: false, chunks: 2, documents: 5_000_000,
                     bytes: 155_000_000),
                 .init(
-                    name: "shard-c", tier: "M40", isDraining: false, chunks: 1, documents: 2_500_000, bytes: 77_500_000),
+                    name: "shard-c", isDraining: false, chunks: 1, documents: 2_500_000, bytes: 77_500_000),
             ],
             collections: [
                 .init(

@@ -18,7 +18,7 @@ struct RemoteTopology {
         }
         let shards: [ClusterPicture.Shard] = try catalog.shards().map { shard in
             ClusterPicture.Shard(
-                name: shard.name, tier: "", isDraining: shard.isDraining, chunks: shard.chunks,
+                name: shard.name, isDraining: shard.isDraining, chunks: shard.chunks,
                 documents: Int(shard.data.documents), bytes: shard.data.bytes, zones: shard.zones)
         }
         let balancer: BSONDocument = try catalog.command(["balancerStatus": 1], on: "admin")

@@ -7,7 +7,7 @@ extension ClusterPicture {
     package init(_ cluster: Cluster) {
         let shards = cluster.shardFacts.map { facts in
             Shard(
-                name: facts.name, tier: facts.tier, isDraining: facts.isDraining, chunks: facts.chunks,
+                name: facts.name, isDraining: facts.isDraining, chunks: facts.chunks,
                 documents: facts.documents, bytes: facts.bytes, zones: cluster[facts.id].zones)
         }
         var collections: [Collection] = []
@@ -43,30 +43,17 @@ extension MigrationPicture {
                 namespace: record.namespace.text, from: cluster[record.from].name, to: cluster[record.to].name,
                 low: KeyText.of(record.range.min.document), high: KeyText.of(record.range.max.document),
                 documents: record.documents, bytes: record.bytes, start: record.start.inSeconds,
-                end: record.end.inSeconds, hasFailed: !isCommitted,
-                reason: words(record.reason, from: cluster[record.from].name, to: cluster[record.to].name))
+                end: record.end.inSeconds, hasFailed: !isCommitted)
         } + underWay(in: cluster)
     }
 
     static func underWay(in cluster: Cluster) -> [MigrationPicture] {
         cluster.migrations.active.map { move in
             let transferred = transferred(move.phase)
-            let reason: Migration.Reason? = if case .balancer(let reason) = move.requester { reason } else { nil }
             return MigrationPicture(
                 namespace: move.namespace.text, from: cluster[move.from].name, to: cluster[move.to].name,
                 low: KeyText.of(move.range.min.document), high: KeyText.of(move.range.max.document),
-                documents: transferred.documents, bytes: transferred.bytes, start: move.startedAt.inSeconds, end: nil,
-                reason: words(reason, from: cluster[move.from].name, to: cluster[move.to].name))
-        }
-    }
-
-    /// Describes the balancer's reason for a move.
-    private static func words(_ reason: Migration.Reason?, from: String, to: String) -> String {
-        switch reason {
-        case .draining: "\(from) is being removed"
-        case .zoneViolation: "the range belongs to a zone of \(to)"
-        case .chunksImbalance: "\(from) held the most data, \(to) the least"
-        case nil: "requested by a command"
+                documents: transferred.documents, bytes: transferred.bytes, start: move.startedAt.inSeconds, end: nil)
         }
     }
 

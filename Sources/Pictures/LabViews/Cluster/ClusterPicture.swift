@@ -2,19 +2,14 @@
 package struct ClusterPicture: Sendable, Hashable {
     package struct Shard: Sendable, Hashable {
         package let name: String
-        package let tier: String
         package let isDraining: Bool
         package let chunks: Int
         package let documents: Int
         package let bytes: Int64
         package let zones: [String]
 
-        package init(
-            name: String, tier: String, isDraining: Bool, chunks: Int, documents: Int, bytes: Int64,
-            zones: [String] = []
-        ) {
+        package init(name: String, isDraining: Bool, chunks: Int, documents: Int, bytes: Int64, zones: [String] = []) {
             self.name = TerminalText.cleanLine(name)
-            self.tier = tier
             self.isDraining = isDraining
             self.chunks = chunks
             self.documents = documents

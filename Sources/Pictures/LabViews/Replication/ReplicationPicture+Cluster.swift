@@ -6,26 +6,8 @@ extension ReplicationPicture {
     ///
     /// Runs the commands on a copy, so the cluster does not change.
     package init(_ cluster: Cluster) {
-        self.init(sets: Self.sets(in: cluster).map { Self.read($0, in: cluster) })
-    }
-
-    /// Only the named set and the unhealthy ones. Sets whose primary reaches all members are skipped, which is a cheap
-    /// test.
-    init(troubledIn cluster: Cluster, and name: String?) {
-        let shown = Self.sets(in: cluster).filter { cluster[$0].name == name || !Self.isQuiet($0, in: cluster) }
-        self.init(sets: shown.map { Self.read($0, in: cluster) })
-    }
-
-    private static func sets(in cluster: Cluster) -> [SetRef] {
-        (cluster.topology.sharded ? [SetRef.config] : []) + cluster.activeShards.map { .shard($0) }
-    }
-
-    private static func isQuiet(_ set: SetRef, in cluster: Cluster) -> Bool {
-        guard let primary = cluster[set].primary else { return false }
-        let members = cluster[set].members
-        return members.indices.allSatisfy { member in
-            !members[member].isConfigured || cluster.reaches(.member(set, primary), .member(set, member))
-        }
+        let sets = (cluster.topology.sharded ? [SetRef.config] : []) + cluster.activeShards.map { SetRef.shard($0) }
+        self.init(sets: sets.map { Self.read($0, in: cluster) })
     }
 
     private static func read(_ set: SetRef, in cluster: Cluster) -> ReplicaSet {

@@ -13,8 +13,6 @@ package struct ReplicationPicture: Sendable, Hashable {
         package let source: String
         package let votes: Int
         package let priority: Double
-        /// The member's region tag; nil if it has none.
-        package let region: String?
         /// Notes such as hidden, arbiter, a delay, or the last heartbeat's message.
         package let remarks: [String]
 
@@ -85,7 +83,6 @@ extension ReplicationPicture.Member {
         var remarks: [String] = []
         if settings?["hidden"]?.truthy == true { remarks.append("hidden") }
         if let delay = settings?["secondaryDelaySecs"]?.int64, delay > 0 { remarks.append("delayed by \(delay) s") }
-        region = settings?["tags"]?.document?["region"]?.string.map { TerminalText.cleanLine($0) }
         let tags = settings?["tags"]?.document?.compactMap { key, value in value.string.map { "\(key) \($0)" } } ?? []
         remarks += tags
         if let message = status["lastHeartbeatMessage"]?.string, !message.isEmpty { remarks.append(message) }

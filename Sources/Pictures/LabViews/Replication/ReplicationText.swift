@@ -24,7 +24,7 @@ package enum ReplicationText {
         for member in set.members {
             table.append(
                 [
-                    member.name, state(of: member), behind(of: member), member.source, "\(member.votes)",
+                    member.name, member.state, behind(of: member), member.source, "\(member.votes)",
                     Figure.decimal(member.priority),
                 ] + (hasRemarks ? [member.remarks.joined(separator: "; ")] : []))
         }
@@ -37,8 +37,6 @@ package enum ReplicationText {
         return "\(set.name): \(primary), term \(set.term), a majority is \(set.majority) of \(set.votes) votes, "
             + "as \(viewer) sees it"
     }
-
-    static func state(of member: ReplicationPicture.Member) -> String { member.state }
 
     static func behind(of member: ReplicationPicture.Member) -> String {
         member.isPrimary ? "" : member.behind.map { $0 > 0 ? Figure.span(seconds: $0) : "0 s" } ?? ""

@@ -12,12 +12,10 @@ package struct MigrationPicture: Sendable, Hashable {
     /// Nil while it is running.
     package let end: Double?
     package let hasFailed: Bool
-    /// Why it was started, in words; empty if that is not known.
-    package let reason: String
 
     package init(
         namespace: String, from: String, to: String, low: String, high: String, documents: Int, bytes: Int64,
-        start: Double, end: Double?, hasFailed: Bool = false, reason: String = ""
+        start: Double, end: Double?, hasFailed: Bool = false
     ) {
         self.namespace = TerminalText.cleanLine(namespace)
         self.from = TerminalText.cleanLine(from)
@@ -29,6 +27,5 @@ package struct MigrationPicture: Sendable, Hashable {
         self.start = start
         self.end = end
         self.hasFailed = hasFailed
-        self.reason = reason
     }
 }

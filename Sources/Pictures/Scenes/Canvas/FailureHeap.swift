@@ -11,7 +11,6 @@ struct FailureHeap: Equatable {
     /// The reasons, most frequent first.
     let reasons: [Reason]
 
-    static let height = 58.0
     private static let maxRows = 8
     private static let maxDots = maxRows * (maxRows + 1) / 2
 
