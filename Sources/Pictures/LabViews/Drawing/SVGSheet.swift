@@ -27,21 +27,3 @@ extension SVGSheet {
         return sheet.drawing
     }
 }
-
-/// A sheet that is filled row by row.
-protocol SVGRows: SVGSheet {
-    /// The baseline of the current row.
-    var y: Double { get }
-    /// The right edge for text.
-    var right: Double { get }
-}
-
-extension SVGRows {
-    var right: Double { drawing.width - Self.edge }
-
-    /// Writes text into the current row. If it is truncated, its tooltip has the full text.
-    mutating func text(_ text: String, x: Double, to end: Double? = nil, style: String = "") {
-        let fitted = text.cut(to: SVGDrawing.cells(in: (end ?? right) - x))
-        drawing.text(fitted, x: x, y: y, style: style, title: fitted == text ? nil : text)
-    }
-}

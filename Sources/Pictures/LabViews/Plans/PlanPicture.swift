@@ -3,11 +3,6 @@ import QueryLanguage
 
 /// A plan from a reply of `explain`: nested stages, with execution statistics if it was run.
 package struct PlanPicture: Sendable, Hashable {
-    package indirect enum Inputs: Sendable, Hashable {
-        case none
-        case stages([Stage])
-    }
-
     package struct Stage: Sendable, Hashable {
         package let name: String
         /// The shard that runs it; nil where the outer stage names it.
@@ -18,7 +13,7 @@ package struct PlanPicture: Sendable, Hashable {
         package let returned: Int64?
         package let keys: Int64?
         package let documents: Int64?
-        private let inner: Inputs
+        package let inputs: [Stage]
 
         package init(
             name: String, shard: String? = nil, details: [String] = [], returned: Int64? = nil, keys: Int64? = nil,
@@ -30,10 +25,8 @@ package struct PlanPicture: Sendable, Hashable {
             self.returned = returned
             self.keys = keys
             self.documents = documents
-            inner = inputs.isEmpty ? .none : .stages(inputs)
+            self.inputs = inputs
         }
-
-        package var inputs: [Stage] { if case .stages(let stages) = inner { stages } else { [] } }
 
         /// Whether it scans the whole collection.
         var isScan: Bool { name == "COLLSCAN" }

@@ -11,25 +11,18 @@ package enum PlanSVG {
     static let maxStages = 120
 }
 
-private struct Sheet: SVGRows {
+private struct Sheet: SVGSheet {
     static let name = "plan"
     private static let indent = 28.0
 
     let picture: PlanPicture
     let title: String
     var drawing: SVGDrawing
+    /// The baseline of the current row.
     var y = 24.0
-    private var drawnStages = 0
-
-    init(picture: PlanPicture, title: String, drawing: SVGDrawing) {
-        self.picture = picture
-        self.title = title
-        self.drawing = drawing
-    }
+    var drawnStages = 0
 
     var description: String { PlanText.lines(picture, on: .plain).joined(separator: " ") }
-
-    var right: Double { drawing.width - Self.edge - 4 }
 
     mutating func draw() {
         text(title, x: Self.edge, style: "head")
@@ -82,6 +75,12 @@ private struct Sheet: SVGRows {
             }
         }
         return top + height / 2
+    }
+
+    /// Writes text into the current row. If it is truncated, its tooltip has the full text.
+    private mutating func text(_ text: String, x: Double, style: String = "") {
+        let fitted = text.cut(to: SVGDrawing.cells(in: drawing.width - Self.edge - 4 - x))
+        drawing.text(fitted, x: x, y: y, style: style, title: fitted == text ? nil : text)
     }
 
     private func head(_ stage: PlanPicture.Stage) -> String {
