@@ -14,23 +14,15 @@ extension TimelinePicture {
 
     /// One lane per pair of shards. A shard takes part in one migration at a time, so bars never overlap.
     private static func migrations(in cluster: Cluster, of namespace: String?) -> [Lane] {
-        var names: [String] = []
-        var bars: [[Bar]] = []
+        var bars: [(lane: String, bar: Bar)] = []
         for (move, phases) in moves(in: cluster) where namespace == nil || move.namespace == namespace {
-            let name = "\(move.from) to \(move.to)"
-            if !names.contains(name) {
-                names.append(name)
-                bars.append([])
-            }
-            let place = names.firstIndex(of: name) ?? 0
             let size = move.documents > 0 ? ", \(Figure.count(move.documents)) documents" : ""
             let range = "[\(move.low), \(move.high)) of \(move.namespace)"
-            bars[place].append(
-                Bar(
-                    start: move.start, end: move.end, text: "\(range)\(size)", phases: phases,
-                    hasFailed: move.hasFailed))
+            let bar = Bar(
+                start: move.start, end: move.end, text: "\(range)\(size)", phases: phases, hasFailed: move.hasFailed)
+            bars.append(("\(move.from) to \(move.to)", bar))
         }
-        return zip(names, bars).map { Lane(.migrations, $0, bars: $1) }
+        return bars.grouped(by: \.lane).map { Lane(.migrations, $0.name, bars: $0.elements.map(\.bar)) }
     }
 
     private static func moves(in cluster: Cluster) -> [(MigrationPicture, [Bar.Phase])] {

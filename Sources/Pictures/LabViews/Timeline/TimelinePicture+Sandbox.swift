@@ -15,11 +15,10 @@ extension TimelinePicture {
 
     /// One lane per database.
     private static func promotions(in platform: Platform) -> [Lane] {
-        let promotions = platform.promotions()
-        return promotions.map(\.database).unique.map { database in
+        platform.promotions().grouped(by: \.database).map { database, promotions in
             Lane(
                 .elections, database,
-                marks: promotions.filter { $0.database == database }.map {
+                marks: promotions.map {
                     Mark(time: $0.time.inSeconds, kind: .elected, text: "\($0.member) is primary")
                 })
         }
@@ -27,11 +26,10 @@ extension TimelinePicture {
 
     /// One lane per process.
     private static func outages(in platform: Platform) -> [Lane] {
-        let outages = platform.outages
-        return outages.map(\.name).unique.map { name in
+        platform.outages.grouped(by: \.name).map { name, outages in
             Lane(
                 .members, name,
-                bars: outages.filter { $0.name == name }.map {
+                bars: outages.map {
                     Bar(
                         start: $0.start.inSeconds, end: $0.end?.inSeconds,
                         text: "\(name) is \($0.isPause ? "paused" : "down")")
@@ -49,13 +47,5 @@ extension TimelinePicture {
             return lane
         }
         self.init(lanes: recent, now: now, from: from)
-    }
-}
-
-extension [String] {
-    /// Each text once, in order of first appearance.
-    fileprivate var unique: [String] {
-        var seen: Set<String> = []
-        return filter { seen.insert($0).inserted }
     }
 }

@@ -184,18 +184,17 @@ extension TimelinePicture {
 
     /// Adds one lane per event name, in order of first appearance.
     package func adding(_ events: [Event], now: Double) -> TimelinePicture {
-        var names: [String] = []
-        var marks: [[Mark]] = []
-        for event in events {
-            let place = names.firstIndex(of: event.name) ?? names.count
-            if place == names.count {
-                names.append(event.name)
-                marks.append([])
-            }
-            marks[place].append(Mark(time: event.time, kind: .notice, text: event.text))
+        let added = events.grouped(by: \.name).map { name, events in
+            Lane(.events, name, marks: events.map { Mark(time: $0.time, kind: .notice, text: $0.text) })
         }
-        return TimelinePicture(
-            lanes: lanes + zip(names, marks).map { Lane(.events, $0, marks: $1) }, now: max(now, self.now),
-            maxItems: Self.maxItems + Self.maxEvents)
+        return TimelinePicture(lanes: lanes + added, now: max(now, self.now), maxItems: Self.maxItems + Self.maxEvents)
+    }
+}
+
+extension Array {
+    /// The groups are in order of first appearance.
+    func grouped(by name: (Element) -> String) -> [(name: String, elements: [Element])] {
+        let groups = Dictionary(grouping: indices) { name(self[$0]) }.sorted { $0.value[0] < $1.value[0] }
+        return groups.map { group in (group.key, group.value.map { self[$0] }) }
     }
 }
