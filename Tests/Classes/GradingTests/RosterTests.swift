@@ -1,5 +1,6 @@
-import Grading
 import Testing
+
+@testable import Grading
 
 @Suite("Rosters are read in any language and with any of Moodle's separators")
 struct RosterTests {

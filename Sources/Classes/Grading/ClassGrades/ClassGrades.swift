@@ -57,10 +57,9 @@ package struct ClassGrades: Sendable {
                     grade.isExcused ? .excused : grade.points.map { Gradebook.Score(points: $0, of: grade.maximum) }
                 }
                 let member = row.member
-                var result = Gradebook.Row(
-                    id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey, scores: scores)
-                result.identifier = member.identifier
-                return result
+                return Gradebook.Row(
+                    id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey,
+                    identifier: member.identifier, scores: scores)
             })
     }
 

@@ -8,10 +8,6 @@ package struct Gradebook: Sendable {
         /// A platform's assignment may be named after it.
         package let title: String?
         package let maxPoints: Double
-
-        package init(id: String, title: String? = nil, maxPoints: Double) {
-            (self.id, self.title, self.maxPoints) = (id, title, maxPoints)
-        }
     }
 
     package struct Score: Sendable, Hashable {
@@ -23,10 +19,6 @@ package struct Gradebook: Sendable {
         static let excused = Score(points: nil, of: 0)
         /// Canvas's marker for an excused learner.
         static let excusedText = "EX"
-
-        package init(points: Double?, of: Double) {
-            (self.points, self.of) = (points, of)
-        }
 
         func scaled(to maximum: Double) -> Double? {
             guard let points, of > 0 else { return points }
@@ -40,15 +32,9 @@ package struct Gradebook: Sendable {
         package let name: String
         package var rosterKey: String?
         var identifier: String?
-        package let uploader: Uploader?
+        package var uploader: Uploader?
         /// By lab; none for a lab without work.
         package let scores: [String: Score]
-
-        package init(
-            id: String, name: String, rosterKey: String? = nil, uploader: Uploader? = nil, scores: [String: Score]
-        ) {
-            (self.id, self.name, self.rosterKey, self.uploader, self.scores) = (id, name, rosterKey, uploader, scores)
-        }
 
         var person: RosterMatching.Person {
             .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier)
@@ -57,10 +43,6 @@ package struct Gradebook: Sendable {
 
     package var labs: [Lab]
     package var rows: [Row]
-
-    package init(labs: [Lab], rows: [Row]) {
-        (self.labs, self.rows) = (labs, rows)
-    }
 
     /// Names and points only, for scripts.
     package func plainTable(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {

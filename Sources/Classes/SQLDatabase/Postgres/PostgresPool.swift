@@ -140,6 +140,4 @@ package struct PoolStatistics: Sendable, Hashable, Codable {
     package var transactionSeconds: Double = 0
     /// Time spent waiting for a connection.
     package var waitSeconds: Double = 0
-
-    package init() {}
 }

@@ -68,7 +68,9 @@ package struct StoreCopy: Sendable, Encodable {
         var counts: [String: Int] = [:]
         for table in tables {
             var reader = TableReader(table)
-            while let rows = try snapshot.read({ try reader.next($0) }) { try TableWriter(table).insert(rows, db) }
+            while let rows = try snapshot.read({ try reader.next($0) }) {
+                try TableWriter(table: table).insert(rows, db)
+            }
             let query = "SELECT COUNT(*) FROM \(table.name)"
             let expected: Int = try snapshot.read { try Int.fetchOne($0, sql: query) } ?? 0
             let copied: Int = try Int.fetchOne(db, sql: query) ?? 0

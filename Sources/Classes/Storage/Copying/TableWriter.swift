@@ -9,11 +9,7 @@ struct TableWriter {
     /// An index entry has at most 2,704 bytes, which include the other columns of the key.
     private static let maxKeyBytes = 1_350
 
-    private let table: Table
-
-    init(_ table: Table) {
-        self.table = table
-    }
+    let table: Table
 
     func insert(_ rows: [[SQLValue]], _ db: Database) throws {
         guard db.dialect == .postgres, let problem = rows.compactMap(longKey).first else { return try write(rows, db) }

@@ -2,8 +2,6 @@
 struct TimelineGlyphs {
     let glyphs: Surface.Glyphs
 
-    init(_ glyphs: Surface.Glyphs) { self.glyphs = glyphs }
-
     private func pick(_ unicode: Character, _ ascii: Character) -> Character { glyphs == .unicode ? unicode : ascii }
 
     var base: Character { pick("─", "-") }
@@ -41,7 +39,7 @@ struct TimelineRow {
     }
 
     func text(on surface: Surface) -> String {
-        let signs = TimelineGlyphs(glyphs)
+        let signs = TimelineGlyphs(glyphs: glyphs)
         var cells = Array(repeating: Cell(), count: columns)
         if lane.group == .elections {
             for index in cells.indices { cells[index] = Cell(glyph: signs.base, paint: .dim) }

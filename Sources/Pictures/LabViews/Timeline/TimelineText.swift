@@ -70,7 +70,7 @@ package enum TimelineText {
     }
 
     private static func legend(_ picture: TimelinePicture, hasSeveral: Bool, on surface: Surface) -> [String] {
-        let glyphs = TimelineGlyphs(surface.glyphs)
+        let glyphs = TimelineGlyphs(glyphs: surface.glyphs)
         var parts: [String] = []
         for kind in TimelinePicture.Mark.Kind.allCases
         where picture.lanes.contains(where: { $0.marks.contains { $0.kind == kind } }) {

@@ -4,8 +4,6 @@ import LabViews
 package struct Path: Sendable, Hashable {
     private(set) var data: Markup = ""
 
-    package init() {}
-
     package static func line(_ points: Point...) -> Path { line(points) }
 
     package static func line(_ points: [Point]) -> Path {
@@ -26,21 +24,15 @@ package struct Path: Sendable, Hashable {
     package static func lane(_ from: Point, _ to: Point, bend: Double = .infinity) -> Path {
         let end = Point(from.x + min(bend, to.x - from.x), to.y)
         let middle = (from.x + end.x) / 2
-        var path = Path()
-        path.data = "M\(from)C\(Point(middle, from.y)) \(Point(middle, to.y)) \(end)L\(to)"
-        return path
+        return Path(data: "M\(from)C\(Point(middle, from.y)) \(Point(middle, to.y)) \(end)L\(to)")
     }
 
     package static func curve(_ from: Point, via control: Point, _ to: Point) -> Path {
-        var path = Path()
-        path.data = "M\(from)Q\(control) \(to)"
-        return path
+        Path(data: "M\(from)Q\(control) \(to)")
     }
 
     package static func curve(_ from: Point, via first: Point, and second: Point, _ to: Point) -> Path {
-        var path = Path()
-        path.data = "M\(from)C\(first) \(second) \(to)"
-        return path
+        Path(data: "M\(from)C\(first) \(second) \(to)")
     }
 
     /// From one point sideways to a vertical line at `x`, along it, and sideways to the other point.
@@ -67,8 +59,7 @@ package struct Path: Sendable, Hashable {
     /// A clockwise arc. `from` and `to` are in turns from the top.
     package static func arc(_ centre: Point, radius: Double, from: Double, to: Double) -> Path {
         let end = min(to, from + 1)
-        var path = Path()
-        path.data = "M\(centre.onCircle(radius: radius, turn: from))"
+        var path = Path(data: "M\(centre.onCircle(radius: radius, turn: from))")
         // A single arc cannot be a full circle.
         for turn in end - from > 0.5 ? [(from + end) / 2, end] : [end] {
             path.data += "A\(px: radius) \(px: radius) 0 0 1 \(centre.onCircle(radius: radius, turn: turn))"
