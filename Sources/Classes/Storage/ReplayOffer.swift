@@ -7,7 +7,6 @@ package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
     package let recorded: Int
     package let inputs: Int
     package let passed: Int
-    package let points: Int
 
     /// Nil if the journal ends with the present behaviour.
     init?(_ header: JournalHeader, _ lines: [JournalLine]) {
@@ -16,7 +15,6 @@ package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
         recorded = last
         inputs = lines.count
         passed = lines.last?.record.passed ?? 0
-        points = lines.last?.record.points ?? 0
     }
 
     package var description: String {

@@ -39,8 +39,6 @@ package struct LabOutline: Sendable {
         }
     }
 
-    package var points: Int { steps.reduce(0) { $0 + $1.points } }
-
     /// The attempt's current step; nil if it uses an edition with more steps.
     package func currentStep(of status: AttemptStatus) -> Step? {
         status.step <= steps.count ? steps[status.step - 1] : nil

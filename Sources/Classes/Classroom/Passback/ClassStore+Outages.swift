@@ -13,7 +13,6 @@ enum Backoff {
 /// A platform that cannot be used. Nothing is sent to it until the next retry.
 package struct PlatformOutage: Sendable, Hashable {
     package let since: Int64
-    package let nextTry: Int64
     package let problem: String
 }
 
@@ -23,8 +22,6 @@ package struct DueWork: Sendable {
     /// The ids of platforms.
     package let scores: [Int64]
     package let lists: [Int64]
-
-    package var isEmpty: Bool { !hasRegrades && scores.isEmpty && lists.isEmpty }
 }
 
 extension ClassStore {

@@ -5,7 +5,6 @@ package import Storage
 package struct PassbackMetrics: Sendable, Hashable {
     package let waiting: Int
     package let refused: Int
-    package let kept: Int
     /// Zero if nothing is waiting.
     package let oldestWaitingSeconds: Int64
     package let unavailablePlatforms: Int
@@ -22,7 +21,7 @@ extension ClassStore {
                 if state == .waiting { oldest = try row.decode(atIndex: 2) }
             }
             return PassbackMetrics(
-                waiting: counts[.waiting] ?? 0, refused: counts[.refused] ?? 0, kept: counts[.kept] ?? 0,
+                waiting: counts[.waiting] ?? 0, refused: counts[.refused] ?? 0,
                 oldestWaitingSeconds: max(now - oldest, 0),
                 unavailablePlatforms: try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM platform_outage") ?? 0)
         }

@@ -57,12 +57,9 @@ package struct PassbackReport: Sendable {
         let problems = "AND score.class = ? AND state IN ('refused', 'kept') ORDER BY stamp DESC, person"
         unsent = try rows("\(QueuedScore.query) \(problems) LIMIT \(Self.maxUnsent)").map(QueuedScore.init)
         for list in try rows("\(PlatformList.query) WHERE class = ?").map(PlatformList.init) { lists[list.kind] = list }
-        let pause =
-            "SELECT since, due, problem FROM platform_outage JOIN platform_context USING (platform) WHERE class = ?"
+        let pause = "SELECT since, problem FROM platform_outage JOIN platform_context USING (platform) WHERE class = ?"
         outage = try rows(pause).first.map {
-            PlatformOutage(
-                since: try $0.decode(atIndex: 0), nextTry: try $0.decode(atIndex: 1), problem: try $0.decode(atIndex: 2)
-            )
+            PlatformOutage(since: try $0.decode(atIndex: 0), problem: try $0.decode(atIndex: 1))
         }
         let entries = "SELECT person FROM roster_entry WHERE class = ? AND has_left"
         left = try PersonID.fetchSet(db, sql: entries, arguments: [classID])

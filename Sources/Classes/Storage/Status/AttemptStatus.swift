@@ -72,7 +72,6 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var passedSteps: Int { steps.count { $0.isPassed } }
     package var givenUpSteps: Int { steps.count(where: \.isGivenUp) }
     package var endedSteps: Int { steps.count(where: \.hasEnded) }
-    package var seconds: Int64 { steps.reduce(0) { $0 &+ $1.seconds } }
 
     package var hints: Int { steps.reduce(0) { $0 &+ $1.hints } }
     package var revealedBlanks: Int { steps.reduce(0) { $0 + $1.revealed.count } }
@@ -84,10 +83,6 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     /// Whether the learner was stuck at their last input, however long ago that was.
     package var isStuck: Bool {
         !currentStep.hasEnded && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
-    }
-
-    package func score(deadline: Int64?) -> AttemptScore {
-        AttemptScore(history: history, passedSteps: passedSteps, deadline: deadline)
     }
 
     package func helpTaken(in header: JournalHeader) -> HelpTaken {
