@@ -39,10 +39,6 @@ package struct ClassStore: Sendable {
         try progress.write { db in try Self.addClass(named: name, admission: .code, clock: clock, db) }
     }
 
-    package func update(_ labClass: LabClass) throws(StoreError) {
-        try progress.write { db in try Self.update(labClass, db) }
-    }
-
     /// Changes some settings, and keeps the others as they are stored.
     package func changeClass(_ id: ClassID, _ change: (inout LabClass) -> Void) throws(StoreError) {
         try progress.write { db in

@@ -123,11 +123,3 @@ package enum WriteOutcome: Sendable, Hashable {
         }
     }
 }
-
-extension StoreError {
-    /// Whether a write that failed with this error may have taken effect.
-    package var mayHaveCommitted: Bool {
-        guard case .unreachable(_, _, let outcome) = self else { return false }
-        return outcome == .unconfirmed || outcome == .inputUnconfirmed
-    }
-}

@@ -45,11 +45,10 @@ struct JoinTests {
     @Test("A new learner can only choose an open class")
     func openClasses() async throws {
         let site = try Site.shared()
-        var spring = try site.classStore.addClass(named: "Spring", clock: 0)
+        let spring = try site.classStore.addClass(named: "Spring", clock: 0)
         let fields = ["name": "Ann", "class": "\(spring.id)"]
         #expect(try await site.post("/name", fields).status == 403)
-        spring.admission = .open
-        try site.classStore.update(spring)
+        try site.classStore.changeClass(spring.id) { $0.admission = .open }
         #expect(try await site.get("/").body.contains("<option value=\"\(spring.id)\">Spring"))
         #expect(try await site.post("/name", fields).status == 303)
         #expect(try members(of: spring, on: site) == ["Ann"])

@@ -18,7 +18,7 @@ extension Site {
     func changeFirstClass(_ change: (inout LabClass) -> Void = { _ in }) throws -> LabClass {
         var labClass = try #require(classStore.classes().first)
         change(&labClass)
-        try classStore.update(labClass)
+        try classStore.changeClass(labClass.id) { $0 = labClass }
         return labClass
     }
 

@@ -32,7 +32,7 @@ struct SmallClass {
         let classes = ClassStore(site.host.store)
         var labClass = try #require(classes.classes().first)
         (labClass.hasAllLabs, labClass.timeZone) = (deadlines == nil, "Europe/Berlin")
-        try classes.update(labClass)
+        try classes.changeClass(labClass.id) { $0 = labClass }
         try classes.setAssignments(deadlines ?? [:], of: labClass.id)
         (self.site, self.classes, self.labClass) = (site, classes, labClass)
         assistant = try await Self.add("Assistant", as: .assistant, to: labClass, on: site)

@@ -1,6 +1,7 @@
 import HTTPTypes
 import LabHosting
 import Storage
+import StoreTestSupport
 import Testing
 
 @testable import LabServer

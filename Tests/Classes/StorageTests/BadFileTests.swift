@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import LabEngine
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

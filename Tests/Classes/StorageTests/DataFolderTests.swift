@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

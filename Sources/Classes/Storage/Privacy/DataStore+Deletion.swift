@@ -9,11 +9,6 @@ extension DataStore {
         try erase { db in [try Self.existingPerson(id: id, db)] }
     }
 
-    package func forget(learner id: String) throws(StoreError) {
-        guard let person = try person(learner: id) else { throw .unknownLearner(id) }
-        try delete(person: person.id)
-    }
-
     /// Runs `body`, which deletes personal data, and deletes the people that it returns in the same transaction.
     ///
     /// An SQLite file is then rewritten, which takes time in proportion to its size.

@@ -160,11 +160,6 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     }
 }
 
-extension DataStore {
-    /// For tests, which damage the file on purpose. Nil for a store in PostgreSQL.
-    var sqlite: DatabaseQueue? { (backend as? SQLiteBackend)?.database }
-}
-
 /// How long SQLite waits for another program's lock. Transactions queue up, so their timeouts must not add up.
 struct BusyTimeout {
     static let seconds: Int = 30

@@ -113,7 +113,7 @@ final class PostgresOutageTests: Sendable {
         #expect(failure(readsAfterwards: true)?.description.contains("input was not saved") == true)
         #expect(try count(in: store) == 0)
         let error: StoreError? = failure(readsAfterwards: false)
-        #expect(error?.mayHaveCommitted == true && error?.description.contains("may or may not") == true)
+        #expect(error?.description.contains("may or may not") == true)
         #expect(try direct.write { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") } == 1)
     }
 }
