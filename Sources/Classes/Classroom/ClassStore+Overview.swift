@@ -31,7 +31,7 @@ extension ClassStore {
     /// When each member last worked on one of the class's labs, in seconds since 1970.
     package func lastActivity(in labClass: LabClass) throws(StoreError) -> [PersonID: Int64] {
         try progress.read { db in
-            let rows = try Row.fetchAll(
+            try [PersonID: Int64].fetchAll(
                 db,
                 sql: """
                     SELECT person, MAX(COALESCE(last_input, began)) AS last
@@ -40,12 +40,6 @@ extension ClassStore {
                     GROUP BY person
                     """,
                 arguments: ["class": labClass.id, "all": labClass.hasAllLabs])
-            var times: [PersonID: Int64] = [:]
-            for row in rows {
-                let person: PersonID = try row.decode(forColumn: "person")
-                times[person] = try row.decode(Int64.self, forColumn: "last")
-            }
-            return times
         }
     }
 

@@ -97,3 +97,12 @@ extension SQLConvertible where Self: Hashable {
         Set(try fetchAll(db, sql: sql, arguments: arguments))
     }
 }
+
+extension Dictionary where Key: SQLConvertible, Value: SQLConvertible {
+    /// Reads the keys from the first column and the values from the second.
+    package static func fetchAll(_ db: Database, sql: String, arguments: StatementArguments = []) throws -> Self {
+        try db.rows(sql, arguments).reduce(into: Self()) { values, row in
+            values[try row.decode(Key.self, atIndex: 0)] = try row.decode(Value.self, atIndex: 1)
+        }
+    }
+}

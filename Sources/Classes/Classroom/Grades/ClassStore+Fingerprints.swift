@@ -20,11 +20,7 @@ extension ClassStore {
                 SELECT \(key), fingerprint FROM \(table)
                 WHERE class = ? AND \(db.dialect.isAmong(key, ids)) AND fingerprint IS NOT NULL
                 """
-            var texts: [Int64: String] = [:]
-            for row in try Row.fetchAll(db, sql: query, arguments: [classID]) {
-                texts[try row.decode(Int64.self, atIndex: 0)] = try row.decode(String.self, atIndex: 1)
-            }
-            return texts
+            return try [Int64: String].fetchAll(db, sql: query, arguments: [classID])
         }
     }
 }

@@ -60,9 +60,8 @@ extension ClassStore {
     /// The lab of each of the platform's columns, by its address.
     package func lineItemLabs(in classID: ClassID) throws(StoreError) -> [String: String] {
         try progress.read { db in
-            let rows = try Row.fetchAll(db, sql: "SELECT url, lab FROM line_item WHERE class = ?", arguments: [classID])
-            return Dictionary(
-                uniqueKeysWithValues: try rows.map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) })
+            try [String: String].fetchAll(
+                db, sql: "SELECT url, lab FROM line_item WHERE class = ?", arguments: [classID])
         }
     }
 

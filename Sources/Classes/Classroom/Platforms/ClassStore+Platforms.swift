@@ -47,11 +47,7 @@ extension ClassStore {
     /// The number of classes that came from each platform, by its id.
     package func platformClassCounts() throws(StoreError) -> [Int64: Int] {
         try progress.read { db in
-            var counts: [Int64: Int] = [:]
-            for row in try Row.fetchAll(db, sql: "SELECT platform, COUNT(*) FROM platform_context GROUP BY platform") {
-                counts[try row.decode(Int64.self, atIndex: 0)] = try row.decode(Int.self, atIndex: 1)
-            }
-            return counts
+            try [Int64: Int].fetchAll(db, sql: "SELECT platform, COUNT(*) FROM platform_context GROUP BY platform")
         }
     }
 

@@ -17,11 +17,7 @@ enum GeneratedIDs {
             SELECT name, COALESCE(last_value, 0) FROM (\(identities)) AS found
             JOIN pg_sequences ON format('%I.%I', schemaname, sequencename) = pg_get_serial_sequence(quote_ident(name), id)
             """
-        var ids: [String: Int64] = [:]
-        for row in try Row.fetchAll(db, sql: query) {
-            ids[try row.decode(String.self, atIndex: 0)] = try row.decode(Int64.self, atIndex: 1)
-        }
-        return ids
+        return try [String: Int64].fetchAll(db, sql: query)
     }
 
     /// Afterwards a new row gets an id above those of `highest`, and above all that its table has.
