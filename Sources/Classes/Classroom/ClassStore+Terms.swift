@@ -6,11 +6,9 @@ extension ClassStore {
     ///
     /// - Parameter ended: Nil reopens the class.
     package func setEnded(_ ended: Int64?, of classID: ClassID) throws(StoreError) {
-        try progress.write { db in
-            guard var labClass = try Self.labClass(id: classID, db) else { return }
+        try changeClass(classID) { labClass in
             labClass.ended = ended
             if ended != nil { labClass.admission = .closed }
-            try Self.update(labClass, db)
         }
     }
 

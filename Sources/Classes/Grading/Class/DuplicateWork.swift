@@ -21,14 +21,14 @@ package struct DuplicateWork: Encodable {
 
     /// Finds duplicates, in file order. Inputs that only repeat what the lab shows count only if their times match too.
     package static func find(in results: [VerifiedFile]) -> [DuplicateWork] {
-        var groups: [String: [VerifiedFile]] = [:]
-        var order: [String] = []
-        for result in results where result.verification.accepted && result.verification.inputs ?? 0 > 0 {
-            let key = "\(result.verification.lab ?? "") \(result.verification.activity?.inputsHash ?? "")"
-            if groups[key] == nil { order.append(key) }
-            groups[key, default: []].append(result)
-        }
-        return order.flatMap { equal(groups[$0] ?? []) }
+        let accepted = results.filter { $0.verification.accepted && $0.verification.inputs ?? 0 > 0 }
+        return groups(of: accepted) { "\($0.lab ?? "") \($0.activity?.inputsHash ?? "")" }.flatMap(equal)
+    }
+
+    /// The groups are in order of first appearance.
+    private static func groups(of files: [VerifiedFile], by key: (Verification) -> String?) -> [[VerifiedFile]] {
+        Dictionary(grouping: files.indices) { key(files[$0].verification) }.values.sorted { $0[0] < $1[0] }
+            .map { indices in indices.map { files[$0] } }
     }
 
     /// Finds the duplicates among `results`, which all have the same inputs.
@@ -37,15 +37,7 @@ package struct DuplicateWork: Encodable {
             return []
         }
         let inputs = first.inputs ?? 0
-        var byTimes: [[VerifiedFile]] = []
-        for result in results {
-            let hash = result.verification.activity?.timedInputsHash
-            if let place = byTimes.firstIndex(where: { $0[0].verification.activity?.timedInputsHash == hash }) {
-                byTimes[place].append(result)
-            } else {
-                byTimes.append([result])
-            }
-        }
+        let byTimes = groups(of: results) { $0.activity?.timedInputsHash }
         let learners = { (files: [VerifiedFile]) in Set(files.map { $0.verification.learner ?? "" }).count }
         let copies = byTimes.filter { files in
             files.count > 1 && activity.began != nil && (inputs >= minTimedInputs || learners(files) == 1)

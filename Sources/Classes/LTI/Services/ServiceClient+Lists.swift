@@ -62,8 +62,7 @@ extension ServiceClient {
 
     /// Reads a user id. Some versions of Moodle send a number instead of a string.
     static func subject(_ value: JSON) -> String? {
-        let text: String? = value.string ?? value.number.flatMap { Int64(exactly: $0) }.map { String($0) }
-        return text.flatMap { (1...255).contains($0.utf8.count) ? $0 : nil }
+        value.identifier.flatMap { (1...255).contains($0.utf8.count) ? $0 : nil }
     }
 
     static func list(_ value: JSON, count: inout Int, limit: Int, of name: String) throws -> [JSON] {

@@ -7,8 +7,7 @@ package enum Token {
 
     /// 128 random bits, for use in addresses and cookies.
     package static func random() -> String {
-        var generator = SystemRandomNumberGenerator()
-        return text(of: (0..<byteCount).map { _ in UInt8.random(in: .min ... .max, using: &generator) })
+        text(of: (0..<byteCount).map { _ in UInt8.random(in: .min ... .max) })
     }
 
     static func text(of bytes: [UInt8]) -> String {
