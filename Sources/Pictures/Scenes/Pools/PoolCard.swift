@@ -85,9 +85,7 @@ struct PoolCard {
                 canvas.rect(slot, style.fill, style.ink, radius: pitch / 6, key: "\(index)")
                 continue
             }
-            let square = Path.polygon([
-                Point(slot.x, slot.y), Point(slot.maxX, slot.y), Point(slot.maxX, slot.maxY), Point(slot.x, slot.maxY),
-            ])
+            let square = Path.box(slot)
             if let place = shared.firstIndex(where: { $0.style == style }) {
                 shared[place].path += square
             } else {
