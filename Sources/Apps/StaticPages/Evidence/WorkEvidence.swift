@@ -7,8 +7,8 @@ import Scenes
 
 /// The evidence of a learner's work on a lab: a page, and the series that were measured.
 package struct WorkEvidence {
-    package private(set) var report: EvidenceReport
-    package let series: SeriesFile
+    private(set) var report: EvidenceReport
+    let series: SeriesFile
     let session: Session
     /// The digest of the submission; nil for work that cannot be submitted as it is.
     package let digest: String?

@@ -4,11 +4,12 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import LabViews
-import StaticPages
 import Storage
 import SystemIO
 import TestSupport
 import Testing
+
+@testable import StaticPages
 
 @Suite("Evidence of stored and submitted work")
 final class WorkEvidenceTests {

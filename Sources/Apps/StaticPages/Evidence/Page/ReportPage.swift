@@ -1,13 +1,13 @@
 import LabViews
 
 /// An evidence report as one HTML page without scripts or external files, for the screen and for paper.
-package enum ReportPage {
+enum ReportPage {
     /// Marks pages that this program wrote. Other files are never overwritten.
-    package static let mark = generator.source
+    static let mark = generator.source
     private static let generator: Markup = #"<meta name="generator" content="shardlab report">"#
 
     /// - Parameter theme: The style sheets that declare the colours and style the scenes.
-    package static func document(_ report: EvidenceReport, theme: [StaticString]) -> String {
+    static func document(_ report: EvidenceReport, theme: [StaticString]) -> String {
         let sections = sections(of: report)
         let styles: [Markup] = (theme + [ReportStyle.sheet, PageStyle.drawings]).map { "\(raw: $0)" }
         let html: Markup = """

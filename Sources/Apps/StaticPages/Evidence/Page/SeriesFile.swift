@@ -1,26 +1,21 @@
 import DataFiles
-import Foundation
+import LabEngine
 import LabViews
 
 /// Measured series for other programs: CSV with one row per sample, JSON with one object per series.
-package struct SeriesFile: Sendable, Hashable, Encodable {
-    package struct Point: Sendable, Hashable, Encodable {
+struct SeriesFile: Encodable {
+    struct Point: Encodable {
         /// The x of a learner's chart may be a name, which stays text even if it looks like a number.
-        package enum Place: Sendable, Hashable {
+        enum Place {
             /// Virtual seconds since the start, or a chart's number.
             case number(Double)
             case name(String)
         }
 
-        package let x: Place
-        package let value: Double
+        let x: Place
+        let value: Double
 
-        package init(x: Place, value: Double) {
-            self.x = x
-            self.value = value
-        }
-
-        package func encode(to encoder: any Encoder) throws {
+        func encode(to encoder: any Encoder) throws {
             var pair = encoder.unkeyedContainer()
             switch x {
             case .number(let number): try pair.encode(number)
@@ -30,43 +25,27 @@ package struct SeriesFile: Sendable, Hashable, Encodable {
         }
     }
 
-    package struct Series: Sendable, Hashable, Encodable {
+    struct Series: Encodable {
         /// `metric` or `chart`.
-        package let kind: String
-        package let name: String
+        let kind: String
+        let name: String
         /// The line's label, such as a shard; empty if there is only one line.
-        package let label: String
-        package let unit: String
-        package let points: [Point]
-
-        package init(kind: String, name: String, label: String, unit: String, points: [Point]) {
-            self.kind = kind
-            self.name = name
-            self.label = label
-            self.unit = unit
-            self.points = points
-        }
+        let label: String
+        let unit: String
+        let points: [Point]
     }
 
     /// The maximum points per line: eleven hours of samples. Longer lines are downsampled to each group's low and high.
-    package static let pointLimit = 4_000
+    static let pointLimit = 4_000
 
-    package let lab: String
-    package let learner: String
-    package let seed: String
-    package let state: String
-    package let series: [Series]
-
-    package init(lab: String, learner: String, seed: String, state: String, series: [Series]) {
-        self.lab = lab
-        self.learner = learner
-        self.seed = seed
-        self.state = state
-        self.series = series
-    }
+    let lab: String
+    let learner: String
+    let seed: String
+    let state: String
+    let series: [Series]
 
     /// RFC 4180 with a header and CRLF.
-    package var csv: String {
+    var csv: String {
         var rows = ["kind,series,label,unit,x,value"]
         for line in series {
             let head = [line.kind, line.name, line.label, line.unit].map(Self.cell).joined(separator: ",")
@@ -76,10 +55,8 @@ package struct SeriesFile: Sendable, Hashable, Encodable {
     }
 
     /// Keys are sorted, so equal series give equal bytes.
-    package func json() throws -> String {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        return String(decoding: try encoder.encode(self), as: UTF8.self) + "\n"
+    func json() throws -> String {
+        try JSONLine.encode(self) + "\n"
     }
 
     private static func cell(_ place: Point.Place) -> String {
