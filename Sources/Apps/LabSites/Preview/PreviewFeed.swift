@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 
 /// Holds the state of a lab that is being edited, and notifies waiters when it changes.
-package final class PreviewFeed: Sendable {
+final class PreviewFeed: Sendable {
     private struct State {
         var lab = PreviewedLab()
         /// Starts at the current time, so that a page notices a server restart.
@@ -13,14 +13,12 @@ package final class PreviewFeed: Sendable {
 
     private let state = Mutex(State())
 
-    package init() {}
-
-    package var lab: PreviewedLab { state.withLock { $0.lab } }
+    var lab: PreviewedLab { state.withLock { $0.lab } }
 
     /// The lab, and a number that changes with it.
     var now: (lab: PreviewedLab, version: Int) { state.withLock { ($0.lab, $0.version) } }
 
-    package func change(_ body: (inout PreviewedLab) -> Void) {
+    func change(_ body: (inout PreviewedLab) -> Void) {
         let waiting = state.withLock { state in
             body(&state.lab)
             state.version += 1

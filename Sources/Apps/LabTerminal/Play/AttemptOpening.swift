@@ -1,37 +1,24 @@
-package import LabEngine
-package import LabFormat
+import LabEngine
+import LabFormat
 import LabViews
-package import Storage
+import Storage
 import SystemIO
 
 /// Opens a learner's attempt. If it was recorded under another engine behaviour, a replay is offered.
-package struct AttemptOpening {
-    package let edition: LabEdition
-    package let texts: LogicTexts
+struct AttemptOpening {
+    let edition: LabEdition
+    let texts: LogicTexts
     let identity: SessionIdentity
-    package let mode: Mode
-    package let store: DataStore
-    private let scope: AttemptScope?
+    let mode: Mode
+    let store: DataStore
+    let scope: AttemptScope?
     /// Whether the session is interactive, so that the learner can be prompted.
     let canAsk: Bool
-
-    package init(
-        edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: DataStore,
-        scope: AttemptScope? = nil, canAsk: Bool
-    ) {
-        self.edition = edition
-        self.texts = texts
-        self.identity = identity
-        self.mode = mode
-        self.store = store
-        self.scope = scope
-        self.canAsk = canAsk
-    }
 
     /// Nil if the learner declines the replay; the stored work is then unchanged.
     ///
     /// - Parameter moving: Whether to accept the offer of a new edition without asking.
-    package func attempt(replaying: Bool, moving: Bool) throws -> Attempt? {
+    func attempt(replaying: Bool, moving: Bool) throws -> Attempt? {
         // Leaving this block releases the attempt's lock before it is opened again.
         do {
             let opened: Attempt? = try attempt(replaying: replaying)
@@ -42,7 +29,7 @@ package struct AttemptOpening {
         return try attempt(replaying: replaying)
     }
 
-    package func attempt(replaying: Bool) throws -> Attempt? {
+    func attempt(replaying: Bool) throws -> Attempt? {
         do {
             return try open(replaying: replaying)
         } catch {

@@ -32,7 +32,7 @@ package struct ReportFolder {
         let stem = "\(prefix)\(name.prefix(Self.maxNameLength))-report"
         let own = Owner(learner: evidence.session.journal.header.learner, lab: evidence.session.plan.lab.id)
         var (path, number) = (stem, 1)
-        while let owner = Owner(folder: path), owner != own {
+        while let owner = Self.owner(of: path), owner != own {
             number += 1
             path = "\(stem)-\(number)"
         }
@@ -43,17 +43,11 @@ package struct ReportFolder {
     private struct Owner: Decodable, Equatable {
         let learner: String
         let lab: String
+    }
 
-        init(learner: String, lab: String) {
-            (self.learner, self.lab) = (learner, lab)
-        }
-
-        init?(folder: String) {
-            guard let data = FileManager.default.contents(atPath: "\(folder)/\(ReportFolder.json)"),
-                let owner = try? JSONDecoder().decode(Owner.self, from: data)
-            else { return nil }
-            self = owner
-        }
+    private static func owner(of folder: String) -> Owner? {
+        guard let data = FileManager.default.contents(atPath: "\(folder)/\(json)") else { return nil }
+        return try? JSONDecoder().decode(Owner.self, from: data)
     }
 
     /// Whether the folder has a report, going by the generator tag in the page's head.

@@ -19,10 +19,6 @@ struct ImageRoutes: Sendable {
     private static let policy =
         "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; frame-ancestors 'none'; sandbox"
 
-    init(host: LabHost, source: ImageSource) {
-        (self.host, self.source) = (host, source)
-    }
-
     func add(to router: SiteRouter) {
         router.get("\(LabAddress.route)/\(Self.folder)/:image", for: .signedIn, skipping: .attemptRules) {
             request, context in

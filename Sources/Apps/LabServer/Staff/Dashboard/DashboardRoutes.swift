@@ -13,10 +13,6 @@ struct DashboardRoutes: Sendable {
     let labs: LabProvider
     private let absentees = Absentees()
 
-    init(services: SiteServices, labs: LabProvider) {
-        (self.services, self.labs) = (services, labs)
-    }
-
     func add(to router: SiteRouter) {
         router.get(ClassAddress.route, for: .tab(.live)) { request, context in
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))

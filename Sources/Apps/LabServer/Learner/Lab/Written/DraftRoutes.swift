@@ -32,8 +32,6 @@ struct DraftRoutes: Sendable {
     static let part = "draft"
     private static let otherAttempt = SiteError(.notFound, "This attempt can no longer be changed. Reload the page.")
 
-    init(services: SiteServices, labs: LabProvider) { (self.services, self.labs) = (services, labs) }
-
     func add(to router: SiteRouter) {
         router.post("\(LabAddress.route)/\(Self.part)", for: .signedIn) { try await save($0, $1) }
     }
