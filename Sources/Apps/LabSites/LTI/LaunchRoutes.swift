@@ -23,8 +23,7 @@ struct LaunchRoutes: Sendable {
         router.post(ToolURLs.launchPath, for: .anonymous, skipping: .originCheck) { try await launch($0, $1) }
     }
 
-    private func respond(to launch: VerifiedLaunch, _ request: Request, _ context: SiteContext) async throws -> Response
-    {
+    private func respond(to launch: VerifiedLaunch, _ context: SiteContext) async throws -> Response {
         try await services.query(for: launch.person.learner) { classes in
             try classes.recordServices(
                 of: launch.launch, lab: launch.lab, person: launch.person.id, role: launch.role, in: launch.labClass.id,
@@ -38,7 +37,7 @@ struct LaunchRoutes: Sendable {
                 try $0.progress.startSession(for: launch.person.id, clock: WallTime.now())
             }
             var response: Response = launch.destination(context)
-            response.setCookie(SessionCookie.holding(token, request, context))
+            response.setCookie(SessionCookie.holding(token, context))
             return response
         }
     }
@@ -75,7 +74,7 @@ struct LaunchRoutes: Sendable {
                 launch, from: platform.id, expires: login.expires, clock: WallTime.now())
             return try VerifiedLaunch(launch, from: platform, accepted, labs: labs)
         }
-        var response: Response = try await respond(to: verified, request, context)
+        var response: Response = try await respond(to: verified, context)
         response.setCookie(cookie.holding(nil, at: context.siteURL))
         return response
     }

@@ -9,16 +9,13 @@ struct AssignmentOpening {
     private let lab: Lab
     private let learner: String
     private let className: String?
-    private let mode: Mode
     private let isPractice: Bool
     private let classes: ClassStore
     private let access: LabAccess
 
     /// - Throws: an error if the lab cannot be opened in this way.
     init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: DataStore) throws {
-        (self.lab, self.learner, self.className, self.mode, self.isPractice) = (
-            lab, learner, className, mode, isPractice
-        )
+        (self.lab, self.learner, self.className, self.isPractice) = (lab, learner, className, isPractice)
         classes = ClassStore(store)
         access = try classes.access(of: learner, to: lab.id, className: className)
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {

@@ -15,8 +15,6 @@ struct Comparison {
     private static let maxLines = 4
     private static let lastSeconds = 300.0
 
-    private typealias Line = ChartData.Line
-
     /// Nil where nothing has changed.
     var listing: EvidenceReport.Listing? {
         let rows = metrics.filter { ["gauge", "summary"].contains($0.kind) && $0.chart.lines.count <= Self.maxLines }

@@ -42,7 +42,7 @@ struct EvidenceCollector {
             followsExternal = line.input.isExternal
             if !continuesRun { inputs += 1 }
             scenes.observe(session, effects)
-            if continuesRun { extendRun(with: line, effects) } else { note(line, effects, session) }
+            if continuesRun { extendRun(with: line, effects) } else { note(line, effects) }
             for effect in effects { note(effect, line.input, session) }
             if session.stepNumber - 1 != current {
                 current = session.stepNumber - 1
@@ -59,7 +59,7 @@ struct EvidenceCollector {
         }
     }
 
-    private mutating func note(_ line: JournalLine, _ effects: [Effect], _ session: Session) {
+    private mutating func note(_ line: JournalLine, _ effects: [Effect]) {
         guard steps[current].inputs.count < Self.maxInputs else {
             steps[current].furtherInputs += 1
             return

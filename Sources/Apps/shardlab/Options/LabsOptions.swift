@@ -17,8 +17,8 @@ struct LabsOptions: ParsableArguments {
         if path == "" { throw ValidationError("--labs must not be empty.") }
     }
 
-    /// The search path, including the packs of `--data-dir` for a command that has this option.
-    func searchPath(_ data: (any DataOptions)? = nil) throws -> LabSearchPath {
-        try LabSearchPath(labs: path, dataPath: data?.path)
+    /// The search path, including the packs of `--data-dir`.
+    func searchPath(_ data: any DataOptions) throws -> LabSearchPath {
+        try LabSearchPath(labs: path, dataPath: data.path)
     }
 }

@@ -39,8 +39,8 @@ struct MultipartFormTests {
         #expect(form.fields["note"] == "Grüße")
         #expect(
             form.files == [
-                UploadedFile(field: "a", name: #"x; name="y".csv"#, bytes: bytes),
-                UploadedFile(field: "b", name: "王", bytes: []),
+                UploadedFile(name: #"x; name="y".csv"#, bytes: bytes),
+                UploadedFile(name: "王", bytes: []),
             ])
     }
 

@@ -14,7 +14,7 @@ package enum SessionCookie {
     }
 
     /// The cookie for a token. A nil token deletes the cookie.
-    package static func holding(_ token: String?, _ request: Request, _ context: SiteContext) -> Cookie {
+    package static func holding(_ token: String?, _ context: SiteContext) -> Cookie {
         let seconds: Int = token.map { LinkCookie.matches($0) ? LinkCookie.lifetimeSeconds : lifetimeSeconds } ?? 0
         return context.siteURL.cookie(name(context.siteURL.authority), value: token ?? "", maxAge: seconds)
     }

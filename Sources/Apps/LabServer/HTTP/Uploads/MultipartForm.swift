@@ -2,8 +2,6 @@ import Foundation
 import HTTPTypes
 
 package struct UploadedFile: Sendable, Hashable {
-    /// The name of the form's field.
-    let field: String
     /// As the browser states it, without control characters. It is only for display, and never a path.
     package let name: String
     package let bytes: [UInt8]
@@ -35,7 +33,7 @@ package struct MultipartForm: Sendable {
             let content = UnsafeRawBufferPointer(rebasing: part[(end + 4)...])
             if let name = parameters["filename"] {
                 if name.isEmpty && content.isEmpty { continue }
-                files.append(UploadedFile(field: field, name: Self.displayName(name), bytes: Array(content)))
+                files.append(UploadedFile(name: Self.displayName(name), bytes: Array(content)))
             } else if let value = String(validating: content, as: UTF8.self) {
                 fields.append((field, value))
             }

@@ -70,7 +70,7 @@ struct AccountRoutes: Sendable {
         let start = taught.last.map { ClassAddress($0.labClass).path() }
         return .seeOther(
             start ?? (person.isAdministrator ? ClassAddress.list : "/"),
-            setting: SessionCookie.holding(token, request, context))
+            setting: SessionCookie.holding(token, context))
     }
 
     private func signOut(_ request: Request, _ context: SiteContext) async throws -> Response {
@@ -80,7 +80,7 @@ struct AccountRoutes: Sendable {
         {
             try await services.query { try $0.progress.endSession(token) }
         }
-        return .seeOther(next.pathOrHome, setting: SessionCookie.holding(nil, request, context))
+        return .seeOther(next.pathOrHome, setting: SessionCookie.holding(nil, context))
     }
 
     private func change(_ request: Request, _ context: SiteContext) async throws -> Response {
@@ -98,12 +98,12 @@ struct AccountRoutes: Sendable {
                 return try classes.progress.startSessionWithLink(for: person)
             }
             var response = Response.seeOther(Self.path, notice: Outcome.replaced)
-            response.setCookie(SessionCookie.holding(token, request, context))
+            response.setCookie(SessionCookie.holding(token, context))
             return response
         case .signOutEverywhere:
             guard fields.isConfirmed else { return .page(try AccountPage(context).askToSignOutEverywhere()) }
             try await services.query { try $0.progress.endSessions(of: person) }
-            return .seeOther("/", setting: SessionCookie.holding(nil, request, context))
+            return .seeOther("/", setting: SessionCookie.holding(nil, context))
         case nil: throw SiteError(.badRequest, "Unknown action.")
         }
     }

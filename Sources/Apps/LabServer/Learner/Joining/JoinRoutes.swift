@@ -158,7 +158,7 @@ struct JoinRoutes: Sendable {
         case .joined(let session):
             var response = Response.seeOther(page.next.pathOrHome)
             guard let session else { return response }
-            response.setCookie(SessionCookie.holding(session, request, context))
+            response.setCookie(SessionCookie.holding(session, context))
             if page.next != nil { response.setCookie(LinkReminder.cookie(context)) }
             return response
         case .undecided(let question):

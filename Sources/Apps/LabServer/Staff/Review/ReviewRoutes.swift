@@ -64,7 +64,7 @@ struct ReviewRoutes: Sendable {
             let page = LabPage(live: live, address: address, visitor: visitor)
             page.review = review
             if review.replay.position == review.replay.inputs.count {
-                page.drafts = (try? countingDrafts(of: work, context)) ?? []
+                page.drafts = (try? countingDrafts(of: work)) ?? []
             }
             page.still = still
             page.showsEnd = query["show"] == "end"
@@ -75,7 +75,7 @@ struct ReviewRoutes: Sendable {
         return .page(markup)
     }
 
-    private func countingDrafts(of work: ReviewedWork, _ context: SiteContext) throws -> [Draft] {
+    private func countingDrafts(of work: ReviewedWork) throws -> [Draft] {
         guard let id = work.attempt?.id, case let drafts = try host.store.drafts(ofAttempt: id), !drafts.isEmpty else {
             return []
         }

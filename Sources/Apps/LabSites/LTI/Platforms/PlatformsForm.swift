@@ -8,7 +8,7 @@ import Storage
 
 /// What an administrator does on the list of platforms.
 struct PlatformsForm {
-    enum Action: String, CaseIterable {
+    enum Action: String {
         case add, save, remove, invite
     }
 

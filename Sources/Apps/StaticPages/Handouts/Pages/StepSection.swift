@@ -142,7 +142,7 @@ struct StepSection {
 
     private var tasks: Markup? {
         let checks = step.plan.checks.enumerated().map { index, check in
-            task(check.title, points: check.points, note: note(onCheck: index, check))
+            task(check.title, points: check.points, note: note(onCheck: index))
         }
         let rows = checks + step.plan.goals.map { task($0.title, points: $0.points, note: "Optional") }
         guard !rows.isEmpty else { return nil }
@@ -160,7 +160,7 @@ struct StepSection {
             """
     }
 
-    private func note(onCheck index: Int, _ check: CheckPlan) -> String? {
+    private func note(onCheck index: Int) -> String? {
         if let reached = step.solution?.end.quantity(ofCheck: index), let figure = reached.figure {
             return "Goal: \(reached.limitText). After the solution: \(figure) \(reached.label)"
         }

@@ -8,7 +8,7 @@ import Storage
 
 /// Reads and saves the rules of one assignment.
 struct RulesForm {
-    enum Action: String, CaseIterable {
+    enum Action: String {
         case save
     }
 
