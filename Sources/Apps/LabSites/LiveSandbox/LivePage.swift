@@ -75,9 +75,7 @@ struct LivePage {
     }
 
     private func chooser(_ type: any Scene.Type, _ subjects: [String], _ chosen: String?) -> Markup {
-        let options: [Markup] = subjects.map {
-            "<option value=\"\($0)\"\(if: $0 == chosen, " selected")>\($0)</option>"
-        }
+        let options: [Markup] = subjects.map { .option($0, value: $0, isSelected: $0 == chosen) }
         return """
             <select name="\(type.kind)" aria-label="Subject of the scene \(type.title)">
               <option value="">Latest activity</option>\(options)

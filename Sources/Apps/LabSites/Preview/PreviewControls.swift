@@ -63,7 +63,7 @@ struct PreviewControls {
     }
 
     private func hiddenFields(except name: String) -> [Markup] {
-        choice.fields.filter { $0.0 != name }.map { "<input type=\"hidden\" name=\"\($0)\" value=\"\($1)\">" }
+        choice.fields.filter { $0.0 != name }.map { Markup.hidden($0, $1) }
     }
 
     private func button(_ title: String, _ answer: PracticeStart.Answer?) -> Markup {

@@ -68,7 +68,7 @@ package enum MessagePage {
             """)
     }
 
-    private static func page(_ title: String, _ content: Markup) -> String {
+    static func page(_ title: String, _ content: Markup) -> String {
         SiteFrame.page(
             title, visitor: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
     }

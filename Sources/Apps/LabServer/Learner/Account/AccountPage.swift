@@ -4,6 +4,8 @@ import Storage
 
 /// A person's name, classes and personal link, and the confirmations for signing out, switching and replacing links.
 struct AccountPage {
+    private typealias Action = AccountRoutes.Action
+
     private let visitor: Visitor
     private let memberships: [Membership]
     private let link: PersonalLink?
@@ -40,9 +42,9 @@ struct AccountPage {
               <p>Your link signs you in on any device. Save it, and keep it private: there is no password.</p>
               \(link.map { "<p class=\"own\">\($0.markup)</p>" } ?? create)
               <form class="buttons" method="post" action="\(url: AccountRoutes.path)">
-                \(if: link == nil, Self.button("Create a personal link", .link, style: "main"))
-                \(Self.button("Replace all links", .replaceLinks))
-                \(Self.button("Sign out everywhere", .signOutEverywhere))
+                \(if: link == nil, Markup.submit(Action.link, "Create a personal link", style: "main"))
+                \(Markup.submit(Action.replaceLinks, "Replace all links"))
+                \(Markup.submit(Action.signOutEverywhere, "Sign out everywhere"))
               </form>
             </section>
             """
@@ -55,7 +57,7 @@ struct AccountPage {
           <form class="join" method="post" action="\(url: AccountRoutes.path)">
             <input id="name" name="name" value="\(visitor.person.name)" autocomplete="name" required
               maxlength="\(LearnerName.maxLength)" aria-describedby="why">
-            \(Self.button("Change name", .rename))
+            \(Markup.submit(Action.rename, "Change name"))
           </form>
           <p class="note" id="why">It appears on the dashboard and in the grades. Your work stays with you.</p>
         </section>
@@ -89,7 +91,7 @@ struct AccountPage {
 
     /// The form is sent to the link that was opened.
     func askToSwitch(to person: Person) -> String {
-        question(
+        MessagePage.page(
             "Switch accounts?",
             """
             <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>, but this link belongs
@@ -103,7 +105,7 @@ struct AccountPage {
     }
 
     func signOut(next: ReturnPath?) -> String {
-        question(
+        MessagePage.page(
             "Sign out?",
             """
             <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. \(returnAdvice)</p>
@@ -129,25 +131,16 @@ struct AccountPage {
                 + (hasPlatform ? Self.returnByPlatform : "To come back you need your personal link."))
     }
 
-    private func confirmation(_ label: String, _ action: AccountRoutes.Action, _ consequence: String) -> String {
-        question(
+    private func confirmation(_ label: String, _ action: Action, _ consequence: String) -> String {
+        MessagePage.page(
             "\(label)?",
             """
             <p class="lead">\(consequence)</p>
             <form class="buttons" method="post" action="\(url: AccountRoutes.path)">
               \(Markup.hidden(Confirmation.field, "1"))
-              \(Self.button(label, action, style: "main"))
+              \(Markup.submit(action, label, style: "main"))
               <a class="button" href="\(url: AccountRoutes.path)">Cancel</a>
             </form>
             """)
-    }
-
-    private func question(_ title: String, _ content: Markup) -> String {
-        SiteFrame.page(
-            title, visitor: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
-    }
-
-    private static func button(_ label: String, _ action: AccountRoutes.Action, style: String = "") -> Markup {
-        "<button\(class: style) name=\"do\" value=\"\(action.rawValue)\">\(label)</button>"
     }
 }

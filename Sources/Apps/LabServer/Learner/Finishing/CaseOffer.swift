@@ -40,7 +40,7 @@ struct CaseOffer {
         var target: LabAddress = address
         (target.seed, target.scene, target.tab) = (nil, nil, nil)
         target.start = address.start.map { _ in PracticeStart(step: 1) }
-        let fields: [Markup] = target.query.map { "<input type=\"hidden\" name=\"\($0)\" value=\"\($1)\">" }
+        let fields: [Markup] = target.query.map { Markup.hidden($0, $1) }
         let lab: Lab = session.plan.lab
         // Leaving out the case of an unfinished attempt would reveal it.
         let named: [Markup] = lab.cases.filter { $0.id != own.id || !session.isFinished }.map {

@@ -22,7 +22,7 @@ struct AskForHelp {
 
     private var form: Markup {
         let inputs: [Markup] = page.live.shown.exchanges.suffix(HelpQuestion.maxInputs).map {
-            "<input type=\"hidden\" name=\"input\" value=\"\(HelpQuestion.excerpt(of: $0.command))\">"
+            .hidden("input", HelpQuestion.excerpt(of: $0.command))
         }
         let openQuestion = page.visitor.help.flatMap { $0.isOpen ? $0.text : nil }
         return """

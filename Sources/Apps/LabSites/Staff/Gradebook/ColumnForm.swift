@@ -38,7 +38,7 @@ struct ColumnForm {
     private func row(_ column: ImportColumn, _ targets: [(value: String, target: ImportColumn.Target)]) -> Markup {
         let (lab, title) = (column.lab, column.lab.title ?? column.lab.id)
         let options: [Markup] = targets.map {
-            "<option value=\"\($0.value)\"\(if: $0.target == column.target, " selected")>\(Self.label($0.target))</option>"
+            .option(Self.label($0.target), value: $0.value, isSelected: $0.target == column.target)
         }
         let problem: Markup? = column.problem.map { "<p class=\"error\" id=\"problem:\(lab.id)\">\($0.message)</p>" }
         let invalid: Markup = " aria-invalid=\"true\" aria-describedby=\"problem:\(lab.id)\""

@@ -35,9 +35,7 @@ struct MatchPage {
     }
 
     private func group(_ label: String, _ entries: [Roster.Entry]) -> Markup {
-        let options: [Markup] = entries.map {
-            "<option value=\"\($0.key)\"\(if: $0 == match.entry, " selected")>\($0.label)</option>"
-        }
+        let options: [Markup] = entries.map { .option($0.label, value: $0.key, isSelected: $0 == match.entry) }
         return entries.isEmpty ? "" : "<optgroup label=\"\(label)\">\(options)</optgroup>"
     }
 }

@@ -75,7 +75,7 @@ struct UploadPage {
 
     private var owner: Markup {
         let options: [Markup] = learners.map {
-            "<option value=\"\($0.id)\"\(if: $0.id == upload.person, " selected")>\($0.name)</option>"
+            .option($0.name, value: String($0.id), isSelected: $0.id == upload.person)
         }
         let choose: Markup = """
             <form class="one-line" method="post" action="\(url: address.upload(upload.id))">

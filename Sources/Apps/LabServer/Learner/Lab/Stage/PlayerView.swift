@@ -85,9 +85,7 @@ struct PlayerView {
     }
 
     private func slider(_ still: Still, run: Int) -> Markup {
-        let fields = (page.address.query + [("run", "\(run)")]).map { name, value -> Markup in
-            #"<input type="hidden" name="\#(name)" value="\#(value)">"#
-        }
+        let fields = (page.address.query + [("run", "\(run)")]).map { Markup.hidden($0, $1) }
         let chart = TimeChart(still.playback, goals: page.stage.goals)
         return """
             <form method="get" action="\(url: page.address.path())">
