@@ -1,6 +1,7 @@
 import Foundation
 package import Logging
 import Synchronization
+import SystemIO
 
 /// What a server and its workers write to standard error.
 package struct LogSettings: Sendable {
@@ -11,9 +12,6 @@ package struct LogSettings: Sendable {
     package enum Format: String, Sendable, CaseIterable {
         case text, json
     }
-
-    package static let levelVariable = "SHARDLAB_LOG_LEVEL"
-    package static let formatVariable = "SHARDLAB_LOG_FORMAT"
 
     fileprivate static let current = Mutex(LogSettings())
 
@@ -28,8 +26,8 @@ package struct LogSettings: Sendable {
     /// Call this before anything is logged and before threads start. Child processes inherit the settings.
     package func apply() {
         Self.current.withLock { $0 = self }
-        setenv(Self.levelVariable, level.rawValue, 1)
-        setenv(Self.formatVariable, format.rawValue, 1)
+        setenv(EnvironmentVariable.logLevel.rawValue, level.rawValue, 1)
+        setenv(EnvironmentVariable.logFormat.rawValue, format.rawValue, 1)
     }
 }
 

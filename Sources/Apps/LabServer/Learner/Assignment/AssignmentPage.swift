@@ -3,6 +3,7 @@ import Grading
 import LabFormat
 import LabMarkup
 package import LabViews
+import Wording
 
 /// What a learner sees before a limited assignment starts, while it is closed, and on request.
 struct AssignmentPage {
@@ -68,7 +69,7 @@ struct AssignmentPage {
 }
 
 extension Assignment.Preset {
-    package var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+    package var title: String { capitalised(rawValue) }
 }
 
 extension RuleSummary {

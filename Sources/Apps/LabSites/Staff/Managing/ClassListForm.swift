@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabEngine
 import LabServer
 import LabViews
 import Storage
@@ -63,9 +64,7 @@ struct ClassListForm {
     }
 
     private func export(_ person: Person) throws -> Response {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        return .export(try encoder.encode(classes.progress.export(person: person.id)), of: person.name)
+        .export(try JSONEncoder.sorted().encode(classes.progress.export(person: person.id)), of: person.name)
     }
 
     private func delete(_ person: Person) throws -> Response {

@@ -105,7 +105,7 @@ struct PeopleForm {
 extension ClassRequest {
     /// The entry of the roster whose key is in the field `entry`.
     func rosterEntry() throws -> Roster.Entry {
-        let roster: Roster? = try staff.classes.roster(of: labClass.id).flatMap { IndexedRoster.of($0)?.roster }
+        let roster: Roster? = try IndexedRoster.of(labClass.id, in: staff.classes)?.roster
         guard let entry = roster?.entry(key: staff.fields["entry"] ?? "") else {
             throw SiteError(.conflict, "This entry is no longer on the roster.")
         }
