@@ -136,16 +136,11 @@ struct RunLoop {
             let lines: [String]? = cards?.turn(in: session, on: surface)
             try show(card: lines)
         case _ where !session.hasLab && typed.needsLab:
-            outcome.noteProblem()
-            try display.problem("This command is only available in a lab. Type :help for a list.")
-        case .problem(let message):
-            outcome.noteProblem()
-            try display.problem(message)
+            try refuse("This command is only available in a lab. Type :help for a list.")
+        case .problem(let message): try refuse(message)
         case .view("quit", _): return false
         case .view("clear", _): if showsProgress { try Console.write("\u{1B}[H\u{1B}[2J") }
-        case .view("give-up", _):
-            outcome.noteProblem()
-            try display.problem(limits.givingUpQuestion(in: session))
+        case .view("give-up", _): try refuse(limits.givingUpQuestion(in: session))
         case .view("text", "") where showsCards: try show(card: cards?.page(session, on: surface(), isRepeated: true))
         case .view("text", ""): try display.page(session, held: held)
         case .view("wrong", let title): try play(wrongAnswer: title)
@@ -163,14 +158,18 @@ struct RunLoop {
         return true
     }
 
+    private mutating func refuse(_ message: String) throws {
+        outcome.noteProblem()
+        try display.problem(message)
+    }
+
     /// Handles a script's inputs as if they were typed, up to the first that fails. Returns false if one exits.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
         let reader: InputReader
         do throws(PlainError) {
             reader = try LoadCall.reader(of: path, depth: depth)
         } catch {
-            outcome.noteProblem()
-            try display.problem(error.message)
+            try refuse(error.message)
             return true
         }
         while true {
@@ -190,9 +189,7 @@ struct RunLoop {
     /// Plays a wrong answer of the step as if it were typed, and checks it.
     private mutating func play(wrongAnswer title: String) throws {
         switch WrongAnswer.moves(title, in: persisted.session) {
-        case .failure(let problem):
-            outcome.noteProblem()
-            try display.problem(problem.message)
+        case .failure(let problem): try refuse(problem.message)
         case .success(let moves):
             for move in moves {
                 if let input = persisted.session.input(for: move) { try echoed(input) }
@@ -257,9 +254,7 @@ struct RunLoop {
         view.allowsSolutions = limits.allowsSolutions && !isScript
         switch view.lines(word, argument) {
         case .success(let lines): try display.showLines(lines, word: word)
-        case .failure(let problem):
-            outcome.noteProblem()
-            try display.problem(problem.message)
+        case .failure(let problem): try refuse(problem.message)
         }
     }
 }
