@@ -69,15 +69,6 @@ struct LibraryTests {
         #expect(Library([.init(path: "x.md", bytes: Self.lab("t.one", "t/a"))]).lint() == [])
     }
 
-    @Test func acceptsOnlyKnownSandboxKeys() {
-        let library = Library([.init(path: "x.md", bytes: Self.lab("t.one", "t/a"))])
-        #expect(library.lint(sandboxKeys: ["shards", "tier"]) == [])
-        #expect(
-            library.lint(sandboxKeys: ["shard", "tier"]).map(\.rendered) == [
-                "x.md:6:12: Unknown key `shards` in `sandbox`. Did you mean `shard`? [unknown-key]"
-            ])
-    }
-
     @Test func aMissingFolderIsAnError() {
         #expect(throws: (any Error).self) { try Library.load(root: "/nonexistent/labs") }
         guard case .failure(let diagnostic) = Library.file("/nonexistent/a.md") else {

@@ -4,13 +4,11 @@ extension Library {
     /// All diagnostics of the folder, in the order of its files.
     ///
     /// References to labs and enhancements are resolved in the folder and in `outer`. Without `vocabulary` the shell's names are
-    /// not checked, without `sandboxKeys` the keys of `sandbox`, and without `scenes` the names of scenes.
+    /// not checked, and without `scenes` the names of scenes.
     package func lint(
-        vocabulary: Vocabulary? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil,
-        metrics: [KnownMetric]? = nil
+        vocabulary: Vocabulary? = nil, scenes: [String]? = nil, metrics: [KnownMetric]? = nil
     ) -> [Diagnostic] {
-        let linter = Linter(
-            vocabulary: vocabulary, index: index, sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics)
+        let linter = Linter(vocabulary: vocabulary, index: index, scenes: scenes, metrics: metrics)
         let all =
             labs.flatMap(linter.diagnostics(of:)) + enhancementFiles.flatMap(linter.diagnostics(of:))
             + courses.flatMap(linter.diagnostics(of:)) + unreadable

@@ -23,8 +23,7 @@ extension Linter {
         }
         // Variables of the lab that shows an enhancement are not known here, nor what its learner declared.
         let linted = LintedLab(
-            lab: Lab(file), findings: findings, vocabulary: nil, spelling: nil, index: nil, sandboxKeys: nil,
-            texts: file.texts)
+            lab: Lab(file), findings: findings, vocabulary: nil, spelling: nil, index: nil, texts: file.texts)
         VariableUse.check(linted)
         ShellText.check(linted)
         BlanksInProse.check(linted)

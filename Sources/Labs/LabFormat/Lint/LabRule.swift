@@ -14,8 +14,6 @@ struct LintedLab {
     let spelling: MemberSpelling?
     /// What else is in the labs folder; nil leaves references to it unchecked.
     let index: LibraryIndex?
-    /// The keys that a sandbox takes; nil leaves them unchecked.
-    let sandboxKeys: [String]?
     /// The names of the scenes; nil leaves them unchecked.
     var scenes: [String]?
     /// The metrics that pictures can show; nil leaves them unchecked.

@@ -8,9 +8,6 @@ package struct Linter: Sendable {
     /// What a file may refer to; nil leaves references unchecked.
     package var index: LibraryIndex?
 
-    /// The keys that a sandbox takes; nil leaves those of `sandbox` unchecked.
-    package var sandboxKeys: [String]?
-
     /// The names of the scenes; nil leaves `scene` unchecked.
     private let scenes: [String]?
 
@@ -18,14 +15,12 @@ package struct Linter: Sendable {
     private let metrics: [KnownMetric]?
 
     package init(
-        vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil,
-        scenes: [String]? = nil,
+        vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, scenes: [String]? = nil,
         metrics: [KnownMetric]? = nil
     ) {
         self.vocabulary = vocabulary
         spelling = vocabulary.map(MemberSpelling.init)
         self.index = index
-        self.sandboxKeys = sandboxKeys
         self.scenes = scenes
         self.metrics = metrics
     }
@@ -33,7 +28,7 @@ package struct Linter: Sendable {
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlanksInProse.self, Images.self,
-        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self, SceneNames.self,
+        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SceneNames.self,
         IncidentPlayback.self,
         PictureSettings.self, DataContents.self, ScenarioEntries.self, Cases.self, WaitingQuestions.self,
     ]
@@ -44,7 +39,7 @@ package struct Linter: Sendable {
         let findings = Findings(source: source)
         let linted = LintedLab(
             lab: lab, findings: findings, vocabulary: vocabulary, spelling: spelling, index: index,
-            sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics, files: parsed.files, texts: lab.texts)
+            scenes: scenes, metrics: metrics, files: parsed.files, texts: lab.texts)
         for rule in Self.rules { rule.check(linted) }
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

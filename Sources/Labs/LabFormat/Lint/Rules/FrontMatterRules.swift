@@ -31,20 +31,6 @@ enum StepModes: LabRule {
     }
 }
 
-/// Reports unknown keys of `sandbox`.
-enum SandboxKeys: LabRule {
-    static func check(_ linted: LintedLab) {
-        guard let known = linted.sandboxKeys else { return }
-        for parameter in linted.lab.sandbox where !known.contains(parameter.key) {
-            let remedy =
-                nearest(parameter.key, in: known).map { "Did you mean `\($0)`?" }
-                ?? "Valid keys are \(listed(known.map { "`\($0)`" }))"
-            linted.findings.report(
-                .unknownKey, at: parameter.position, "Unknown key `\(parameter.key)` in `sandbox`", remedy)
-        }
-    }
-}
-
 /// Checks that a lab's prerequisites exist and do not include the lab itself.
 enum Prerequisites: LabRule {
     static func check(_ linted: LintedLab) {
