@@ -29,11 +29,6 @@ package enum LabPaths {
         return found
     }
 
-    /// Like `labs`, but throws for the first lab that cannot be read.
-    package static func texts(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [LogicTexts] {
-        try labs(names, in: library).map { lab throws(AuthoringError) in try fromLibrary(lab.texts.get()) }
-    }
-
     private static func labs(named name: String, in library: LabSearchPath) throws(AuthoringError) -> [Found] {
         if LabFolderFiles.isFolder(name) {
             let files = LabFolderFiles(name).labs

@@ -20,10 +20,12 @@ struct LabsLintTests {
             ("execute", [45, 20, 25], [15, 10, 20]),
         ]
         for (name, minutes, points) in expected {
-            let lab = try #require(library.lab(named: "scale-out/\(name)"))
+            let found = library.labs.compactMap(\.lab).first { $0.id == "scale-out/\(name)" }
+            let lab = try #require(found)
             #expect(lab.steps.map(\.minutes) == minutes)
             #expect(lab.steps.map(\.points) == points)
-            #expect(library.enhancements(of: lab).count == 3)
+            let named = Set(lab.steps.compactMap(\.enhancement?.name))
+            #expect(named.intersection(library.index?.enhancements ?? []).count == 3)
         }
     }
 }

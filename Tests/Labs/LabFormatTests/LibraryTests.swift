@@ -45,10 +45,9 @@ struct LibraryTests {
                 "labs/courses/c.md:3:13: Unknown lab `t/x`. Did you mean `t/a`? [unknown-lab]",
                 "labs/t/a.md:15:14: Unknown enhancement `t.on`. Did you mean `t.one`? [unknown-enhancement]",
             ])
-        #expect(library.lab(named: "t/b")?.path == "labs/t/b.md")
-        #expect(library.lab(named: "labs/t/a.md")?.id == "t/a")
-        #expect(library.lab(named: "b") == nil)
-        #expect(library.lab(named: "t/b").map { library.enhancements(of: $0).map(\.id) } == ["t.one"])
+        #expect(library.labs.map(\.lab?.path) == ["labs/t/a.md", "labs/t/b.md"])
+        #expect(library.index?.labs == ["t/a", "t/b"])
+        #expect(library.index?.enhancements == ["t.one"])
         #expect(library.courses.compactMap(\.course?.id) == ["c"])
     }
 

@@ -88,7 +88,7 @@ import Testing
         let library = LabSearchPath(own: LabsFolder(name: "own", files: bytes(own)), packStores: [store])
         let origins = ["t/b", "scale-out/setup", "scale-out/overview"].map { library.folder(ofLab: $0)?.origin }
         #expect(origins == [.own, .pack("ops"), .bundled])
-        let courses = library.coursesInOrder().filter { ["c", "scale-out"].contains($0.id) }
+        let courses = library.folders.flatMap(library.courses).filter { ["c", "scale-out"].contains($0.id) }
         #expect(courses.map(\.title) == ["Own", "Packed"])
         let found = try #require(library.texts(of: "t/a").edition).enhancements.filter { named.contains($0.id) }
         let paths = [

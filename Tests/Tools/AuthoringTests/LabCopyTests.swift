@@ -85,7 +85,7 @@ struct LabCopyTests {
     func aCopyOfABundledLabPassesLintAndTest(_ id: String) throws {
         try copy(id)
         #expect(try LintPaths.diagnostics([], in: library).map(\.rendered) == [])
-        let reports = try LabTests(LabPaths.texts([], in: library), options: LabTest.Options()).run()
+        let reports = try LabTests(LabPaths.labs([], in: library), in: library, options: LabTest.Options()).run()
         #expect(reports.map(\.lab) == ["mine/new"])
         #expect(reports.flatMap(\.failures).map(\.failure) == [])
     }

@@ -15,7 +15,7 @@ struct LabPathsTests {
     func resolving() throws {
         let other = try workspace.save("web/second.md")
         func paths(_ names: String...) throws -> [String] {
-            try LabPaths.texts(names, in: workspace.library).map(\.path)
+            try LabPaths.labs(names, in: workspace.library).map { try $0.texts.get().path }
         }
         #expect(try paths() == [workspace.lab, other])
         #expect(try paths(workspace.root) == [workspace.lab, other])
@@ -37,7 +37,7 @@ struct LabPathsTests {
         let empty = workspace.root + "/empty"
         #expect(throws: AuthoringError.noSuchPath(empty)) { try LintPaths.diagnostics([empty], in: workspace.library) }
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
-        #expect(throws: AuthoringError.noLabs(folder: empty)) { try LabPaths.texts([empty], in: workspace.library) }
+        #expect(throws: AuthoringError.noLabs(folder: empty)) { try LabPaths.labs([empty], in: workspace.library) }
         #expect(throws: AuthoringError.cannotWatchBundledLabs) { try LabPaths.watchedFiles([], in: .bundled) }
     }
 

@@ -16,7 +16,7 @@ struct LabTestsTests {
     private func tests(step: Int? = nil) throws -> LabTests {
         var options = LabTest.Options()
         options.step = step
-        return try LabTests(LabPaths.texts([], in: workspace.library), options: options)
+        return try LabTests(LabPaths.labs([], in: workspace.library), in: workspace.library, options: options)
     }
 
     @Test("Each lab gets its own report, as text and as JUnit XML")
@@ -46,7 +46,7 @@ struct LabTestsTests {
         var options = LabTest.Options()
         options.caseID = "a"
         let error = #expect(throws: AuthoringError.self) {
-            try LabTests(LabPaths.texts([], in: workspace.library), options: options)
+            try LabTests(LabPaths.labs([], in: workspace.library), in: workspace.library, options: options)
         }
         #expect(error?.message == "shop/first has no cases. Omit --case.")
     }

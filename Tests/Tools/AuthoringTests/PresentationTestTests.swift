@@ -138,7 +138,8 @@ struct PresentationTestTests {
         let workspace = try Workspace()
         var options = LabTest.Options()
         (options.isStrict, options.mutants) = (true, true)
-        let report = try LabTests(LabPaths.texts([], in: workspace.library), options: options).run()[0]
+        let report = try LabTests(LabPaths.labs([], in: workspace.library), in: workspace.library, options: options)
+            .run()[0]
         #expect(report.failures == [] && report.results.contains { $0.kind == .scene })
     }
 

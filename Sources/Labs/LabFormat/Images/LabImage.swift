@@ -40,12 +40,6 @@ package struct LabImage: Sendable {
     /// What was left out of an SVG; the first of each kind.
     var removals: [SVGRemoval] = []
 
-    /// Reads the image that a destination in Markdown, such as `images/my%20chart.png`, refers to.
-    package static func read(_ destination: String, in files: LabFiles) -> Result<LabImage, ImageProblem> {
-        guard let path = path(of: destination) else { return .failure(problem(withoutPath: destination)) }
-        return read(path: path, in: files)
-    }
-
     package static func read(path: String, in files: LabFiles) -> Result<LabImage, ImageProblem> {
         files.read(path, maxBytes: maxBytes).mapError(ImageProblem.file).flatMap(check)
     }

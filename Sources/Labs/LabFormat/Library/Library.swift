@@ -50,23 +50,6 @@ package struct Library: Sendable {
         self.isFolder = isFolder
     }
 
-    /// The lab with an id `topic/name` or a path; nil if there is none.
-    package func lab(named name: String) -> Lab? {
-        let all = labs.compactMap(\.lab)
-        return all.first { $0.id == name } ?? all.first { $0.path == name }
-    }
-
-    package func enhancement(_ id: String) -> Enhancement? {
-        enhancementFiles.lazy.compactMap(\.file).flatMap(\.enhancements).first { $0.id == id }
-    }
-
-    /// The enhancements that a lab's steps name, each once, in the order of the steps.
-    package func enhancements(of lab: Lab) -> [Enhancement] {
-        var seen: Set<String> = []
-        return lab.steps.compactMap(\.enhancement).filter { seen.insert($0.name).inserted }
-            .compactMap { enhancement($0.name) }
-    }
-
     /// What a lab of the folder may refer to; nil for single files, whose references cannot be resolved.
     package var index: LibraryIndex? {
         guard isFolder else { return nil }

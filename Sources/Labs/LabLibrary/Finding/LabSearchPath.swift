@@ -56,13 +56,6 @@ package struct LabSearchPath: Sendable {
         return path
     }
 
-    /// With more packs, which are searched after the installed ones.
-    package func adding(_ packs: [LabsFolder]) -> LabSearchPath {
-        var path = self
-        path.folders = folders.filter { !$0.isBundled } + packs + folders.filter(\.isBundled)
-        return path
-    }
-
     /// With another folder instead of the user's own labs.
     package func replacingOwn(with folder: LabsFolder) -> LabSearchPath {
         var path = self
@@ -82,9 +75,6 @@ package struct LabSearchPath: Sendable {
 
     /// The names of all courses, each once, in the order of the folders.
     package func courseNames() -> [String] { Self.unique(folders.flatMap { $0.courseNames() }) }
-
-    /// The courses that have no errors and are not hidden: folder by folder, in the order in which they are to be taken.
-    package func coursesInOrder() -> [Course] { folders.flatMap(courses) }
 
     /// The courses of one of the folders that have no errors and are not hidden, in order.
     package func courses(in folder: LabsFolder) -> [Course] {
