@@ -41,7 +41,7 @@ struct KeyTests {
         let bytes = Array("---\ntitle: A\nlanguage: \(written)\n---\n\n## a.b\n\nText.\n".utf8)
         #expect(parseLab(bytes: bytes, path: "a.md").lab?.language == tag)
         #expect(parseCourse(bytes: bytes, path: "a.md").course?.language == tag)
-        #expect(parseEnhancements(bytes: bytes, path: "a.md").file?.enhancements.first?.language == tag)
+        #expect(parseEnhancements(bytes: bytes, path: "a.md").file?.language == tag)
     }
 
     @Test(arguments: [

@@ -60,8 +60,6 @@ package struct Grading: Sendable {
     package var verification: Verification
     /// Nil if it was refused before a lab was needed.
     package var source: String?
-    /// True if the file is not a submission at all.
-    package var isStray = false
 }
 
 extension Grading {
@@ -76,7 +74,7 @@ extension Grading {
         do {
             submission = try Submission(bytes: bytes)
         } catch {
-            self.init(verification: .refused(error.description), isStray: error.isStray)
+            self.init(verification: .refused(error.description))
             return
         }
         self.init(submission, checkingAt: deadline, find: find)

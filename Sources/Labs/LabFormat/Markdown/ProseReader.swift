@@ -4,8 +4,6 @@ struct ProseReader {
     private static let maxDepth = 32
 
     private let reader: InlineReader
-    /// The masked text.
-    private let lines: MarkdownLines
     /// The tables by the first line of their paragraph, with the paragraphs that their cells were parsed as.
     private var tables: [Int: ParsedTable] = [:]
 
@@ -21,7 +19,7 @@ struct ProseReader {
             let footnotes = Footnotes(in: document, masked: masked, numbers: numbering.footnotes)
             ParsedTable.parse(in: document, of: lines) { tables in
                 let inline = InlineReader(masked: masked, footnotes: footnotes, notes: notes)
-                let reader = ProseReader(reader: inline, lines: lines, tables: tables)
+                let reader = ProseReader(reader: inline, tables: tables)
                 blocks = reader.blocks(in: document, depth: 0)
                 // Lint has read each footnote where it is defined.
                 if notes == nil, let block = footnotes.block({ reader.blocks(in: $0, depth: 1) }) {

@@ -4,12 +4,6 @@ package struct Enhancement: Sendable, Hashable {
     package let id: String
     package let path: String
     package let line: Int
-    package var capability: String?
-    package var source: String?
-    package var section: String?
-    /// The language of its file, as a BCP 47 tag.
-    package var language: String?
-    package var author: String?
     /// Prose, code, quizzes and fills in file order.
     package var nodes: [LabNode] = []
     /// Good practices; each is a Markdown text.
@@ -39,8 +33,6 @@ package struct TroubleshootingEntry: Sendable, Hashable {
 /// The enhancements of one topic, from `labs/<topic>/enhancements.md`.
 package struct EnhancementFile: Sendable, Hashable {
     package let path: String
-    package var title: String = ""
     package var language: String?
-    package var author: String?
     package var enhancements: [Enhancement] = []
 }

@@ -19,9 +19,6 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var minutes: Int = 0
     /// Nil if the value is missing or invalid.
     var minutesPosition: SourcePosition?
-    package internal(set) var tags: [String] = []
-    package internal(set) var capability: String?
-    package internal(set) var source: String?
     package internal(set) var modes: [Mode] = []
     package internal(set) var sandbox: [SandboxParameter] = []
     /// The shell's initial database; `test` by default.

@@ -11,18 +11,12 @@ struct EnhancementReader {
     static func read(_ document: Document) -> EnhancementFile {
         var file = EnhancementFile(path: document.source.path)
         let fields = document.frontMatterFields(.enhancements)
-        file.title = fields?.text("title")?.text ?? ""
+        // These keys are validated, but not shown anywhere.
+        for key in ["title", "author", "capability", "source"] { _ = fields?.text(key) }
         file.language = fields?.language("language")
-        file.author = fields?.text("author")?.text
         _ = document.items(of: document.intro.blocks, from: document.intro.firstLine, to: document.intro.lastLine)
-        let capability = fields?.text("capability")?.text
-        let source = fields?.text("source")?.text
         for section in document.sections {
             var reader = EnhancementReader(document: document, section: section)
-            reader.enhancement.capability = capability
-            reader.enhancement.source = source
-            reader.enhancement.language = file.language
-            reader.enhancement.author = file.author
             reader.readID(section)
             reader.read(section)
             file.enhancements.append(reader.enhancement)
@@ -95,16 +89,14 @@ struct EnhancementReader {
             .blockPlace, at: fence.offset, "A written answer is not allowed in an enhancement", "Move it to a step")
     }
 
-    private mutating func readMetadata(_ fence: Fence, isFirst: Bool) {
+    private func readMetadata(_ fence: Fence, isFirst: Bool) {
         if !isFirst {
             findings.report(
                 .blockPlace, at: fence.offset, "This `enhancement` block must come directly after its heading",
                 "Move it up, and use only one per heading")
         }
         guard let fields = blocks.fields(fence, of: .enhancement) else { return }
-        enhancement.capability = fields.text("capability")?.text ?? enhancement.capability
-        enhancement.source = fields.text("source")?.text ?? enhancement.source
-        enhancement.section = fields.text("section")?.text
+        for key in fields.declared.keys { _ = fields.text(key.name) }
     }
 
     private mutating func readTips(_ part: EnhancementPart) {

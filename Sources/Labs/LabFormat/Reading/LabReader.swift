@@ -35,9 +35,9 @@ struct LabReader {
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
         lab.scene = fields.text("scene").map(document.reference)
-        lab.tags = fields.texts("tags")?.map(\.text) ?? []
-        lab.capability = fields.text("capability")?.text
-        lab.source = fields.text("source")?.text
+        // These keys are validated, but not shown anywhere.
+        _ = fields.texts("tags")
+        for key in ["capability", "source"] { _ = fields.text(key) }
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []

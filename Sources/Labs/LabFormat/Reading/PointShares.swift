@@ -38,7 +38,6 @@ package enum PointShares {
 
 /// A block that earns points.
 protocol ScoredBlock {
-    var points: Int { get }
     var declaredPoints: Int? { get }
     var line: Int { get }
 }
