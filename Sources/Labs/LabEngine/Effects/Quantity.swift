@@ -10,15 +10,6 @@ package struct Quantity: Sendable, Hashable {
     /// The scene's measure on which the limit is drawn.
     package var measure: String?
 
-    package init(value: Double?, unit: String, label: String, limit: Double, isMinimum: Bool, measure: String? = nil) {
-        self.value = value
-        self.unit = unit
-        self.label = label
-        self.limit = limit
-        self.isMinimum = isMinimum
-        self.measure = measure
-    }
-
     package var isMet: Bool { value.map { isMinimum ? $0 >= limit : $0 <= limit } ?? false }
 
     /// "13 %"

@@ -53,11 +53,10 @@ package struct Library: Sendable {
     /// What a lab of the folder may refer to; nil for single files, whose references cannot be resolved.
     package var index: LibraryIndex? {
         guard isFolder else { return nil }
-        var index = LibraryIndex(
+        return LibraryIndex(
             labs: labs.compactMap(\.lab?.id) + outer.labs,
-            enhancements: enhancementFiles.compactMap(\.file).flatMap(\.enhancements).map(\.id), anchors: anchors)
-        index.outer = outer
-        return index
+            enhancements: enhancementFiles.compactMap(\.file).flatMap(\.enhancements).map(\.id), outer: outer,
+            anchors: anchors)
     }
 
     /// What links can point to, by file.

@@ -33,13 +33,7 @@ package struct LibraryIndex: Sendable {
     package var outer = OuterFolders.empty
     /// The anchors by file: `topic/name`, `topic/enhancements` or `courses/name`. Nil leaves links to other files
     /// unchecked.
-    package let anchors: [String: FileAnchors]?
-
-    package init(labs: [String], enhancements: [String], anchors: [String: FileAnchors]? = nil) {
-        self.labs = labs
-        self.enhancements = enhancements
-        self.anchors = anchors
-    }
+    package var anchors: [String: FileAnchors]?
 
     /// The anchors of a file such as `topic/name` in the linted folder, or else in the rest of the search path.
     func anchors(of file: String) -> FileAnchors? {

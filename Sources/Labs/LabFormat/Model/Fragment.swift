@@ -37,12 +37,6 @@ package struct Fragment: Sendable, Hashable {
     /// The line of the first character, from 1.
     package let line: Int
 
-    package init(pieces: [Piece], offsets: [Int], line: Int) {
-        self.pieces = pieces
-        self.offsets = offsets
-        self.line = line
-    }
-
     /// In file order.
     package var blanks: [Blank] {
         pieces.compactMap { piece in

@@ -44,11 +44,6 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var setup: [ShellBlock] = []
     package internal(set) var steps: [Step] = []
 
-    package init(id: String, path: String) {
-        self.id = id
-        self.path = path
-    }
-
     package var points: Int { steps.reduce(0) { $0 + $1.points } }
 }
 

@@ -15,11 +15,6 @@ package struct SourcePosition: Sendable, Hashable {
 package struct LabReference: Sendable, Hashable {
     package let name: String
     package let position: SourcePosition
-
-    package init(name: String, position: SourcePosition) {
-        self.name = name
-        self.position = position
-    }
 }
 
 /// A part of a file's text with its position.
@@ -29,10 +24,4 @@ package struct Excerpt: Sendable, Hashable {
     package let offset: Int
     /// The line of the text's first character, from 1.
     package let line: Int
-
-    package init(text: String, offset: Int, line: Int) {
-        self.text = text
-        self.offset = offset
-        self.line = line
-    }
 }

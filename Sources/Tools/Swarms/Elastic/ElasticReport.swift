@@ -22,11 +22,6 @@ package struct ElasticReport: Sendable {
     /// The invariant violations; empty if the seed passed.
     package var violations: [String] = []
 
-    init(seed: UInt64, injectedBugs: Set<InjectedElasticBug>) {
-        self.seed = seed
-        self.injectedBugs = injectedBugs
-    }
-
     /// The command that runs the seed again.
     package var replay: String {
         let bugs = InjectedElasticBug.allCases.filter(injectedBugs.contains).map(\.rawValue)
