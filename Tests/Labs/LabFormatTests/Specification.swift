@@ -24,7 +24,7 @@ struct Specification {
         let text = try String(contentsOf: Checkout.root.appending(path: page), encoding: .utf8)
         lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         let source = LabSource(path: page, bytes: Array(text.utf8))
-        let fences = MarkdownParser.parse(source, from: 1).blocks.filter { $0.kind == .fence }.map {
+        let fences = MarkdownParser.parse(source, from: 1).filter { $0.kind == .fence }.map {
             Fence($0, in: source)
         }
         var examples: [SpecificationExample] = []

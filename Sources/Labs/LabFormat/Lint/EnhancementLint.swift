@@ -13,8 +13,9 @@ extension Linter {
                     "Rename one of them")
             }
             lines[enhancement.id, default: enhancement.line] += 0
-            let others = known(beside: parsed, enhancement)
-            if lines[enhancement.id] == enhancement.line, others.contains(enhancement.id) {
+            let inFile = file.enhancements.count { $0.id == enhancement.id }
+            let inFolder = index?.enhancements.count { $0 == enhancement.id } ?? 0
+            if lines[enhancement.id] == enhancement.line, inFolder > inFile {
                 findings.report(
                     .duplicateID, atLine: enhancement.line,
                     "The enhancement `\(enhancement.id)` is also defined in another file",
@@ -32,13 +33,6 @@ extension Linter {
         ProseSyntax.check(file, index: index, findings)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()
-    }
-
-    /// The ids that other files define too.
-    private func known(beside parsed: ParsedEnhancements, _ enhancement: Enhancement) -> [String] {
-        let own = parsed.file?.enhancements.filter { $0.id == enhancement.id }.count ?? 0
-        let all = index?.enhancements.filter { $0 == enhancement.id } ?? []
-        return all.count > own ? all : []
     }
 }
 

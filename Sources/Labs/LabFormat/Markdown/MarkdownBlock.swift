@@ -31,11 +31,6 @@ struct MarkdownBlock: Sendable, Hashable {
     var detailsLine: Int?
 }
 
-struct MarkdownText: Sendable {
-    /// Top-level blocks and all fences, in file order.
-    var blocks: [MarkdownBlock] = []
-}
-
 extension [MarkdownBlock] {
     /// The texts of the headings.
     var headings: [String] {

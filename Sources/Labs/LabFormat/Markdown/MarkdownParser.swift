@@ -2,7 +2,8 @@
 struct MarkdownParser {
     private let source: LabSource
     private let lineOffset: Int
-    private var result = MarkdownText()
+    /// Top-level blocks and all fences, in file order.
+    private var blocks: [MarkdownBlock] = []
     private var containerDepth = 0
     /// The index of the current list among the blocks, and its items.
     private var openList: Int?
@@ -14,7 +15,7 @@ struct MarkdownParser {
     private var line = 0
 
     /// Parses the lines from `firstLine` to the end of the file.
-    static func parse(_ source: LabSource, from firstLine: Int) -> MarkdownText {
+    static func parse(_ source: LabSource, from firstLine: Int) -> [MarkdownBlock] {
         var parser = MarkdownParser(source: source, lineOffset: firstLine - 1)
         let body = source.lines(firstLine, source.lineCount)
         IntendedMarkdown(source, from: firstLine).bytes.withUnsafeBytes { bytes in
@@ -22,7 +23,7 @@ struct MarkdownParser {
                 document.walk(entering: { parser.enter($0) }, leaving: { parser.leave($0) })
             }
         }
-        return parser.result
+        return parser.blocks
     }
 
     private init(source: LabSource, lineOffset: Int) {
@@ -37,7 +38,7 @@ struct MarkdownParser {
         case .list:
             containerDepth -= 1
             if containerDepth == 0, let list = openList {
-                result.blocks[list].kind = .list(items)
+                blocks[list].kind = .list(items)
                 items = []
                 openList = nil
             }
@@ -52,7 +53,7 @@ struct MarkdownParser {
             containerDepth += 1
         case .list:
             append(.list([]), node)
-            if containerDepth == 0 { (openList, listStart) = (result.blocks.count - 1, node.listStart) }
+            if containerDepth == 0 { (openList, listStart) = (blocks.count - 1, node.listStart) }
             containerDepth += 1
         case .item:
             enterItem(node)
@@ -80,7 +81,7 @@ struct MarkdownParser {
 
     private mutating func append(_ kind: MarkdownBlock.Kind, _ node: CommonMarkNode) {
         guard containerDepth == 0 else { return }
-        result.blocks.append(block(kind, node))
+        blocks.append(block(kind, node))
     }
 
     private func block(_ kind: MarkdownBlock.Kind, _ node: CommonMarkNode) -> MarkdownBlock {
@@ -117,7 +118,7 @@ struct MarkdownParser {
         let fenced =
             (opening.starts(with: "```".utf8) || opening.starts(with: "~~~".utf8))
             && (node.hasInfo || !node.literal.utf8.starts(with: opening))
-        if fenced || containerDepth == 0 { result.blocks.append(block(fenced ? .fence : .other, node)) }
+        if fenced || containerDepth == 0 { blocks.append(block(fenced ? .fence : .other, node)) }
     }
 
     /// A heading's text without its markup.

@@ -16,14 +16,14 @@ struct Document {
         ControlCharacters.find(in: source, into: findings)
         guard let body = Self.frontMatter(source, findings) else { return nil }
         frontMatter = body.yaml
-        let markdown = MarkdownParser.parse(source, from: body.firstLine)
+        let blocks = MarkdownParser.parse(source, from: body.firstLine)
         definitions = Definitions(body: source.bytes[source.lines(body.firstLine, source.lineCount)]) {
-            markdown.blocks.filter { $0.kind == .fence }.map { Fence($0, in: source) }
+            blocks.filter { $0.kind == .fence }.map { Fence($0, in: source) }
                 .filter { [.hint, .passed, .alert].contains(BlockKind($0.info)) }.map {
                     Array($0.content.text.utf8)[...]
                 }
         }
-        let (intro, sections) = Section.split(markdown.blocks, in: source, from: body.firstLine)
+        let (intro, sections) = Section.split(blocks, in: source, from: body.firstLine)
         self.intro = intro
         self.sections = sections
     }

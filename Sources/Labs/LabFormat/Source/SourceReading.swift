@@ -56,12 +56,7 @@ extension LabSource {
         var valid = 0
         var decoder = UTF8()
         var iterator = bytes.makeIterator()
-        decoding: while true {
-            switch decoder.decode(&iterator) {
-            case .scalarValue(let scalar): valid += UTF8.width(scalar)
-            case .emptyInput, .error: break decoding
-            }
-        }
+        while case .scalarValue(let scalar) = decoder.decode(&iterator) { valid += UTF8.width(scalar) }
         if let nul, nul < valid { return (nul, true) }
         return (valid, false)
     }

@@ -3,11 +3,7 @@ import Yams
 /// Translates libyaml's errors into diagnostics.
 enum YAMLProblem {
     static func report(_ error: any Error, in excerpt: Excerpt, offset: (Mark) -> Int, findings: Findings) {
-        guard let error = error as? YamlError else {
-            findings.report(.yamlSyntax, at: excerpt.offset, "Invalid YAML", "Write lines of `key: value`")
-            return
-        }
-        switch error {
+        switch error as? YamlError {
         case .scanner(let context, let problem, let mark, _), .parser(let context, let problem, let mark, _),
             .composer(let context, let problem, let mark, _):
             let (rule, message, remedy, atContext) = words(for: problem, context: context?.text ?? "")
@@ -21,7 +17,7 @@ enum YAMLProblem {
             let before = yaml.prefix(characters ?? 0).utf8.count
             findings.report(
                 .yamlSyntax, at: excerpt.offset + before, "YAML does not allow this character", "Remove it")
-        case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded:
+        case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded, nil:
             findings.report(.yamlSyntax, at: excerpt.offset, "Invalid YAML", "Write lines of `key: value`")
         }
     }

@@ -135,7 +135,7 @@ struct YAMLReader {
             let place = key.mark.map(offset(of:)) ?? excerpt.offset
             guard let scalar = key.scalar else {
                 findings.report(
-                    .value, at: place, "A key must be a word, not \(item.isMapping ? "a mapping" : "a list")",
+                    .value, at: place, "A key must be a word, not \(item.mapping != nil ? "a mapping" : "a list")",
                     "Write `key: value`")
                 continue
             }
@@ -168,10 +168,6 @@ struct YAMLReader {
         }
         return at
     }
-}
-
-extension Yams.Node {
-    fileprivate var isMapping: Bool { mapping != nil }
 }
 
 /// Rejects aliases before parsing: expanding them can take exponential time.
