@@ -27,13 +27,13 @@ enum CourseReader {
         fields.entry("labs").flatMap(fields.list)?.compactMap { value -> Course.Entry? in
             if case .scalar = value.content {
                 return fields.text(value, named: "a lab").map {
-                    Course.Entry(lab: document.reference($0), requires: [])
+                    Course.Entry(lab: document.findings.reference($0), requires: [])
                 }
             }
             guard let record = fields.record(value, of: "labs") else { return nil }
-            let requires = record.texts("requires")?.map(document.reference) ?? []
+            let requires = record.texts("requires")?.map(document.findings.reference) ?? []
             return record.text("lab")
-                .map { Course.Entry(lab: document.reference($0), requires: requires) }
+                .map { Course.Entry(lab: document.findings.reference($0), requires: requires) }
         } ?? []
     }
 

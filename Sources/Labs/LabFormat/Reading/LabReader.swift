@@ -34,12 +34,12 @@ struct LabReader {
         lab.description = fields.line("description")
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
-        lab.scene = fields.text("scene").map(document.reference)
+        lab.scene = fields.text("scene").map(document.findings.reference)
         // These keys are validated, but not shown anywhere.
         _ = fields.texts("tags")
         for key in ["capability", "source"] { _ = fields.text(key) }
         lab.database = fields.text("database")?.text ?? lab.database
-        lab.prerequisites = fields.texts("prerequisites")?.map(document.reference) ?? []
+        lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
         lab.fixesScenario = fields.choice("scenario", of: ScenarioRule.self) == .fixed
         lab.data = DataReader.read(fields)
@@ -81,8 +81,9 @@ struct LabReader {
         return LabCase(
             id: id.text, title: title?.text ?? "",
             observation: observation ?? Excerpt(text: "true", offset: id.offset, line: id.line),
-            position: document.findings.position(of: id.offset), scene: fields.text("scene").map(document.reference),
-            parts: fields.texts("parts")?.map(document.reference) ?? [])
+            position: document.findings.position(of: id.offset),
+            scene: fields.text("scene").map(document.findings.reference),
+            parts: fields.texts("parts")?.map(document.findings.reference) ?? [])
     }
 
     private func concept(_ fields: Fields) -> Concept? {
@@ -153,9 +154,5 @@ extension Document {
         let isEmpty = frontMatter.text.allSatisfy(\.isWhitespace)
         let entries = isEmpty ? [] : YAMLReader.mapping(frontMatter, of: keys.what, findings: findings)
         return entries.map { Fields($0, keys, at: 0, findings: findings) }
-    }
-
-    func reference(_ excerpt: Excerpt) -> LabReference {
-        LabReference(name: excerpt.text, position: findings.position(of: excerpt.offset))
     }
 }

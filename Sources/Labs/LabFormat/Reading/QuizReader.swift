@@ -118,9 +118,7 @@ extension BlockReader {
         let right = fields.flag("right") ?? false
         let last = fields.flag("last") ?? false
         let why = fields.text("why")
-        let cases: [LabReference] = (fields.texts("rightIn") ?? []).map {
-            LabReference(name: $0.text, position: findings.position(of: $0.offset))
-        }
+        let cases = fields.texts("rightIn")?.map(findings.reference) ?? []
         if let text, !last { reportPosition(in: text) }
         return text.map {
             QuizBlock.Option(text: $0.text, right: right, why: why?.text ?? "", last: last, rightIn: cases)

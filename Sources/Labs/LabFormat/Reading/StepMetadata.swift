@@ -5,9 +5,6 @@ extension Step {
 
     /// Applies the keys of a `step` block.
     mutating func read(_ fields: Fields, _ findings: Findings) {
-        func reference(_ excerpt: Excerpt) -> LabReference {
-            LabReference(name: excerpt.text, position: findings.position(of: excerpt.offset))
-        }
         if let text = fields.text("id") {
             if text.text == Slug.of(text.text) {
                 id = text.text
@@ -20,16 +17,16 @@ extension Step {
         if fields.entry("minutes") != nil { minutes = fields.count("minutes") ?? 0 }
         declaredPoints = fields.count("points")
         pointsPosition = fields.entry("points").map { findings.position(of: $0.value.offset) }
-        enhancement = fields.text("enhancement").map(reference)
+        enhancement = fields.text("enhancement").map(findings.reference)
         modes = fields.choices("modes", of: Mode.self) ?? modes
         help = fields.choice("help", of: StepHelp.self)
         data = DataReader.read(fields)
-        needs = fields.texts("needs")?.map(reference) ?? []
-        allowed = fields.texts("allow")?.map(reference) ?? []
-        fixed = fields.texts("fixed")?.map(reference) ?? []
-        scene = fields.text("scene").map(reference)
-        parts = fields.texts("parts")?.map(reference) ?? []
-        dashboard = fields.text("dashboard").map(reference)
+        needs = fields.texts("needs")?.map(findings.reference) ?? []
+        allowed = fields.texts("allow")?.map(findings.reference) ?? []
+        fixed = fields.texts("fixed")?.map(findings.reference) ?? []
+        scene = fields.text("scene").map(findings.reference)
+        parts = fields.texts("parts")?.map(findings.reference) ?? []
+        dashboard = fields.text("dashboard").map(findings.reference)
         if fields.choice("playback", of: Playback.self) != nil {
             incidentPosition = fields.entry("playback").map { findings.position(of: $0.value.offset) }
         }

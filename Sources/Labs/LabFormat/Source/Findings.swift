@@ -26,6 +26,10 @@ final class Findings {
         return lastPlace
     }
 
+    func reference(_ excerpt: Excerpt) -> LabReference {
+        LabReference(name: excerpt.text, position: position(of: excerpt.offset))
+    }
+
     func report(_ rule: Rule, at offset: Int, _ message: String, _ remedy: String) {
         if isFull { return }
         let place = position(of: offset)

@@ -95,11 +95,6 @@ package struct LabSource: Sendable {
         bytes[range].withUnsafeBufferPointer { $0.containsBytes(of: text) }
     }
 
-    /// The offset of a text's first occurrence at or after `start`.
-    func offset(of text: ArraySlice<UInt8>, from start: Int) -> Int? {
-        (min(start, bytes.count)..<bytes.count).first { bytes[$0] == text.first && bytes[$0...].starts(with: text) }
-    }
-
     func hasText(_ text: String, at offset: Int) -> Bool {
         var text = text
         return text.withUTF8 { wanted in

@@ -15,7 +15,7 @@ package enum LanguageTag {
         guard text.utf8.allSatisfy({ $0 < 0x80 }) else { return nil }
         let bytes = Array(text.lowercased().utf8)
         var rest = ArraySlice(bytes.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false))
-        guard rest.allSatisfy({ (1...8).contains($0.count) && $0.allSatisfy { isLetter($0) || isDigit($0) } }) else {
+        guard rest.allSatisfy({ (1...8).contains($0.count) && $0.allSatisfy(Byte.isAlphanumeric) }) else {
             return nil
         }
         func take(atMost limit: Int = .max, _ matches: (Subtag) -> Bool) -> [String] {
@@ -28,7 +28,7 @@ package enum LanguageTag {
         subtags += take(atMost: 3) { isWord($0, 3) }
         subtags += take(atMost: 1) { isWord($0, 4) }.map { $0.prefix(1).uppercased() + $0.dropFirst() }
         subtags += take(atMost: 1, isRegion).map { $0.uppercased() }
-        subtags += take { $0.count >= 5 || ($0.count == 4 && $0.prefix(1).allSatisfy(isDigit)) }
+        subtags += take { $0.count >= 5 || ($0.count == 4 && $0.prefix(1).allSatisfy(Byte.isDigit)) }
         while let singleton = take(atMost: 1, { $0.count == 1 }).first {
             let values = take { singleton == "x" || $0.count >= 2 }
             guard !values.isEmpty else { return nil }
@@ -58,14 +58,10 @@ package enum LanguageTag {
     ]
 
     private static func isRegion(_ subtag: Subtag) -> Bool {
-        isWord(subtag, 2) || (subtag.count == 3 && subtag.allSatisfy(isDigit))
+        isWord(subtag, 2) || (subtag.count == 3 && subtag.allSatisfy(Byte.isDigit))
     }
 
     private static func isWord(_ subtag: Subtag, _ length: Int) -> Bool {
-        subtag.count == length && subtag.allSatisfy(isLetter)
+        subtag.count == length && subtag.allSatisfy(Byte.isLetter)
     }
-
-    private static func isLetter(_ byte: UInt8) -> Bool { (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte) }
-
-    private static func isDigit(_ byte: UInt8) -> Bool { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) }
 }

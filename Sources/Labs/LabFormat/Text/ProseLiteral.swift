@@ -40,8 +40,7 @@ package enum ProseLiteral {
 
     private static func isInert(_ value: String) -> Bool {
         guard let first = value.utf8.first, let last = value.utf8.last else { return true }
-        let isWordByte = { (byte: UInt8) in VariableSyntax.isNameByte(byte) && byte != UInt8(ascii: "_") }
-        return isWordByte(first) && isWordByte(last) && !mayHaveMarkup(value)
-            && value.utf8.allSatisfy { isWordByte($0) || "-.,".utf8.contains($0) }
+        return Byte.isAlphanumeric(first) && Byte.isAlphanumeric(last) && !mayHaveMarkup(value)
+            && value.utf8.allSatisfy { Byte.isAlphanumeric($0) || "-.,".utf8.contains($0) }
     }
 }

@@ -16,9 +16,7 @@ extension Fields {
     }
 
     private static func decimal(_ text: String) -> Int? {
-        guard text.utf8.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }),
-            text == "0" || !text.hasPrefix("0")
-        else { return nil }
+        guard text.utf8.allSatisfy(Byte.isDigit), text == "0" || !text.hasPrefix("0") else { return nil }
         return Int(text)
     }
 

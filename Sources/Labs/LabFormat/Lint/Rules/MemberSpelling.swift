@@ -22,7 +22,7 @@ struct MemberSpelling: Sendable {
         for expression in expressions { collect(from: expression, into: &suspects) }
         return suspects.filter { suspect in
             vocabulary.type(of: suspect.base, declared: declared()) == nil
-                && source.offset(of: Array("\(suspect.name):".utf8)[...], from: 0) == nil
+                && source.bytes.offset(of: Array("\(suspect.name):".utf8), from: 0) == nil
         }.map { SyntaxDiagnostic($0.span, "Unknown member \($0.name).", remedy: "Did you mean \($0.nearest)?") }
     }
 

@@ -224,8 +224,8 @@ private struct ShellReader {
         var cursor = start
         return TextValues.pieces(text).compactMap { piece in
             guard case .value(let source) = piece else { return nil }
-            let opening = linted.source.offset(of: Array("{{=".utf8)[...], from: cursor) ?? cursor
-            cursor = linted.source.offset(of: Array(source.utf8)[...], from: opening + 3) ?? opening + 3
+            let opening = linted.source.bytes.offset(of: Array("{{=".utf8), from: cursor) ?? cursor
+            cursor = linted.source.bytes.offset(of: Array(source.utf8), from: opening + 3) ?? opening + 3
             return Excerpt(text: source, offset: cursor, line: linted.source.lineNumber(at: cursor))
         }
     }
