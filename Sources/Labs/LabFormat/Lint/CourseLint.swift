@@ -1,5 +1,3 @@
-import Wording
-
 extension Linter {
     /// All diagnostics of a course, from parsing it and from checking its labs' names and order.
     package func diagnostics(of parsed: ParsedCourse) -> [Diagnostic] {
@@ -20,7 +18,7 @@ extension Linter {
                     isLater
                         ? "The lab `\(required.name)` does not come before this one"
                         : "The lab `\(required.name)` is not in this course",
-                    nearest(required.name, in: earlier).map { "Did you mean `\($0)`?" }
+                    didYouMean(required.name, in: earlier)
                         ?? "Require only labs that are listed earlier")
             }
             earlier.append(entry.lab.name)
@@ -33,7 +31,7 @@ extension Linter {
 
     private func check(_ lab: LabReference, _ findings: Findings) {
         guard let known = index?.labs, !known.contains(lab.name) else { return }
-        let remedy = nearest(lab.name, in: known).map { "Did you mean `\($0)`?" } ?? "Use the form topic/name"
+        let remedy = didYouMean(lab.name, in: known) ?? "Use the form topic/name"
         findings.report(.unknownLab, at: lab.position, "Unknown lab `\(lab.name)`", remedy)
     }
 }

@@ -14,9 +14,7 @@ enum TroubleshootingReader {
                 continue
             }
             if !keys.contains(key) {
-                let remedy =
-                    nearest(key, in: keys).map { "Did you mean `\($0)`?" }
-                    ?? "Valid keys are `symptom`, `cause` and `remedy`"
+                let remedy = didYouMean(key, in: keys) ?? "Valid keys are `symptom`, `cause` and `remedy`"
                 findings.report(
                     .unknownKey, atLine: item.line + index, "Unknown key `\(key)` in a troubleshooting entry", remedy)
             } else if values[key] != nil {

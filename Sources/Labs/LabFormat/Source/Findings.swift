@@ -1,3 +1,5 @@
+import Wording
+
 /// Collects the diagnostics of one file.
 final class Findings {
     let source: LabSource
@@ -52,4 +54,9 @@ final class Findings {
     func report(_ rule: Rule, atLine line: Int, _ message: String, _ remedy: String) {
         report(rule, at: SourcePosition(line: line, column: 1), message, remedy)
     }
+}
+
+/// The remedy for a misspelled word; nil if no candidate is close to it.
+func didYouMean(_ word: String, in candidates: [String]) -> String? {
+    nearest(word, in: candidates).map { "Did you mean `\($0)`?" }
 }

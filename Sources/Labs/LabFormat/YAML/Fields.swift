@@ -21,9 +21,7 @@ struct Fields {
         }
         for entry in entries where declared[entry.key] == nil && !findings.isFull {
             let keys = declared.keys.map(\.name)
-            let remedy =
-                nearest(entry.key, in: keys).map { "Did you mean `\($0)`?" }
-                ?? "Valid keys are \(listed(keys.map { "`\($0)`" }))"
+            let remedy = didYouMean(entry.key, in: keys) ?? "Valid keys are \(listed(keys.map { "`\($0)`" }))"
             findings.report(
                 .unknownKey, at: entry.keyOffset, "Unknown key `\(entry.key)` in \(declared.what)", remedy)
         }

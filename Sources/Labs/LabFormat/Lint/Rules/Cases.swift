@@ -22,7 +22,7 @@ enum Cases: LabRule {
             let remedy: String =
                 ids.isEmpty
                 ? "Declare `cases` in the front matter of a lab, or remove it"
-                : nearest(reference.name, in: ids).map { "Did you mean `\($0)`?" }
+                : didYouMean(reference.name, in: ids)
                     ?? "The lab's cases are \(listed(ids.map { "`\($0)`" }))"
             findings.report(.caseID, at: reference.position, "Unknown case `\(reference.name)`", remedy)
         }

@@ -1,5 +1,3 @@
-import Wording
-
 /// Checks that the steps' minutes add up to the lab's.
 enum MinutesSum: LabRule {
     static func check(_ linted: LintedLab) {
@@ -39,7 +37,7 @@ enum Prerequisites: LabRule {
         }
         guard let known = linted.index?.labs else { return }
         for reference in linted.lab.prerequisites where !known.contains(reference.name) {
-            let remedy = nearest(reference.name, in: known).map { "Did you mean `\($0)`?" } ?? "Use the form topic/name"
+            let remedy = didYouMean(reference.name, in: known) ?? "Use the form topic/name"
             linted.findings.report(.unknownLab, at: reference.position, "Unknown lab `\(reference.name)`", remedy)
         }
     }
@@ -53,7 +51,7 @@ enum EnhancementReferences: LabRule {
             let known = index.enhancements + index.outer.enhancements()
             if known.contains(reference.name) { continue }
             let remedy =
-                nearest(reference.name, in: known).map { "Did you mean `\($0)`?" }
+                didYouMean(reference.name, in: known)
                 ?? "Add it to the topic's enhancements.md under `## \(reference.name)`"
             linted.findings.report(
                 .unknownEnhancement, at: reference.position, "Unknown enhancement `\(reference.name)`", remedy)

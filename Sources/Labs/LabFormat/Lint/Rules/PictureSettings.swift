@@ -1,5 +1,3 @@
-import Wording
-
 /// A metric that a `chart` or `table` block can show.
 package struct KnownMetric: Sendable, Hashable {
     let name: String
@@ -59,7 +57,7 @@ enum PictureSettings: LabRule {
             linted.findings.report(Rule.unknownMetric.asError(in: linted.lab), at: series.offset, message, remedy)
         }
         guard let metric = metrics.first(where: { $0.name == name }) else {
-            let remedy = nearest(name, in: metrics.map(\.name)).map { "Did you mean `\($0)`?" }
+            let remedy = didYouMean(name, in: metrics.map(\.name))
             return report("Unknown metric `\(name)`", remedy ?? "Run `metrics.names()` in `shardlab shell` for a list")
         }
         let selector = series.value.dropFirst(name.count)

@@ -66,7 +66,7 @@ enum ScenarioEntries: LabRule {
 
     private static func unknown(_ name: String, among names: [String], _ message: String) -> Problem {
         let sorted: [String] = Set(names).sorted()
-        let remedy: String? = nearest(name, in: sorted).map { "Did you mean `\($0)`?" }
+        let remedy: String? = didYouMean(name, in: sorted)
         return (message, remedy ?? "Use \(listed(sorted.map { "`\($0)`" }, "or"))")
     }
 
@@ -92,7 +92,7 @@ enum ScenarioEntries: LabRule {
         guard !stem(subject).isEmpty, !names.contains(where: { stem($0) == stem(subject) }) else { return nil }
         return (
             "The lab's code never mentions `\(subject)`",
-            nearest(subject, in: names.sorted()).map { "Did you mean `\($0)`?" }
+            didYouMean(subject, in: names.sorted())
                 ?? "Use the name that the method's first argument has"
         )
     }

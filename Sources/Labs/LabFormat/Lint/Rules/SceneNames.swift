@@ -8,8 +8,7 @@ enum SceneNames: LabRule {
             [linted.lab.scene] + linted.lab.cases.map(\.scene) + linted.lab.steps.map(\.scene)
         for case let reference? in references where !known.contains(reference.name) {
             let remedy =
-                nearest(reference.name, in: known).map { "Did you mean `\($0)`?" }
-                ?? "Use \(listed(known.sorted().map { "`\($0)`" }, "or"))"
+                didYouMean(reference.name, in: known) ?? "Use \(listed(known.sorted().map { "`\($0)`" }, "or"))"
             linted.findings.report(.unknownScene, at: reference.position, "Unknown scene `\(reference.name)`", remedy)
         }
     }

@@ -12,7 +12,7 @@ enum StepNeeds: LabRule {
                     ids.contains(need.name)
                     ? "The step `\(need.name)` does not come before this one" : "Unknown step `\(need.name)`"
                 let remedy =
-                    nearest(need.name, in: earlier).map { "Did you mean `\($0)`?" }
+                    didYouMean(need.name, in: earlier)
                     ?? (earlier.isEmpty
                         ? "Remove it: this is the first step"
                         : "Expected \(listed(earlier.map { "`\($0)`" }, "or"))")

@@ -26,8 +26,7 @@ enum WrongAnswers: LabRule {
         for title in wrong.fails {
             if !titles.contains(title.name) {
                 let remedy =
-                    nearest(title.name, in: titles).map { "Did you mean `\($0)`?" }
-                    ?? "The step's checks are \(listed(titles.map { "`\($0)`" }))"
+                    didYouMean(title.name, in: titles) ?? "The step's checks are \(listed(titles.map { "`\($0)`" }))"
                 findings.report(.wrongFails, at: title.position, "This step has no check `\(title.name)`", remedy)
             } else if !seen.insert(title.name).inserted {
                 findings.report(.wrongFails, at: title.position, "This check is listed twice", "Remove one of them")
