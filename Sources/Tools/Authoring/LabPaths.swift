@@ -53,19 +53,11 @@ package enum LabPaths {
     }
 
     private static func lab(_ id: String, of folder: LabsFolder, in library: LabSearchPath) -> Found {
-        do throws(PlainError) {
-            return (folder.path(id + ".md"), .success(try library.texts(ofLab: id, in: folder)))
-        } catch {
-            return (folder.path(id + ".md"), .failure(error))
-        }
+        (folder.path(id + ".md"), Result { () throws(PlainError) in try library.texts(ofLab: id, in: folder) })
     }
 
     private static func file(_ path: String, in library: LabSearchPath) -> Found {
-        do throws(PlainError) {
-            return (path, .success(try library.texts(of: path)))
-        } catch {
-            return (path, .failure(error))
-        }
+        (path, Result { () throws(PlainError) in try library.texts(of: path) })
     }
 
     /// Nil unless the path has the file name of a pack.

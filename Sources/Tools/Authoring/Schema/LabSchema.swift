@@ -33,14 +33,10 @@ package enum LabSchema {
     }
 
     private static func definition(of kind: Kind) -> Keywords {
-        var schema = kind.keys.schema
-        schema["title"] = .string(kind.title)
-        return schema
+        kind.keys.schema.adding("title", .string(kind.title))
     }
 
     private static func document(_ keywords: Keywords) -> JSON {
-        var schema = keywords
-        schema["$schema"] = .string("http://json-schema.org/draft-07/schema#")
-        return .object(schema)
+        .object(keywords.adding("$schema", .string("http://json-schema.org/draft-07/schema#")))
     }
 }

@@ -62,7 +62,7 @@ extension ValueKind {
 }
 
 extension Keywords {
-    fileprivate func adding(_ keyword: String, _ value: JSON?) -> Keywords {
+    func adding(_ keyword: String, _ value: JSON?) -> Keywords {
         var keywords = self
         keywords[keyword] = value
         return keywords
