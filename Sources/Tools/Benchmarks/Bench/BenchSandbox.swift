@@ -31,9 +31,9 @@ struct BenchSandbox {
         }
     }
 
-    mutating func wait(_ span: Int64, until isOver: ((borrowing Sandbox) -> Bool)? = nil) throws {
+    mutating func wait(_ span: Int64) throws {
         do {
-            try sandbox.wait(span, each: isOver.map { isOver in { !isOver($0) } })
+            try sandbox.wait(span)
         } catch {
             throw PlainError("A wait failed in the benchmark: \(error.message).", kind: .bug)
         }

@@ -4,11 +4,7 @@ import Foundation
 enum Stopwatch {
     /// Seconds that `body` takes.
     static func seconds(_ body: () throws -> Void) rethrows -> Double {
-        let clock = ContinuousClock()
-        let start = clock.now
-        try body()
-        let parts = (clock.now - start).components
-        return Double(parts.seconds) + Double(parts.attoseconds) / 1e18
+        try ContinuousClock().measure(body) / .seconds(1)
     }
 
     /// The CPU time that the process uses during `body`.

@@ -99,12 +99,8 @@ package struct Swarm: Sendable {
 
     private mutating func completeReport() {
         report.time = cluster.now
-        report.elections = cluster.timeline.entries.reduce(0) { count, entry in
-            if case .electionWon = entry.kind { count + 1 } else { count }
-        }
-        report.rollbacks = cluster.timeline.entries.reduce(0) { count, entry in
-            if case .rollback = entry.kind { count + 1 } else { count }
-        }
+        report.elections = cluster.timeline.entries.count { if case .electionWon = $0.kind { true } else { false } }
+        report.rollbacks = cluster.timeline.entries.count { if case .rollback = $0.kind { true } else { false } }
         report.migrations = cluster.migrations.history.reduce(0) { $0 + ($1.outcome == .committed ? 1 : 0) }
         var hash = cluster.trace
         hash.combine(cluster.stateHash())

@@ -80,8 +80,7 @@ extension Swarm {
 
     /// Half of the time the primary hands over to another member; otherwise two others may stand for election at once.
     private mutating func stepDown() {
-        let shards = cluster.activeShards
-        let set = SetRef.shard(shards[Int(chance.below(UInt64(shards.count)))])
+        let set = anySet()
         guard let primary = cluster[set].primary, cluster[set].members[primary].isResponsive else { return }
         cluster.disturb(set)
         cluster.stepDown(primary, in: set, because: "replSetStepDown")

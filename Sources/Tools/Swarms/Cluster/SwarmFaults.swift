@@ -36,7 +36,7 @@ extension Swarm {
         report.faults += 1
     }
 
-    private mutating func anySet() -> SetRef {
+    mutating func anySet() -> SetRef {
         let shards = cluster.activeShards
         return .shard(shards[Int(chance.below(UInt64(shards.count)))])
     }

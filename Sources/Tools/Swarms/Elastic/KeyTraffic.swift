@@ -17,9 +17,9 @@ package struct KeyTraffic: Sendable {
 
     package private(set) var cluster: Cluster
     private let namespace: Namespace
-    private let keysPerSecond: Double
+    private let keysPerSecond: Double = 16_000
     /// Mean of a key's exponential service time.
-    private let service: Double
+    private let serviceMicros: Double = 1_000
     private var generator: Generator
     private var events = EventQueue<Event>()
     private var queues: [ServerQueue] = []
@@ -30,14 +30,9 @@ package struct KeyTraffic: Sendable {
     package private(set) var responses = LatencyHistogram()
 
     /// - Parameter cluster: With a collection of this name that is sharded on one field.
-    package init(
-        _ cluster: Cluster, _ namespace: Namespace, keysPerSecond: Double = 16_000, serviceMicros: Double = 1_000,
-        seed: UInt64
-    ) {
+    package init(_ cluster: Cluster, _ namespace: Namespace, seed: UInt64) {
         self.cluster = cluster
         self.namespace = namespace
-        self.keysPerSecond = keysPerSecond
-        service = serviceMicros
         generator = Generator(seed: seed)
         now = cluster.now
         events.schedule(.key, at: now)
@@ -71,7 +66,7 @@ package struct KeyTraffic: Sendable {
         let key = KeyString([.int64(Int64(bitPattern: generator.next()))], directions: [])
         let shard = try cluster.shardOwning(namespace, key: key).slot
         while queues.count <= shard { queues.append(ServerQueue()) }
-        let end = queues[shard].accept(at: now, service: span(mean: service))
+        let end = queues[shard].accept(at: now, service: span(mean: serviceMicros))
         responses.record(end &- now)
         events.schedule(.answer(shard: Int32(truncatingIfNeeded: shard)), at: end)
     }

@@ -75,9 +75,7 @@ struct TimedInputs {
 
 extension Array where Element: Sendable {
     /// Like `map`, with a thread for each element, since the work is mostly waiting.
-    fileprivate func mapInThreads<Value: Sendable>(_ body: @escaping @Sendable (Element) throws -> Value) throws
-        -> [Value]
-    {
+    func mapInThreads<Value: Sendable>(_ body: @escaping @Sendable (Element) throws -> Value) throws -> [Value] {
         let results = Mutex<[Result<Value, any Error>?]>(map { _ in nil })
         let group = DispatchGroup()
         for (index, element) in enumerated() {

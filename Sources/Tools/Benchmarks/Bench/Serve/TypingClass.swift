@@ -2,7 +2,6 @@ import Classroom
 import Foundation
 import LabEngine
 import Storage
-import Synchronization
 import SystemIO
 
 /// A class in a timed exam, in which everybody is typing a written answer.
@@ -43,22 +42,13 @@ enum TypingClass {
         defer { server.stop() }
         let learners = try startExam(for: setup.scaled(500), at: server, store: store)
         let clients = try learners.map { _ in try ServeClient(port: server.port) }
-        let failures = Mutex(0)
-        let group = DispatchGroup()
         let (start, cpuAtStart) = (ContinuousClock.now, server.processes.cpuSeconds)
-        for (number, (learner, client)) in zip(learners, clients).enumerated() {
-            group.enter()
-            Thread.detachNewThread {
-                let delay = secondsBetweenSaves * Double(number) / Double(learners.count)
-                client.signIn(learner.token)
-                if (try? write(to: learner.url, client, number: number, from: start + .seconds(delay))) == nil {
-                    failures.withLock { $0 += 1 }
-                }
-                group.leave()
-            }
+        let saved = try Array(learners.indices).mapInThreads { number -> Bool in
+            let due = start + .seconds(secondsBetweenSaves * Double(number) / Double(learners.count))
+            clients[number].signIn(learners[number].token)
+            return (try? write(to: learners[number].url, clients[number], number: number, from: due)) != nil
         }
-        group.wait()
-        guard failures.withLock({ $0 }) == 0 else {
+        guard !saved.contains(false) else {
             throw PlainError("The benchmarked server did not save every draft.", kind: .bug)
         }
         // Dividing by the planned time keeps a server that falls behind from looking cheaper.
