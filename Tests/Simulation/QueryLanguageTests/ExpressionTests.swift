@@ -78,6 +78,12 @@ import Testing
             (#"{"a": 1, "$add": [1]}"#, 16410),
             (#"{"$size": 1}"#, 17124), (#"{"$switch": {"branches": [{"case": false, "then": 1}]}}"#, 40066),
             (#""$a..b""#, 15998),
+            (#"{"$dateFromParts": {"year": 2000, "second": 1e16}}"#, 159),
+            (#"{"$dateFromParts": {"year": 2000, "hour": 1, "millisecond": 9223372036854775807}}"#, 159),
+            (
+                #"{"$dateDiff": {"startDate": {"$toDate": -5e18}, "endDate": {"$toDate": 5e18}, "unit": "millisecond"}}"#,
+                5_166_308
+            ),
         ] as [(String, Int32)])
     func refusesWithTheServersCode(_ expression: String, _ expected: Int32) throws {
         let expression = try value(expression)

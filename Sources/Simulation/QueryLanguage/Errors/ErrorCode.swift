@@ -82,6 +82,7 @@ package struct ErrorCode: Sendable {
     package static let readConcernMajorityNotEnabled = ErrorCode(148, "ReadConcernMajorityNotEnabled")
     package static let staleEpoch = ErrorCode(150, "StaleEpoch")
     package static let chunkTooBig = ErrorCode(153, "ChunkTooBig")
+    package static let durationOverflow = ErrorCode(159, "DurationOverflow")
     package static let maxStalenessOutOfRange = ErrorCode(160, "MaxStalenessOutOfRange")
     package static let incompatibleCollationVersion = ErrorCode(161, "IncompatibleCollationVersion")
     package static let zoneStillInUse = ErrorCode(163, "ZoneStillInUse")

@@ -34,14 +34,18 @@ package struct DateParts: Sendable, Hashable {
     /// Days since 1970-01-01.
     var dayNumber: Int64 { CalendarTime.day(year: year, month: month, day: day) }
 
+    /// `$dateFromParts` accepts any 64-bit number of seconds and milliseconds, so the sum needs more bits.
+    var timeOfDayMs: Int128 {
+        Int128(hour * 3_600_000 + minute * 60_000) + Int128(second) * 1_000 + Int128(millisecond)
+    }
+
     /// Parts may exceed their usual ranges: month 14 is February of the next year.
     func milliseconds() -> Int64 {
         let months = year * 12 + month - 1
         let first = CalendarTime.day(
             year: DateArithmetic.floorDivide(months, 12), month: DateArithmetic.floorModulo(months, 12) + 1, day: 1)
         let days = first + day - 1
-        let clock = hour * 3_600_000 + minute * 60_000 + second * 1_000 + millisecond
-        return days &* DateArithmetic.dayMs &+ clock
+        return days &* DateArithmetic.dayMs &+ Int64(truncatingIfNeeded: timeOfDayMs)
     }
 
     /// 1 is Monday, 7 is Sunday.

@@ -18,7 +18,9 @@ extension ExpressionOperator {
             let end = try DateOperand.date("$dateDiff", "endDate", 5_166_307, operands[1])
             let first = DateArithmetic.bin(start, unit, size: 1, startOfWeek: week, zone: zone)
             let last = DateArithmetic.bin(end, unit, size: 1, startOfWeek: week, zone: zone)
-            return .int64(last - first)
+            let (difference, overflow) = last.subtractingReportingOverflow(first)
+            guard !overflow else { throw .location(5_166_308, "dateDiff overflowed") }
+            return .int64(difference)
         },
         ExpressionOperator(
             "$dateTrunc",
@@ -178,6 +180,10 @@ enum DateOperand {
         (date.year, date.month, date.day) = (parts[0], parts[1], parts[2])
         if isWeekly { date = DateParts(isoWeekYear: parts[0], week: parts[1], day: parts[2]) }
         (date.hour, date.minute, date.second, date.millisecond) = (parts[3], parts[4], parts[5], parts[6])
+        guard Int64(exactly: date.timeOfDayMs) != nil else {
+            throw CommandError(
+                .durationOverflow, "Overflow casting from a lower-precision duration to a higher-precision duration")
+        }
         return .date(zone.milliseconds(fromLocal: date.milliseconds()))
     }
 }
