@@ -80,16 +80,16 @@ struct Explanation {
             return isTruthy(value) ? .passed : .failed("it is \(machine.describe(value))")
         }
         let values = try machine.values(of: arguments)
-        return try judgeElements(list, name, values, span, in: &machine)
+        return try judgeElements(list, name, values.first ?? .undefined, span, in: &machine)
     }
 
     private func judgeElements(
-        _ list: Value, _ name: String, _ arguments: [Value], _ span: SourceSpan, in machine: inout Machine
+        _ list: Value, _ name: String, _ test: Value, _ span: SourceSpan, in machine: inout Machine
     ) throws(Interruption) -> Verdict {
         let elements = try machine.elements(of: list, at: span)
         for (index, element) in elements.enumerated() {
             try machine.step(at: span)
-            let holds = isTruthy(try machine.call(arguments[0], [element, .int(index), list], at: span))
+            let holds = isTruthy(try machine.call(test, [element, .int(index), list], at: span))
             if name == "some", holds { return .passed }
             if name == "every", !holds {
                 return .failed("false for \(machine.describe(element))" + suffix(in: &machine))
