@@ -50,4 +50,9 @@ struct SubstitutionTests {
         #expect(variables[2].valueCount == Int64.max)
         #expect(variables[2].value(at: 0) == "-9223372036854775808")
     }
+
+    @Test func countsARangeThatEndsAtTheLargestInteger() {
+        let text = "---\ntitle: A\nvariables:\n  n: { int: [0, 9223372036854775807] }\n---\n\n## One\n\nText.\n"
+        #expect(parseLab(bytes: Array(text.utf8), path: "a.md").lab?.variables.first?.valueCount == Int64.max)
+    }
 }

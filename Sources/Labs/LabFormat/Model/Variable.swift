@@ -25,7 +25,7 @@ package struct VariableDeclaration: Sendable, Hashable {
             return Int64(texts.count)
         case .integers(let low, let high, let step):
             let (width, overflow) = high.subtractingReportingOverflow(low)
-            if overflow { return Int64.max }
+            if overflow || width / step == Int64.max { return Int64.max }
             return width / step + 1
         }
     }
