@@ -52,4 +52,10 @@ struct KeyTests {
         #expect(LanguageTag.normalized(written) == nil)
         #expect(LanguageTag.suggestion(for: written) == tag)
     }
+
+    @Test(arguments: [("{a: b}: x", "a mapping"), ("[a]: {b: c}", "a list")])
+    func namesTheTypeOfAnInvalidKey(entry: String, type: String) {
+        let parsed = parseLab(bytes: Array("---\ntitle: A\n\(entry)\n---\n".utf8), path: "a.md")
+        #expect(parsed.diagnostics.contains { $0.rendered.contains("A key must be a word, not \(type)") })
+    }
 }

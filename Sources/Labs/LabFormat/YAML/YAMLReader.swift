@@ -135,7 +135,7 @@ struct YAMLReader {
             let place = key.mark.map(offset(of:)) ?? excerpt.offset
             guard let scalar = key.scalar else {
                 findings.report(
-                    .value, at: place, "A key must be a word, not \(item.mapping != nil ? "a mapping" : "a list")",
+                    .value, at: place, "A key must be a word, not \(key.mapping != nil ? "a mapping" : "a list")",
                     "Write `key: value`")
                 continue
             }
