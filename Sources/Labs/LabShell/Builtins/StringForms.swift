@@ -53,5 +53,4 @@ let stringForms: [Method] = [
     Method("trimRight", [], .computes, "The old name of trimEnd.") { machine, call in
         .string(machine.receiverText(call).trimmed(start: false, end: true))
     },
-    Method("valueOf", [], .computes, "The string itself.") { _, call in call.receiver },
 ]
