@@ -56,7 +56,7 @@ package struct DashboardChart: Sendable, Hashable {
     /// A value with its unit: `250 ms`, `36.4 GB`, `1.2 k/s`.
     static func figure(_ value: Double, unit: String) -> String {
         guard value != 0 || ["%", "of 1"].contains(unit) else { return "0" }
-        let isRate: Bool = unit.hasSuffix("/s")
+        let isRate = unit.hasSuffix("/s")
         let figure: String =
             switch unit.dropLast(isRate ? 2 : 0) {
             case "s" where abs(value) < 1e15: Figure.span(seconds: value)

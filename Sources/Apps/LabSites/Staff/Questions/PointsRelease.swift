@@ -25,7 +25,7 @@ struct PointsRelease {
         guard let rules = target.schedule.assignments[lab], rules.isGraded, rules.withholdsWrittenPoints,
             target.lab.hasWrittenPoints || hasAnswers
         else { return nil }
-        let isReady: Bool = hasAnswers && !target.answers.contains(where: \.answer.awaitsGrade)
+        let isReady = hasAnswers && !target.answers.contains(where: \.answer.awaitsGrade)
         let control: Markup =
             request.isInstructor && request.labClass.ended == nil
             ? .submit(Action.release, "Release points", style: isReady ? "main" : "")
