@@ -33,7 +33,7 @@ import Testing
         ("!true", "it is true"),
         ("cluster.shards().every(s => s.documents > 5)", "false for { name: 'shard-01'"),
         ("[1, 2].some(x => x > 5)", "true for none of 2"),
-        ("[1].every(...[])", "undefined is not a function"),
+        ("[1].every(...[])", "TypeError: undefined is not a function."),
         ("const n = db.c.findOne().a\nn == 1", "n: no data yet: null (reading 'a')."),
         ("const n = db.c.findOne().a\nconst m = n + 1\nm == 1", "m: no data yet: null (reading 'a')."),
         ("true && 1 == 2", "left 1, right 2"),
