@@ -5,7 +5,7 @@ SETUP := setup-package setup-test setup-integration setup-all
 	lint test test-integration test-all bundle record record-release screenshots format clean
 
 PROGRAM := .build/release/shardlab
-FIRST_BUILD_TIME := 26 minutes on two 2 GHz cores, or 17 on two faster ones
+FIRST_BUILD_TIME := 26 minutes on two 2 GHz cores, or 16 on two faster ones
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
