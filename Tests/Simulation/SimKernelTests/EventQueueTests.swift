@@ -29,7 +29,8 @@ import Testing
         while let popped = queue.pop() {
             #expect(Planned(time: popped.time, number: popped.event) == sorted.removeFirst())
         }
-        #expect(sorted.isEmpty && queue.count == 0)
+        #expect(sorted.isEmpty)
+        #expect(queue.count == 0)
     }
 
     @Test func aCopyIsIndependent() {

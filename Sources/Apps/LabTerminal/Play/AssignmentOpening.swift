@@ -15,7 +15,10 @@ struct AssignmentOpening {
 
     /// - Throws: an error if the lab cannot be opened in this way.
     init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: DataStore) throws {
-        (self.lab, self.learner, self.className, self.isPractice) = (lab, learner, className, isPractice)
+        self.lab = lab
+        self.learner = learner
+        self.className = className
+        self.isPractice = isPractice
         classes = ClassStore(store)
         access = try classes.access(of: learner, to: lab.id, className: className)
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {

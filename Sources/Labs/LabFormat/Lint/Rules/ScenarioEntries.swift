@@ -66,7 +66,7 @@ enum ScenarioEntries: LabRule {
 
     private static func unknown(_ name: String, among names: [String], _ message: String) -> Problem {
         let sorted: [String] = Set(names).sorted()
-        let remedy: String? = didYouMean(name, in: sorted)
+        let remedy = didYouMean(name, in: sorted)
         return (message, remedy ?? "Use \(listed(sorted.map { "`\($0)`" }, "or"))")
     }
 

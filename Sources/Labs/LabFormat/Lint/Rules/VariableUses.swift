@@ -149,7 +149,7 @@ struct VariableUses {
         }
         for name in secrets.sorted() where inserted.contains(name) || values.contains(where: { $0.hasName(name) }) {
             let spelling: String = inserted.contains(name) ? "${\(name)}" : name
-            let from: Int = linted.source.bytes.offset(of: Array(text.utf8), from: start) ?? start
+            let from = linted.source.bytes.offset(of: Array(text.utf8), from: start) ?? start
             reportShown(name, at: linted.source.bytes.offset(of: Array(spelling.utf8), from: from) ?? start)
         }
     }
