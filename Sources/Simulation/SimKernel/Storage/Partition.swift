@@ -4,16 +4,19 @@ extension RandomAccessCollection {
     /// Searching an array's `indices` instead avoids copying elements.
     @inlinable @inline(__always)
     package func partitioningIndex(where isBehind: (Element) -> Bool) -> Index {
-        var (low, count) = (startIndex, count)
-        while count > 0 {
-            let half = count / 2
-            let middle = index(low, offsetBy: half)
-            if isBehind(self[middle]) {
-                count = half
-            } else {
-                low = index(after: middle)
-                count -= half + 1
-            }
+        index(startIndex, offsetBy: (0..<count).partitioningIndex { isBehind(self[index(startIndex, offsetBy: $0)]) })
+    }
+}
+
+extension Range<Int> {
+    /// Not generic, so that unoptimised callers also get specialised code.
+    @inlinable @inline(__always)
+    package func partitioningIndex(where isBehind: (Int) -> Bool) -> Int {
+        var low = lowerBound
+        var high = upperBound
+        while low < high {
+            let middle = low + (high - low) / 2
+            if isBehind(middle) { high = middle } else { low = middle + 1 }
         }
         return low
     }
