@@ -4,10 +4,10 @@ package struct Release: Sendable, Hashable {
     package let behaviour: Int
 
     /// The version of this program.
-    package static let version = "0.7.0"
+    package static let version = "0.8.0"
     package static let current = Release(version: version, behaviour: Behaviour.current)
 
-    /// Oldest first. Each has a folder of its name in `Tests/Support/Released`.
+    /// Oldest first. Each has a folder of its name in `Tests/Support/Released`, and an archive of its labs.
     package static let earlier = [
         Release(version: "0.1.0", behaviour: 7),
         // A build between two releases; it reported its version as 0.1.0.
@@ -17,6 +17,7 @@ package struct Release: Sendable, Hashable {
         Release(version: "0.4.0", behaviour: 13),
         Release(version: "0.5.0", behaviour: 14),
         Release(version: "0.6.0", behaviour: 15),
+        Release(version: "0.7.0", behaviour: 16),
     ]
 
     /// Oldest first.

@@ -1,5 +1,4 @@
 import Foundation
-import LabEngine
 import TestSupport
 import Testing
 
@@ -32,37 +31,6 @@ extension CommandLineTests {
             try shardlab.folder.remove("labs/sample")
             try shardlab.write("Results of 2025", to: "labs/notes.txt")
             #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run scale-out/overview\n"))
-        }
-
-        @Test("Every released edition of a lab can still be graded")
-        func released() throws {
-            let archive = "Sources/Labs/CEmbeddedLabs/released"
-            let versions = try FileManager.default.contentsOfDirectory(
-                atPath: Checkout.root.appending(path: archive).path)
-            let kept = try (["labs"] + versions.map { "\(archive)/\($0)" }).map(self.editions)
-            for version in Release.earlier.map(\.version) {
-                let release = Checkout.released.appending(path: "\(version)/editions.json")
-                for (lab, edition) in try JSONDecoder().decode([String: String].self, from: Data(contentsOf: release)) {
-                    #expect(
-                        kept.contains { $0[lab] == edition },
-                        "\(lab) is scored differently than in \(version). Copy its released file to \(archive)/\(version)."
-                    )
-                }
-            }
-        }
-
-        private func editions(in folder: String) throws -> [String: String] {
-            let shardlab = try Shardlab()
-            try shardlab.folder.remove("labs")
-            try FileManager.default.copyItem(
-                at: Checkout.root.appending(path: folder), to: shardlab.folder.appending(path: "labs"))
-            let json = Data(try shardlab("list", "--json").output.utf8)
-            let entries = try #require(try JSONSerialization.jsonObject(with: json) as? [[String: Any]])
-            return Dictionary(
-                uniqueKeysWithValues: entries.compactMap { entry in
-                    guard let id = entry["id"] as? String, let edition = entry["edition"] as? String else { return nil }
-                    return (id, edition)
-                })
         }
     }
 }

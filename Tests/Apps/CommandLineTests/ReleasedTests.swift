@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
+import LabLibrary
 import TestSupport
 import Testing
 
@@ -202,9 +203,9 @@ extension CommandLineTests {
             arguments: ["scale-up/overview", "elastic/resource-scaling"])
         func releasedLabs(lab: String) throws {
             let shardlab = try Shardlab()
-            let released = Checkout.root.appending(path: "Sources/Labs/CEmbeddedLabs/released/0.1.0/\(lab).md")
+            let released = try #require(LabsFolder.released(version: "0.1.0")?.bytes(lab + ".md"))
             // The enhancements of that release are not kept.
-            let text = try String(contentsOf: released, encoding: .utf8).replacing(/\nenhancement: .*/, with: "")
+            let text = String(decoding: released, as: UTF8.self).replacing(/\nenhancement: .*/, with: "")
             try shardlab.write(text, to: "labs/sample/copy.md")
             let test = try shardlab("test", "sample/copy")
             #expect(test.status == 0, "\(test.output)\(test.error)")

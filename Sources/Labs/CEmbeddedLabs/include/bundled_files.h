@@ -2,7 +2,7 @@
 
 /// A lab, enhancement or course that is part of the program.
 struct bundled_file {
-    /// `labs/topic/name.md`, or `released/VERSION/topic/name.md` for the edition of an earlier release.
+    /// `labs/topic/name.md`, or `released/VERSION.tar.gz` for the labs of an earlier release.
     const char *path;
     const unsigned char *bytes;
     size_t length;

@@ -63,15 +63,6 @@ package struct LabsFolder: Sendable {
     /// The labs that are bundled with the program.
     package static let bundled = LabsFolder(bundled: "labs/")
 
-    /// The editions of bundled labs from earlier releases, by version, the latest first.
-    package static let released: [(version: String, labs: LabsFolder)] = {
-        let versions = Set(
-            BundledFiles.paths.filter { $0.hasPrefix("released/") }.map { String($0.split(separator: "/")[1]) })
-        return versions.sorted { $0.compare($1, options: .numeric) == .orderedDescending }.map { version in
-            (version, LabsFolder(bundled: "released/\(version)/"))
-        }
-    }()
-
     package var isBundled: Bool { origin == .bundled }
     /// Whether this is an uploaded pack, which is read from a store.
     package var isUpload: Bool { diskPath == nil && origin.pack != nil }
@@ -187,7 +178,7 @@ extension Library {
 }
 
 /// The labs, enhancements and courses that are part of the program, by path: `labs/topic/name.md` as they are now, and
-/// `released/VERSION/topic/name.md` for editions that earlier releases had.
+/// `released/VERSION.tar.gz` for those of earlier releases.
 enum BundledFiles {
     private static let places = Dictionary(
         uniqueKeysWithValues: (0..<bundled_file_count()).compactMap { index in

@@ -7,7 +7,8 @@ package import SystemIO
 /// The labs that submissions are graded by: the instructor's and the released ones, never those stored with an attempt.
 package final class GradingEditions: Sendable {
     private struct Source {
-        let labs: LabsFolder
+        /// A function, so that the archive of a release is only unpacked when it is needed.
+        let labs: @Sendable () -> LabsFolder
         /// The release or pack that an earlier edition was part of, such as `shardlab 0.1.0`.
         var earlier: String?
         /// The labs to use from this folder; nil for all of them.
@@ -45,17 +46,20 @@ package final class GradingEditions: Sendable {
         path.earlierVersions = { _ in [] }
         self.library = path
         let others = referenced.isEmpty ? [] : Array(Self.sources(of: path).dropFirst())
-        sources = [Source(labs: named)] + others.map { Source(labs: $0.labs, earlier: $0.earlier, ids: referenced) }
+        sources =
+            [Source(labs: { named })] + others.map { Source(labs: $0.labs, earlier: $0.earlier, ids: referenced) }
     }
 
     private static func sources(of library: LabSearchPath) -> [Source] {
         let replaced: [Source] = library.packStores.flatMap { $0.replacedFolders() }.map(Self.replaced)
-        let released: [Source] = LabsFolder.released.map { Source(labs: $0.labs, earlier: "shardlab \($0.version)") }
-        return library.folders.map { Source(labs: $0) } + replaced + released
+        let released: [Source] = LabsFolder.released.map { release in
+            Source(labs: { release.labs }, earlier: "shardlab \(release.version)")
+        }
+        return library.folders.map { folder in Source(labs: { folder }) } + replaced + released
     }
 
     private static func replaced(_ pack: LabsFolder) -> Source {
-        Source(labs: pack, earlier: "an earlier version of the pack \(pack.origin.pack ?? "")")
+        Source(labs: { pack }, earlier: "an earlier version of the pack \(pack.origin.pack ?? "")")
     }
 
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
@@ -86,11 +90,12 @@ package final class GradingEditions: Sendable {
     }
 
     private func read(_ lab: String, from source: Source) -> GradingEdition? {
-        guard source.ids?.contains(lab) != false, source.labs.hasLab(lab),
-            let texts = try? library.texts(ofLab: lab, in: source.labs), let edition = try? PlayableLab.edition(texts)
+        guard source.ids?.contains(lab) != false, source.labs().hasLab(lab),
+            let texts = try? library.texts(ofLab: lab, in: source.labs()),
+            let edition = try? PlayableLab.edition(texts)
         else { return nil }
         let current: String =
-            switch source.labs.origin {
+            switch source.labs().origin {
             case .own: DisplayPath.relative(texts.path)
             case .pack(let name): "\(lab) of the pack \(name)"
             case .bundled: lab

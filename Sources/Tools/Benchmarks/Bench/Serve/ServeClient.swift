@@ -1,4 +1,3 @@
-import CZlib
 import Foundation
 import SystemIO
 
@@ -156,7 +155,7 @@ final class ServeClient: @unchecked Sendable {
     /// Loads the playbacks that a browser plays after this reply to an input: that of a wait, or those of all forks.
     /// The last one may be an offer.
     func playbacks(after reply: Answer, on path: String) throws -> [Answer] {
-        let page = reply.inflatedBody
+        let page = (Gzip.decompress(reply.body) ?? reply.body) + [0]
         func contains(_ text: String) -> Bool {
             page.withUnsafeBufferPointer { $0.baseAddress.flatMap { strstr($0, text) } != nil }
         }
@@ -171,27 +170,5 @@ final class ServeClient: @unchecked Sendable {
     func playback(_ run: Int, on path: String) throws -> Answer {
         let answer: Answer = try get("\(path)/film?run=\(run)")
         return answer.isOffer ? answer : try Self.successful(answer, "\(path)/film")
-    }
-}
-
-extension ServeClient.Answer {
-    /// The body as a C string.
-    fileprivate var inflatedBody: [UInt8] {
-        guard body.starts(with: [0x1F, 0x8B]) else { return body + [0] }
-        // gzip ends with the length of the original.
-        let count = body.suffix(4).reversed().reduce(0) { $0 << 8 | Int($1) }
-        var (input, output, stream) = (body, [UInt8](repeating: 0, count: count + 1), z_stream())
-        input.withUnsafeMutableBufferPointer { source in
-            output.withUnsafeMutableBufferPointer { target in
-                (stream.next_in, stream.avail_in) = (source.baseAddress, uInt(source.count))
-                (stream.next_out, stream.avail_out) = (target.baseAddress, uInt(count))
-                withUnsafeMutablePointer(to: &stream) { stream in
-                    inflateInit2_(stream, 31, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-                    inflate(stream, Z_FINISH)
-                    inflateEnd(stream)
-                }
-            }
-        }
-        return output
     }
 }

@@ -23,7 +23,7 @@ final class ServeProcess: Sendable {
     /// - Parameter folder: Where it starts. The default has no labs, so that it serves only the bundled ones.
     init(program: URL, store: BenchStore, folder: URL = URL(filePath: "/")) throws {
         let version = try Self.version(of: program)
-        releasedLabs = LabsFolder.released.first { $0.version == version }?.labs
+        releasedLabs = LabsFolder.released(version: version)
         let process = Process()
         process.executableURL = program
         process.currentDirectoryURL = folder
