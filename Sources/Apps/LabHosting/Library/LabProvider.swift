@@ -1,7 +1,7 @@
 package import Classroom
 import Foundation
 package import LabEngine
-import LabFormat
+package import LabFormat
 package import LabLibrary
 package import Storage
 import Synchronization
@@ -41,10 +41,9 @@ package final class LabProvider: Sendable {
     package var library: LabSearchPath { parsed.library }
     package var courseRules: CourseRules { parsed.courseRules }
 
-    /// Parses all labs, so that the first learner does not have to wait for that.
+    /// Labs are parsed when they are first needed.
     package convenience init(_ library: LabSearchPath, store: DataStore) {
         self.init(ParsedLibrary(library, store: store), store: store)
-        _ = catalogue()
     }
 
     private init(_ parsed: ParsedLibrary, store: DataStore, server: LabProvider? = nil, packs: [ClassPacks] = []) {
@@ -65,6 +64,12 @@ package final class LabProvider: Sendable {
 
     /// The labs and courses of all folders, without those that have errors.
     package func catalogue() -> Catalogue { parsed.catalogue() }
+
+    /// The catalogue's courses. This parses no lab.
+    package func courses() -> [Course] { parsed.courses() }
+
+    /// A lab of the catalogue. This parses no other lab.
+    package func listedLab(_ id: String) -> Lab? { try? lab(id).edition.lab }
 
     package func edition(of id: String) throws(HostingError) -> LabEdition { try lab(id).edition }
 

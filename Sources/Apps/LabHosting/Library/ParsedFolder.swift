@@ -16,6 +16,7 @@ struct FolderListing: Sendable {
     /// Includes labs with errors, which still shadow the same ids in later folders.
     let labIDs: [String]
     let courseIDs: [String]
+    /// Empty until the catalogue is built.
     var labs: [String: Lab] = [:]
     var courses: [Course] = []
     /// How often the folder has been listed before.
@@ -56,7 +57,6 @@ final class ParsedFolder: Sendable {
                 guard scan.files.hasChange(Self.paths(in: folder) + attached) else { return known }
             }
             var listing = FolderListing(source: source, labIDs: folder.ids(), courseIDs: folder.courseNames())
-            for id in listing.labIDs { listing.labs[id] = try? lab(id).edition.lab }
             listing.courses = folder.coursesInOrder()
             listing.revision = scan.listing.map { $0.revision + 1 } ?? 0
             scan.listing = listing

@@ -16,6 +16,7 @@ final class ParsedLibrary: Sendable {
     private let classes: ClassStore
     /// The cached catalogue, with the revisions of the listings that it was built from.
     private let merged = Mutex<(revisions: [Int], catalogue: Catalogue)?>(nil)
+    private let orderedCourses = Mutex<(revisions: [Int], courses: [Course])>(([], []))
     private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
     private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))
 
@@ -51,10 +52,36 @@ final class ParsedLibrary: Sendable {
         let listings: [FolderListing] = folders.map { $0.listing() }
         let revisions: [Int] = listings.map(\.revision)
         if let known = merged.withLock({ $0 }), known.revisions == revisions { return known.catalogue }
-        let catalogue = Catalogue(listings)
-        merged.withLock { $0 = (revisions, catalogue) }
+        // Under the lock, so that simultaneous requests do not each parse all labs.
+        let catalogue = merged.withLock { known in
+            if let known, known.revisions == revisions { return known.catalogue }
+            let catalogue = Catalogue(withLabs(listings))
+            known = (revisions, catalogue)
+            return catalogue
+        }
         try? classes.publish(listings.filter { $0.source == .own || $0.source == .shipped }.flatMap(\.labIDs))
         return catalogue
+    }
+
+    func courses() -> [Course] {
+        let listings = folders.map { $0.listing() }
+        let revisions = listings.map(\.revision)
+        return orderedCourses.withLock { known in
+            if known.revisions != revisions { known = (revisions, Catalogue(listings).courses) }
+            return known.courses
+        }
+    }
+
+    /// Parses the labs that no earlier folder shadows.
+    private func withLabs(_ listings: [FolderListing]) -> [FolderListing] {
+        var seen: Set<String> = []
+        return zip(folders, listings).map { folder, listing in
+            var listing = listing
+            for id in listing.labIDs where seen.insert(id).inserted {
+                listing.labs[id] = try? folder.lab(id).edition.lab
+            }
+            return listing
+        }
     }
 }
 

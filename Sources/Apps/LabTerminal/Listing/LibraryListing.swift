@@ -27,14 +27,15 @@ package struct LibraryListing {
     }
 
     package func printLabs(dataOptions: [String]) throws {
-        let entries = library.ids().map { LabEntry($0, in: library) }
+        let entries = library.ids().map { LabEntry($0, in: library, withEdition: isJSON) }
         let listing = LabListing(labs: entries.filter { $0.problem == nil }, in: library, dataOptions: dataOptions)
         let broken = entries.compactMap { Broken($0.id, $0.problem, pack: $0.pack) }
-        try show(entries, as: listing.lines(on: surface), broken: broken + (isJSON ? [] : courses().broken))
+        try show(
+            entries, as: listing.lines(on: surface), broken: broken + (isJSON ? [] : courses(withTotals: false).broken))
     }
 
     package func printCourses() throws {
-        let (entries, broken) = courses()
+        let (entries, broken) = courses(withTotals: true)
         try show(entries, as: CourseTable.all(entries).lines(on: surface), broken: broken)
     }
 
@@ -46,8 +47,8 @@ package struct LibraryListing {
 
     private func packs() -> [InstalledPacks.Entry] { library.packStores.flatMap { $0.entries() } }
 
-    private func courses() -> (entries: [CourseEntry], broken: [Broken]) {
-        let entries = library.courseNames().map { CourseEntry($0, in: library) }
+    private func courses(withTotals: Bool) -> (entries: [CourseEntry], broken: [Broken]) {
+        let entries = library.courseNames().map { CourseEntry($0, in: library, withTotals: withTotals) }
         return (entries, entries.compactMap { Broken($0.id, $0.problem, pack: $0.pack) })
     }
 

@@ -22,7 +22,7 @@ extension LogicTexts.NamedText {
 private let labCache = ParseCache<ParsedLab>()
 private let enhancementCache = ParseCache<ParsedEnhancements>()
 
-/// Keeps the results for the most recent megabyte of text, which is enough for all bundled labs.
+/// Keeps the results for the most recent two megabytes of text, which is enough for all bundled labs.
 private struct ParseCache<Result: Sendable> {
     /// Bytes, because strings that differ only in their Unicode normalisation are equal.
     private struct Key: Hashable {
@@ -38,7 +38,7 @@ private struct ParseCache<Result: Sendable> {
     /// Limits the number of entries for short texts.
     private static var entryCost: Int { 4 << 10 }
 
-    private let results = BoundedCache<Key, Result>(capacity: 1 << 20)
+    private let results = BoundedCache<Key, Result>(capacity: 2 << 20)
 
     func result(for text: String, path: String, parse: () -> Result) -> Result {
         let key = Key(path: Array(path.utf8), text: Array(text.utf8))

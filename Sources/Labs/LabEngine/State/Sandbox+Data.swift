@@ -3,6 +3,7 @@ import DataFiles
 import LabSandbox
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import Synchronization
 
 extension Sandbox {

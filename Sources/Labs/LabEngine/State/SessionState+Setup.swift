@@ -6,6 +6,7 @@ import LabSandbox
 import LabShell
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import ShellSyntax
 import SimKernel
 import Synchronization

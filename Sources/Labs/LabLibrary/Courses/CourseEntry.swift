@@ -16,18 +16,20 @@ package struct CourseEntry: Encodable {
     /// The name of the installed pack that has it.
     package var pack: String?
 
-    package init(_ id: String, in library: LabSearchPath) {
+    /// - Parameter withTotals: false leaves out the minutes and points, for which the labs must be parsed.
+    package init(_ id: String, in library: LabSearchPath, withTotals: Bool = true) {
         self.id = id
         guard let folder = library.folder(ofCourse: id) else { return }
         (source, pack) = (folder.origin.kind, folder.origin.pack)
         do throws(PlainError) {
             guard let course = try folder.course(id) else { return }
-            let found = library.labs(of: course)
             title = course.title
             labs = course.labs.map(\.lab.name)
+            modes = course.modes.map(\.rawValue)
+            guard withTotals else { return }
+            let found = library.labs(of: course)
             minutes = found.reduce(0) { $0 + $1.minutes }
             points = found.reduce(0) { $0 + $1.points }
-            modes = course.modes.map(\.rawValue)
         } catch {
             problem = error.message
         }

@@ -20,14 +20,15 @@ package struct LabEntry: Encodable {
     /// The name of the installed pack that has it.
     package var pack: String?
 
-    package init(_ id: String, in library: LabSearchPath) {
+    /// - Parameter withEdition: false saves hashing the lab.
+    package init(_ id: String, in library: LabSearchPath, withEdition: Bool = true) {
         self.id = id
         guard let folder = library.folder(ofLab: id) else { return }
         (source, pack) = (folder.origin.kind, folder.origin.pack)
         do throws(PlainError) {
             let found = try PlayableLab.edition(library.texts(ofLab: id, in: folder))
             let lab = found.lab
-            edition = found.name
+            if withEdition { edition = found.name }
             title = lab.withoutValues(lab.title)
             difficulty = lab.difficulty.rawValue
             minutes = lab.minutes

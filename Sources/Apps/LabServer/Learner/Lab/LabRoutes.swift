@@ -183,18 +183,16 @@ struct LabRoutes: Sendable {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         return await host.render(for: learner) {
             let labs = labs(of: visit)
-            let catalogue: Catalogue = labs?.catalogue() ?? Catalogue()
+            let courses = labs?.courses() ?? []
             let page = LabPage(live: live, address: address, visitor: visit.visitor)
-            let course =
-                catalogue.course(address.course)
-                ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
-            page.course = course
+            let course = courses.first { $0.id == address.course }
+            page.course = course ?? courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             // Without them, the next save is a conflict, which shows the draft.
             page.drafts = (try? visit.attempt.drafts(of: live)) ?? []
             page.driverPort = visit.driverPort
             page.sceneLayout = visit.sceneLayout
             let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())
-            page.modes = lab.modes(allowedBy: catalogue.course(address.course))
+            page.modes = lab.modes(allowedBy: course)
                 .filter(visit.visitor.access.modes(of: lab, now: now).contains)
             if let own = visit.visitor.access.learnerEnrolment, own.override != nil || now > own.cutoffs.due ?? .max {
                 let key = GradeKey(enrolment: own, points: live.session.points)

@@ -28,8 +28,8 @@ struct PictureRoutes: Sendable {
     private func thumbnail(_ request: Request, _ context: SiteContext) async throws -> Response {
         let id = try LabAddress(request, context).lab
         let (found, isPublic) = try await host.pages.run(for: "") { () throws -> (Lab?, Bool) in
-            if let lab = labs.catalogue().labs[id] { return (lab, true) }
-            return (try labs.including(context.packs).catalogue().labs[id], false)
+            if let lab = labs.listedLab(id) { return (lab, true) }
+            return (try labs.including(context.packs).listedLab(id), false)
         }
         guard let lab = found else { throw SiteError(.notFound, "There is no lab \"\(id)\".") }
         if let picture = await thumbnails.picture(of: lab, timeoutSeconds: Self.waitSeconds) {
