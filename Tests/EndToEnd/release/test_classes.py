@@ -18,7 +18,7 @@ VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/classes.json"))
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
 # The classes that had ended when a release stored them.
-ENDED_CLASSES = {"0.5.0": {"Evening course"}, "0.6.0": {"Evening course"}}
+ENDED_CLASSES = {version: {"Evening course"} for version in ("0.5.0", "0.6.0", "0.7.0")}
 # Unfinished attempts that cannot continue, because their exam or their class had ended.
 ENDED_ATTEMPTS = {"0.5.0": {
     ("Hana Sato", "yard/final"), ("Jörg Weiß", "yard/final"), ("Uma Patel", "yard/final"),
@@ -26,11 +26,28 @@ ENDED_ATTEMPTS = {"0.5.0": {
 }}
 ENDED_ATTEMPTS["0.6.0"] = ENDED_ATTEMPTS["0.5.0"] | {
     (name, "dock/incident") for name in ("Hana Sato", "Jörg Weiß", "Uma Patel")}
+ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
 
 
-@pytest.fixture(params=VERSIONS)
-def folder(request):
-    return RELEASED / request.param
+def pytest_generate_tests(metafunc):
+    """`make test` opens only the oldest release, which needs every migration, and only in SQLite."""
+    needs_unfinished = "unfinished" in metafunc.fixturenames
+    versions = [each for each in VERSIONS if not needs_unfinished or (RELEASED / each / "unfinished.json").exists()]
+    databases = ["sqlite", "postgres"] if "store" in metafunc.fixturenames else ["sqlite"]
+    metafunc.parametrize("release", [
+        pytest.param((version, database), id=f"{version}-{database}",
+                     marks=pytest.mark.quick if (version, database) == (versions[0], "sqlite") else ())
+        for version in versions for database in databases])
+
+
+@pytest.fixture
+def folder(release):
+    return RELEASED / release[0]
+
+
+@pytest.fixture
+def unfinished(folder):
+    return recorded(folder, "unfinished.json")
 
 
 def recorded(folder, name):
@@ -54,12 +71,12 @@ def assert_contains(found, expected, path="$"):
         assert found == expected, path
 
 
-@pytest.fixture(params=[pytest.param("sqlite", marks=pytest.mark.quick), "postgres"])
-def store(request, tmp_path, folder):
+@pytest.fixture
+def store(request, tmp_path, release, folder):
     """The options that name a copy of the released store."""
     (tmp_path / "data").mkdir()
     shutil.copy(folder / "progress.sqlite", tmp_path / "data")
-    if request.param == "sqlite":
+    if release[1] == "sqlite":
         return ["--data-dir", "data"]
     postgres = request.getfixturevalue("postgres")
     url, dump = postgres.new_database(), postgres.folder / "released.sql"
@@ -91,7 +108,7 @@ def install_packs(program, folder):
 
 def export_path(name):
     """The route that wrote a recorded CSV file."""
-    if match := re.fullmatch(r"answers-class-(\d+)-(\w+)-(\w+)\.csv", name):
+    if match := re.fullmatch(r"answers-class-(\d+)-(on-call|\w+)-([\w-]+)\.csv", name):
         return "/classes/{}/answers/{}/{}".format(*match.groups())
     number, form = re.fullmatch(r"grades-class-(\d+)-?(\w*)\.csv", name).groups()
     return f"/classes/{number}/grades.csv" + ("" if form == "import" else f"?form={form or 'plain'}")
@@ -160,10 +177,9 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
 
 
-@pytest.mark.parametrize("folder", sorted(file.parent for file in RELEASED.glob("*/unfinished.json")))
-def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder):
+def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder, unfinished):
     expected = {}
-    for entry in recorded(folder, "unfinished.json"):
+    for entry in unfinished:
         learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"
         if "draft" in entry:
             assert entry["draft"] in html.unescape(learner.get(path))
@@ -184,7 +200,6 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
         each["file"]: each["result"]["steps"] for each in submitted}
 
 
-@pytest.mark.quick
 def test_submissions_verify_with_the_same_results(program, folder):
     shutil.copytree(folder / "submissions", program.folder / "submissions")
     install_packs(program, folder)
