@@ -10,8 +10,21 @@ struct LabReader {
         reader.readFrontMatter()
         reader.readIntro()
         reader.lab.steps = document.sections.map { StepReader.read($0, of: document, labModes: reader.lab.modes) }
-        if reader.lab.minutesPosition == nil { reader.lab.minutes = reader.lab.steps.reduce(0) { $0 + $1.minutes } }
-        return reader.lab
+        return reader.finished
+    }
+
+    /// Reads only the front matter, and each step's heading and `step` block.
+    static func outline(_ document: Document, id: String) -> Lab {
+        var reader = LabReader(id: id, document: document)
+        reader.readFrontMatter()
+        reader.lab.steps = document.sections.map { StepReader.outline($0, of: document, labModes: reader.lab.modes) }
+        return reader.finished
+    }
+
+    private var finished: Lab {
+        var lab = lab
+        if lab.minutesPosition == nil { lab.minutes = lab.steps.reduce(0) { $0 + $1.minutes } }
+        return lab
     }
 
     private init(id: String, document: Document) {

@@ -58,6 +58,12 @@ package func parseLab(text: String, path: String, files: LabFiles = .empty) -> P
     parseLab(bytes: Array(text.utf8), path: path, files: files)
 }
 
+/// Reads enough of a valid lab to list it. The result cannot be played, and errors are not reported.
+package func parseOutline(bytes: [UInt8], path: String) -> Lab? {
+    guard case .success(let source) = LabSource.read(bytes, path: path) else { return nil }
+    return Document(source, findings: Findings(source: source)).map { LabReader.outline($0, id: LabPath.id(of: path)) }
+}
+
 /// Reads a topic's enhancements.
 package func parseEnhancements(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedEnhancements {
     switch LabSource.read(bytes, path: path) {

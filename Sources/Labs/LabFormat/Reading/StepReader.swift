@@ -20,6 +20,17 @@ struct StepReader {
         return reader.step
     }
 
+    /// Skips the content, unless it is needed to count the points.
+    static func outline(_ section: Section, of document: Document, labModes: [Mode]) -> Step {
+        var reader = StepReader(document: document, section: section, labModes: labModes)
+        if let first = section.blocks.first, first.kind == .fence {
+            reader.read(.fence(Fence(first, in: document.source)), isFirst: true)
+        }
+        guard let points = reader.step.declaredPoints else { return read(section, of: document, labModes: labModes) }
+        reader.step.points = points
+        return reader.step
+    }
+
     private init(document: Document, section: Section, labModes: [Mode]) {
         self.document = document
         self.section = section
