@@ -49,10 +49,14 @@ def lint() -> list[Suite]:
     ]
 
 
-def swift_and_labs(**environment: str) -> list[Suite]:
+def strict(name: str, *labs: str) -> Suite:
+    return Suite(name, [PROGRAM, "test", *labs, "--strict"])
+
+
+def swift_and_labs(*labs: str, **environment: str) -> list[Suite]:
     return [
         Suite("swift", [SWIFT_TESTS, "--testing-library", "swift-testing"], environment),
-        Suite("labs", [PROGRAM, "test", "labs", "--strict"]),
+        strict("labs", *labs),
         Suite("labs-lint", [PROGRAM, "lint", "labs"]),
     ]
 
@@ -71,18 +75,23 @@ def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
     folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
     folders.append("/lessons/test_on_call.py")
-    return [*swift_and_labs(), pytest("end-to-end", "-m", "quick", *folders), *lint()]
+    labs = "scale-out/overview scale-up/overview mongodb/removing-a-shard patterns/cap elastic/transactions".split()
+    return [*swift_and_labs(*labs), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
 def integration() -> list[Suite]:
     folders = "browser conformance stores lti wire servers package wheel durability editors release".split()
-    return [*(pytest(name, f"/{name}", "-m", "not quick") for name in folders), *simulation(2, 300, 40, 400)]
+    return [
+        *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
+        strict("labs-all", "labs"),
+        *simulation(2, 300, 40, 400),
+    ]
 
 
 def everything() -> list[Suite]:
     folders = "stores lti wire servers package wheel durability editors release manual lessons tooling".split()
     return [
-        *swift_and_labs(SHARDLAB_TEST_ALL="1"),
+        *swift_and_labs("labs", SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
         pytest("browser-cards", "/browser", "--all", "-k", "every_card"),
         pytest("browser", "/browser", "--all", "-k", "not every_step and not every_card"),

@@ -36,8 +36,8 @@ def test_copyright_has_the_notices_of_the_linked_code(installed, linked):
         assert any(title.startswith(name) and notice in body for title, body in sections.items()), name
 
 
-def test_workflow_passes_actionlint():
-    output(require("actionlint"), "-shellcheck", require("shellcheck"), WORKFLOW)
+def test_workflows_pass_actionlint():
+    output(require("actionlint"), "-shellcheck", require("shellcheck"), *WORKFLOW.parent.iterdir())
 
 
 @pytest.fixture
