@@ -2,6 +2,15 @@
 
 import PackageDescription
 
+/// Set by `.ci/build quick`, for the first `make run` or `make serve`.
+let isQuickBuild: Bool = Context.environment["SHARDLAB_BUILD"] == "quick"
+
+/// The modules that a quick build optimises: those that save one learner the most time for their compile time.
+let optimisedInQuickBuild: Set<String> = [
+    "SimKernel", "Assertions", "Wording", "Signatures", "Hashing", "BSON", "ShardStorage", "PlatformCore",
+    "TrafficModel", "ElasticModel", "LabSandbox", "MongoWire",
+]
+
 /// Settings for all of our targets: Swift 6 mode, explicit imports.
 let settings: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
@@ -9,7 +18,7 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
     // The tests run against the release build, so that it is compiled only once.
-    .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
+    isQuickBuild ? .define("QUICK_BUILD") : .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
 /// How a module is compiled in a release build. The optimiser takes most of the build time.
@@ -41,9 +50,10 @@ struct Group {
     func module(_ module: String, _ dependencies: [Target.Dependency] = [], optimisation: Optimisation = .size)
         -> Target
     {
-        .target(
+        let level = isQuickBuild && !optimisedInQuickBuild.contains(module) ? .off : optimisation
+        return .target(
             name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)",
-            swiftSettings: settings + optimisation.flags)
+            swiftSettings: settings + level.flags)
     }
 
     func cModule(_ module: String, exclude: [String] = [], settings: [CSetting] = []) -> Target {
@@ -144,7 +154,8 @@ let package = Package(
         simulation.module("BSON", optimisation: .speed),
         simulation.module(
             "QueryLanguage", ["SimKernel", "Assertions", "BSON", "Hashing", "Wording"], optimisation: .speed),
-        simulation.module("ShardCluster", ["QueryLanguage"], optimisation: .speed),
+        simulation.module("ShardStorage", ["QueryLanguage"], optimisation: .speed),
+        simulation.module("ShardCluster", ["ShardStorage"], optimisation: .speed),
         simulation.module("PlatformCore", ["QueryLanguage", "Signatures"], optimisation: .speed),
         simulation.module("TrafficModel", ["PlatformCore"], optimisation: .speed),
         simulation.module("DatabaseModel", ["PlatformCore"], optimisation: .speed),
@@ -225,13 +236,13 @@ let package = Package(
 
         tools.module("Authoring", ["LabLibrary", "LabScenes"], optimisation: .off),
         tools.module(
-            "Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap", "CZlib"], optimisation: .speed),
+            "Benchmarks", ["Grading", "LabViews", "Swarms", "WireServer", "CPeerHeap"], optimisation: .speed),
         tools.module("Swarms", ["CloudPlatform"]),
         tools.tests("AuthoringTests", ["Authoring"]),
         tools.tests("SwarmsTests", ["Swarms"]),
         tools.tests("ArchitectureTests"),
 
-        system.module("SystemIO", ["CArchive"]),
+        system.module("SystemIO", ["CArchive", "CZlib"]),
         system.cLibrary("CCMark", pkgConfig: "libcmark", debian: "libcmark-dev"),
         system.cLibrary("CEditLine", pkgConfig: "libedit", debian: "libedit-dev"),
         system.cLibrary("CSQLite", pkgConfig: "sqlite3", debian: "libsqlite3-dev"),

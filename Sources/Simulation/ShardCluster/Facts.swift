@@ -1,5 +1,6 @@
 package import BSON
 package import QueryLanguage
+package import ShardStorage
 package import SimKernel
 
 /// A summary of a shard.

@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 
 /// Collects the invariants that stand beside each type, and checks those between types. Each result is a list of
 /// descriptions, which is empty if all hold. They hold between any two commands or events.

@@ -1,4 +1,5 @@
 package import QueryLanguage
+import ShardStorage
 
 /// A collection's full name, such as "shop.orders" or "shop.orders.archive".
 package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertible {
@@ -73,12 +74,5 @@ package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertibl
         if left.text < right.text { return true }
         guard left.text == right.text, left != right else { return false }
         return left.text.utf8.lexicographicallyPrecedes(right.text.utf8)
-    }
-}
-
-extension String {
-    /// How the server compares names. For `==`, different encodings of an accented letter are the same.
-    func hasSameBytes(as other: String) -> Bool {
-        isASCII && other.isASCII ? self == other : utf8.elementsEqual(other.utf8)
     }
 }

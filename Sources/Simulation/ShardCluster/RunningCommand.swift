@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// What belongs to the command that is being run. A command runs without a pause: if it has to wait, it ends here and
 /// is run again later. Each `begin` has its `end`, so nothing is left between commands.

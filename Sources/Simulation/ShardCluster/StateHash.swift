@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 import SimKernel
 
 extension Cluster {

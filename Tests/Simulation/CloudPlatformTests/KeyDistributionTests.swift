@@ -1,4 +1,5 @@
 import ShardCluster
+import ShardStorage
 import Testing
 
 @testable import CloudPlatform

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 @testable import Swarms
 
 /// Breaks one invariant of each type in a running swarm, whose next step must report it.

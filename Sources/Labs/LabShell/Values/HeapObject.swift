@@ -1,5 +1,6 @@
 import BSON
 import ShardCluster
+import ShardStorage
 import ShellSyntax
 
 /// The contents of a heap cell. Large and rare cases are indirect, so that a cell stays small.

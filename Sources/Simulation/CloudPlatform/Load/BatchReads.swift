@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import SimKernel
 
 /// Where the keys of a load that only reads are, according to one routing table.

@@ -1,5 +1,6 @@
 package import BSON
 package import ShardCluster
+import ShardStorage
 import SimKernel
 
 extension Platform {

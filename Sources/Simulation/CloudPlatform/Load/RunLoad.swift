@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import SimKernel
 
 /// A client's loop: send a batch, wait for its answer, think.

@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 
 /// `defragmentationPhase` of config.collections and `currentPhase` of balancerCollectionStatus.
 package enum Defragmentation: String, Sendable, Hashable {

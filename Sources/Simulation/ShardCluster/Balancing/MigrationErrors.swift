@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension CommandError {
     static func collectionGone(_ name: Namespace) -> CommandError {

@@ -1,6 +1,7 @@
 import Assertions
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 extension Cluster {

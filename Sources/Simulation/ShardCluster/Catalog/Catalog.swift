@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 package import SimKernel
 
 /// The data of the config database.

@@ -1,5 +1,6 @@
 package import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// The collections of the config database, whose documents are created from the catalog when they are read.

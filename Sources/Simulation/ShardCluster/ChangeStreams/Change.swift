@@ -1,5 +1,6 @@
 package import BSON
 package import QueryLanguage
+package import ShardStorage
 import SimKernel
 
 /// A write as change streams see it. Oplog entries without a `Change`, such as those of migrations, cause no event.

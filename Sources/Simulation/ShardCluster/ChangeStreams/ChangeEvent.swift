@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// One change in an oplog entry. The entry of a transaction or a bulk batch has many.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// How often each value of a shard key occurs among evenly spaced documents of a collection.
 struct KeyFrequencies {
@@ -57,7 +58,9 @@ struct KeyFrequencies {
 
     /// A key needs an index, and none on the padding can hold generated documents.
     private static func unpadded(_ entry: BulkSelection.Entry) -> BSONDocument {
-        BulkSelection.Entry(item: entry.item, isPadded: false).document
+        var entry = entry
+        entry.isPadded = false
+        return entry.document
     }
 
     private mutating func addAll(_ selection: BulkSelection) throws(CommandError) {

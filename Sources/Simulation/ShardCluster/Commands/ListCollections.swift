@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// listCollections: through a router all collections of a database, on a member those that it stores.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The checks of a collection's indexes before it is sharded by a key, or its key is refined.
 struct ShardKeyIndexes {

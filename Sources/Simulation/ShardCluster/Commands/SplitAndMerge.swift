@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension Cluster {
     /// split: at the median of a chunk's data (`find`, `bounds`), or at a key (`middle`).

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The plans that explain shows in a replay without `runsExplainedPlan`.
 extension ShardPlanner {

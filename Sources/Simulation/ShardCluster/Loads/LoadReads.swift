@@ -1,5 +1,6 @@
 package import BSON
 package import QueryLanguage
+package import ShardStorage
 package import SimKernel
 
 /// Loads send no find commands, so they report their reads to the cluster's statistics.

@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 
 /// Which shards a query asks and what it does there, averaged over a sample of its values.
 package struct QueryProfile: Sendable {

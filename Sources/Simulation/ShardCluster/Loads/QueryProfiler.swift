@@ -1,5 +1,6 @@
 import BSON
 package import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Runs samples of queries on one collection through the router and the planner, without changing the cluster.

@@ -1,5 +1,6 @@
 import Assertions
 import BSON
+package import ShardStorage
 
 extension Shard {
     /// The collections of the acting member, which commands read and write.

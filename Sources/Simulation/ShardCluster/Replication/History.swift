@@ -1,4 +1,5 @@
 import BSON
+package import ShardStorage
 import SimKernel
 
 /// Identifies a `History` within a shard.

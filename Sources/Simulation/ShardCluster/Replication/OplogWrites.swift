@@ -1,4 +1,5 @@
 package import BSON
+package import ShardStorage
 import SimKernel
 
 extension Cluster {

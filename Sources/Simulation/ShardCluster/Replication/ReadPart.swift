@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Reads of a shard: the read preference selects the member, the read concern the point of its history.

@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 package import SimKernel
 
 /// The documents that a rollback removed from a member, as the server's rollback files keep them.

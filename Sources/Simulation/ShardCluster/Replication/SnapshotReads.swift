@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 import SimKernel
 
 /// Saved data of snapshot reads, so that later reads with the same `atClusterTime` see the same data.

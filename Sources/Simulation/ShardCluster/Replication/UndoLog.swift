@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 
 /// Reverts one change of a history.
 struct UndoEntry: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Caches how a routing table distributes batches of one shape over shards, because a load sends thousands of equal
 /// batches.

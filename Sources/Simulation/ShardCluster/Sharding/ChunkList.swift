@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 import SimKernel
 
 /// Chunks in key order, in blocks of bounded size: copies of the list share blocks, and a change copies one block.

@@ -1,5 +1,6 @@
 import BSON
 package import QueryLanguage
+package import ShardStorage
 import SimKernel
 
 extension Cluster {

@@ -1,5 +1,6 @@
 import BSON
 package import QueryLanguage
+package import ShardStorage
 
 extension Cluster {
     /// Whether a collection exists, sharded or not.

@@ -1,5 +1,6 @@
 import BSON
 package import QueryLanguage
+package import ShardStorage
 
 /// Where a batch of a load was inserted.
 package struct BulkResult: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 package import QueryLanguage
+package import ShardStorage
 
 extension Cluster {
     /// Inserts a load's batch in closed form (without storing each document) or, if `insertBulk` refuses it with

@@ -1,6 +1,7 @@
 import Assertions
 import BSON
 package import QueryLanguage
+package import ShardStorage
 
 extension Cluster {
     /// Number and size of a shard's documents in a range; O(log n).
@@ -88,7 +89,8 @@ extension Cluster {
         guard let donor = self[from].collections[entry.namespace], let index = donor.keyIndex(for: entry.pattern) else {
             return DocumentTotals()
         }
-        let payload = try donor.payload(of: entry.pattern.keyRange(range), keyIndex: index, rules: rules)
+        let payload = try donor.payload(
+            of: entry.pattern.keyRange(range), keyIndex: index, skippingDuplicates: rules.copiesMultikeyDocumentsOnce)
         saveUndoCopy(of: entry.namespace, on: to)
         if self[to].collections[entry.namespace] == nil {
             shards[to.slot].collections[entry.namespace] = try emptyCopy(of: donor)

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// How sampled queries would be routed by a shard key.
 struct QueryDistribution {

@@ -1,4 +1,5 @@
 import BSON
+import ShardStorage
 package import SimKernel
 
 /// A shard: a replica set, its data, and the orphaned ranges that it still stores.

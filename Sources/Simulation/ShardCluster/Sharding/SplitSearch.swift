@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Finds keys at which a shard's part of a range can be split, by the rules of the server's `autoSplitVector`.
 ///

@@ -1,5 +1,6 @@
 package import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// The keys of a sharded collection from MinKey to MaxKey, and the requests that have just used them.

@@ -1,5 +1,6 @@
 package import BSON
 import QueryLanguage
+import ShardStorage
 package import SimKernel
 
 /// How one collection is divided between the shards.

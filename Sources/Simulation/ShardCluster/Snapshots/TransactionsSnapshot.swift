@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 import SimKernel
 
 /// The latest messages of some transactions, and the documents that they wrote.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// The TTL monitor: every `ttlMonitorSleepSecs` each primary deletes the documents that have expired by a TTL index.

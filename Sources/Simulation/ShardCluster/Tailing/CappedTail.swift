@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// A tailable cursor on a capped collection or on `local.oplog.rs`.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Conflicts between a transaction and changes to a collection or its indexes.
 extension Cluster {

@@ -1,5 +1,6 @@
 package import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 extension Cluster {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Creation of collections and indexes inside a transaction. It is limited to one shard and takes effect at the commit.
 extension Cluster {

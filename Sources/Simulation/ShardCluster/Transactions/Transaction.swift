@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 package import SimKernel
 
 /// A multi-document transaction.

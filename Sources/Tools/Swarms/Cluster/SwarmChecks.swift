@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import SimKernel
 
 /// Invariants that look at the stored data.

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 struct AdminCollectionTests {
     /// New databases go to the shard with the least data.

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// A cluster whose commands run to completion, with the invariants checked after every event.
 struct AdminHarness {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Clients' commands during movePrimary's cloning and critical section.
 struct MovePrimaryTests {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 struct BalancingPhasesTests {
     /// The phases in the server's order, each seen once.

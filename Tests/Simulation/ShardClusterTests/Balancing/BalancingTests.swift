@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 struct BalancingTests {
     /// With a range size of 128 MB, a difference of 383 MB is balanced, and one of 385 MB is not.

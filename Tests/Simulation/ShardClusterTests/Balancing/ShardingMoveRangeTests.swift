@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// The tables of moveRange's documentation: a chunk [0, 100) of a collection with ranges of a known size.
 struct ShardingMoveRangeTests {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// The events and errors of change streams. Expected values are the answers of MongoDB 8.0.
 @Suite struct ChangeEventTests {

@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Capped collections and validators. The texts are those of MongoDB 8.0.23.
 @Suite struct CollectionOptionsTests {

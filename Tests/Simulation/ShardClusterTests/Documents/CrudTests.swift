@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Two shards; `t.c` is sharded by `{key: 1}`, with keys from 100 on the second; `t.u` is not sharded.
 @Suite struct CrudTests {

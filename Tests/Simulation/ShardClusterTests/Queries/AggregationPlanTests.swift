@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// COUNT_SCAN and DISTINCT_SCAN for pipelines, as in the server's planner, with the examined keys.
 @Suite struct AggregationPlanTests {

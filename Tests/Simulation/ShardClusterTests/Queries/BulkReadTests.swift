@@ -4,6 +4,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Compares reads that are computed from the rule of generated documents with the scans of the same plans.
 @Suite struct BulkReadTests {

@@ -4,6 +4,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// An index must never change which documents a filter matches.
 @Suite("Indexes and matching") struct IndexMatchingTests {

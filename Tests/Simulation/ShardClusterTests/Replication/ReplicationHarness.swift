@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// One shard of several members behind a router, with faults, and commands that may wait.
 struct ReplicationHarness {

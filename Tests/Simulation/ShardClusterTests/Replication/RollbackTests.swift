@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Rollbacks: the removed entries, the rollback files and the remaining data.
 @Suite struct RollbackTests {

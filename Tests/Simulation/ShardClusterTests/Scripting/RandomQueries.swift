@@ -1,5 +1,6 @@
 import BSON
 import ShardCluster
+import ShardStorage
 import SimKernel
 
 /// Random documents, indexes and filters over a few fields and values, so that filters often match.

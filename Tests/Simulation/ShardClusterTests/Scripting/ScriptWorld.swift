@@ -2,6 +2,7 @@ import BSON
 import SimKernel
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 struct ScriptError: Error, CustomStringConvertible {
     let description: String

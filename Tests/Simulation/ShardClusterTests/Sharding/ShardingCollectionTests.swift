@@ -4,6 +4,7 @@ import Testing
 
 @testable import QueryLanguage
 @testable import ShardCluster
+@testable import ShardStorage
 
 struct ShardingCollectionTests {
     @Test func rangedBeginsWithOneChunkOnThePrimary() throws {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Random valid and invalid commands of every kind, with the invariants checked after every event.
 struct ShardingSwarmTests {

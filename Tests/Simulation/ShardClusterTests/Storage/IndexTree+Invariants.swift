@@ -1,4 +1,5 @@
 @testable import ShardCluster
+@testable import ShardStorage
 
 extension IndexTree {
     /// Violations in the tree's blocks: order, bounds, sums, depth and fill.

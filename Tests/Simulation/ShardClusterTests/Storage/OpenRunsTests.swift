@@ -2,6 +2,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 @Suite struct OpenRunsTests {
     private let shapes = [0, 5, 9].map { BulkShape(BulkBatch(field: "k", low: $0, width: 6, count: 6, firstNumber: 0)) }

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import Testing
 
 /// Generated documents answer as if each of them had been stored.

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import Testing
 
 @Suite struct StorageCollectionTests {

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 
 /// Collections and documents that the storage tests share.
 enum StorageFixtures {

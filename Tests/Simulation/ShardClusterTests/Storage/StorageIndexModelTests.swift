@@ -3,6 +3,7 @@ import QueryLanguage
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Compares the index tree with a sorted array.
 @Suite struct StorageIndexModelTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// The B+tree when blocks are split, emptied and merged.
 @Suite struct StorageIndexTreeTests {

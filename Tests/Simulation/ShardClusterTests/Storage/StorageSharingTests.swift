@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// A write after a copy duplicates only the blocks on its paths, whatever the collection's size.
 @Suite struct StorageSharingTests {

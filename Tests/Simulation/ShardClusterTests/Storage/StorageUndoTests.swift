@@ -3,6 +3,7 @@ import Testing
 
 @testable import QueryLanguage
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Reverting changes in reverse order restores every earlier state of documents and indexes.
 @Suite struct StorageUndoTests {

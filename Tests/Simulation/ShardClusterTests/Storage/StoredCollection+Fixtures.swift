@@ -2,6 +2,7 @@ import BSON
 import QueryLanguage
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 extension StoredCollection {
     /// Stores the part of a batch whose keys are in a range of the index that begins with its field, or the whole batch if

@@ -1,5 +1,6 @@
 import BSON
 import ShardCluster
+import ShardStorage
 import Signatures
 
 /// The methods shared by connections from `db.getMongo()` and `Mongo(...)`.

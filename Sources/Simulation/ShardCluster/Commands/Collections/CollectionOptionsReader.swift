@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension CollectionOptions {
     /// The options of a create command; nil where all are the defaults.

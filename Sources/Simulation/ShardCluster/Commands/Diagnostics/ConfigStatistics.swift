@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Statistics of the config database's collections, which store no indexes.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// How often operations have used one index on one shard.

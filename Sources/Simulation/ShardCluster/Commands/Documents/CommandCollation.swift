@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension CommandArguments {
     /// The command's or statement's own collation; nil if it has none, or an empty one.

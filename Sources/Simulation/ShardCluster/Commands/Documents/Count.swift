@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension Cluster {
     /// count: from an index where the filter is a range of its keys, else from the documents. Without a filter it adds

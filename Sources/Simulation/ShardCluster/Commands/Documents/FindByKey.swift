@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension Cluster {
     /// Fast path for `{find: C, filter: {KEY: value}}` on a ranged shard key of one field: one seek on one shard.

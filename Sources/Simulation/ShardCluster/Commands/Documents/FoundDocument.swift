@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// A stored document that a write is about to change.
 struct FoundDocument: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// `$merge`: each result updates the document that it matches, or is inserted.

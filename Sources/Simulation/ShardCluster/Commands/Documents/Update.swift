@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension Cluster {
     /// update: each statement changes the first match, or all, or inserts when nothing matched.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Where a command's new documents go.
 enum WriteRoute: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension ShardPlanner {
     /// DISTINCT_SCAN for a `distinct` or a `$group`, under a projection or, where the keys do not suffice, a FETCH.

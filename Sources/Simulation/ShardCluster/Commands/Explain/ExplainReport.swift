@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// The plan of one targeted shard, with its execution statistics if it was run.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The fast paths for an equality that finds one document: EXPRESS_IXSCAN, EXPRESS_UPDATE, EXPRESS_DELETE and IDHACK.
 extension ShardPlanner {

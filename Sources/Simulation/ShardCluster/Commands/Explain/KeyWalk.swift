@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Walks an index as the server's IndexBoundsChecker does: from a key outside the bounds it seeks to the next key that

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Hashes of a query's shape and of its plan cache entry, as explain shows them: eight hexadecimal digits.
 ///

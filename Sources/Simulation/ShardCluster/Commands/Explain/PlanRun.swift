@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Executes a plan on one shard's data without changing it, and counts what each stage does.
 ///

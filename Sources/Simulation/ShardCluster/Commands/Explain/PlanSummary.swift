@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension PlanStage {
     /// The server's `planSummary`, such as `IXSCAN { a: 1 }, IXSCAN { b: 1 }`.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Chooses among plans as the server's multi-planner does: all run for the same number of works, until one finishes
 /// or has a first batch, and the one with the most results per work wins.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The stages of a plan in the server's order: scan, orphan filter, sort, skip, projection, limit. Documents are fetched
 /// at the first stage that needs more than the index holds.

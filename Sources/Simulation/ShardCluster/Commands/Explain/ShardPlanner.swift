@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Finds the plan of a query on one shard.
 struct ShardPlanner {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension Cluster {
     /// dropIndexes: by name, by key, by several names, or "*" for all that can be dropped.

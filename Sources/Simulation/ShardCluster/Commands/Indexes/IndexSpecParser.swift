@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Parses one element of createIndexes' `indexes`, with the server's errors.
 struct IndexSpecParser {

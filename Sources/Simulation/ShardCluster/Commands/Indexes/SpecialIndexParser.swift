@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Checks the specification of a text, geospatial or wildcard index, and completes it as `listIndexes` shows it.
 struct SpecialIndexParser {

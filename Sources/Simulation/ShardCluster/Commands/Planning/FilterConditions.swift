@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension MatchNode {
     /// The conditions that must all hold. Nested `$and` and `$or` are flattened, and the equalities of an `$or` on one

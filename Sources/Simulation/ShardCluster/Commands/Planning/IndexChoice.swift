@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// An index with the bounds in which it finds the documents of a filter, or of a branch of an `$or`.
 struct IndexChoice {

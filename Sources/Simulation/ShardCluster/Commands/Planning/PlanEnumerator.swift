@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Lists the candidate plans of a query on one shard.
 struct PlanEnumerator {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The plan by which one shard finds the documents of a query.
 struct AccessPlan: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// Several index scans that return each document once: one scan after the other (OR), or in sort order (SORT_MERGE).
 struct BranchScan: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// A `$group` that needs only one document per value of a field.
 struct DistinctGroup: Sendable, Hashable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// DISTINCT_SCAN: seeks from one value of an index's field to the next.
 struct DistinctScan: Sendable {

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// `min` and `max` of a find: the hinted index is scanned from one key up to the other.
 struct IndexLimits: Sendable {

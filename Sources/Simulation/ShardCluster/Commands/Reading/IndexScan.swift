@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// IXSCAN: the scan of one index. A class, so that plans share it.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension ReadSource {
     /// Fast path for a filter on one field's value: one seek per shard, with the result of the general path. It

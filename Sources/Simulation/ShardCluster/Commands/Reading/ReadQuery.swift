@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension ReadSource {
     /// The first `count` documents of a query's result, and whether there are more.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// The data of a read: the part of a collection on each targeted shard, and the orphans to filter out.

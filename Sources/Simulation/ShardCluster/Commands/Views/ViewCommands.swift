@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Views are part of the catalog: they are made, changed and dropped by the commands for collections.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 /// The documents that the donors of a resharding own.
 struct ReshardedData {
@@ -79,7 +80,8 @@ struct ReshardedData {
                     chunks.chunks.count == 1
                     ? try donor.stored.everything
                     : try donor.stored.payload(
-                        of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex, rules: rules)
+                        of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex,
+                        skippingDuplicates: rules.copiesMultikeyDocumentsOnce)
                 guard payload.totals.count > 0, let place = shares.firstIndex(where: { $0.shard == chunk.shard }) else {
                     continue
                 }

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension ReshardedData {
     private static let samplesPerChunk = 10

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// A scan of one shard that tests each interval of generated keys once, instead of each document.

@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 
 extension MatchNode {
     /// The keys at which the filter's result for generated documents can change. It is nil if they must be tested one by

@@ -1,4 +1,5 @@
 import QueryLanguage
+import ShardStorage
 
 /// What the stages above a stage of an explained plan do with its results.
 struct StageDemand {
