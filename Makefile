@@ -1,31 +1,47 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 SETUP := setup-package setup-test setup-integration setup-all
-.PHONY: run serve demo build dev package wheel release install uninstall setup setup-install $(SETUP) build-tests \
-	lint test test-integration test-all bundle record record-release screenshots format clean
+.PHONY: run serve demo playable build build-quick dev package wheel release install uninstall setup setup-install \
+	$(SETUP) build-tests lint test test-integration test-all bundle record record-release screenshots format clean
 
 PROGRAM := .build/release/shardlab
-FIRST_BUILD_TIME := 26 minutes on two 2 GHz cores, or 16 on two faster ones
+QUICK_PROGRAM := .build/quick/release/shardlab
+# `run`, `serve` and `demo` use the full program if it has been built, and the quick one otherwise.
+PLAYED = $$([ -x $(PROGRAM) ] && echo $(PROGRAM) || echo $(QUICK_PROGRAM))
+FULL_BUILD_TIME := 16 to 26 minutes on two cores
+QUICK_BUILD_TIME := 7 to 11 minutes on two cores
+RESUME := If you interrupt it, make resumes it.
+UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
 	for lab in overview setup execute; do \
-		$(PROGRAM) run scale-out/$$lab --mode demo --plain --data-dir "$$data" || failed=1; \
+		$(PLAYED) run scale-out/$$lab --mode demo --plain --data-dir "$$data" || failed=1; \
 	done; exit $$failed
 
 # Start the first lab at a terminal. Without a terminal, play the SCALE-OUT labs and show each verdict.
-run: build
-	@if [ -t 0 ] && [ -t 1 ]; then exec $(PROGRAM) run scale-out/overview; fi; $(DEMO)
+run: playable
+	@if [ -t 0 ] && [ -t 1 ]; then exec $(PLAYED) run scale-out/overview; fi; $(DEMO)
 
 # Open the labs in a browser.
-serve: build
-	@exec $(PROGRAM) serve --open
+serve: playable
+	@exec $(PLAYED) serve --open
 
-demo: build
+demo: playable
 	@$(DEMO)
 
-# The program and the tests share one build.
+playable: setup
+	@if [ -x $(PROGRAM) ]; then echo "Using the full build. $(UPDATE_TIME)"; \
+	elif [ -x $(QUICK_PROGRAM) ]; then echo "Using the quick build. $(UPDATE_TIME)"; \
+	else echo "The quick build takes $(QUICK_BUILD_TIME). $(RESUME)"; fi
+	@.ci/build $$([ -x $(PROGRAM) ] && echo release || echo quick) shardlab
+
+build-quick: setup
+	@.ci/build quick shardlab
+
+# The full program and the tests share one build.
 build: setup
+	@[ -x $(PROGRAM) ] || echo "The full build takes $(FULL_BUILD_TIME). $(RESUME)"
 	@.ci/build release shardlab
 
 # The incremental debug build. TEST runs a Swift test target, a pytest file or `record` against it.
@@ -65,7 +81,6 @@ uninstall:
 # Targets list their setup before the build, so that anything missing is reported at once.
 setup:
 	@.ci/toolchain
-	@[ -x $(PROGRAM) ] || echo "The first build takes $(FIRST_BUILD_TIME). If you interrupt it, make resumes it."
 	@.ci/setup
 
 # These wait for `setup`, because only one apt-get can run at a time.
@@ -91,13 +106,16 @@ lint:
 test: setup-test build-tests
 	@.ci/test quick $(SELECTION)
 
-test-integration: setup-integration build-tests
+# The suite `release` compares the quick program with the full one.
+COMPARED = $(if $(filter release,$(or $(SUITES),release)),build-quick)
+
+test-integration: setup-integration build-tests $(COMPARED)
 	@.ci/test integration $(SELECTION)
 
-test-all: setup-all build-tests
+test-all: setup-all build-tests $(COMPARED)
 	@.ci/test all $(SELECTION)
 
-# Update the list of embedded files, after adding or removing a lab, an image, a released edition or an asset.
+# Update the list of embedded files, after adding or removing a lab, an image or an asset.
 bundle:
 	@.ci/bundle
 
@@ -106,10 +124,12 @@ record: build-tests
 
 SCRIPT := PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=Tests/EndToEnd .build/tools/python/bin/python -m
 
-# Record the fixtures of a release, which every later version must accept.
+# Record the fixtures of a release, which every later version must accept, and archive its labs.
 record-release: setup-integration build-tests
 	$(SCRIPT) release.record $(PROGRAM)
 	$(SCRIPT) lti.released $(PROGRAM)
+	.ci/archive-labs labs "$$($(PROGRAM) --version)"
+	.ci/bundle
 
 screenshots: setup-integration build
 	$(SCRIPT) browser.scripts.screenshots

@@ -38,10 +38,12 @@ if [ "$1" = -print-target-info ]; then
 fi
 echo "swift $*" >>"$MACHINE/calls"
 [ "$1" = build ] || exit 0
-mkdir -p .build/checkouts .build/repositories .build/release
+folder=.build
+case "$*" in *"--scratch-path .build/quick "*) folder=.build/quick; esac
+mkdir -p $folder/checkouts $folder/repositories $folder/release
 . "$MACHINE/during-build"
-touch .build/release.yaml
-install "$MACHINE/shardlab" .build/release/shardlab
+touch $folder/release.yaml
+install "$MACHINE/shardlab" $folder/release/shardlab
 """
 
 SUPPORTED = (ROOT / ".swift-version").read_text().strip()
@@ -53,8 +55,8 @@ class Machine:
     def __init__(self, path):
         self.path = path
         self.checkout = path / "my checkout"
-        (self.checkout / ".ci").mkdir(parents=True)
-        for file in [ROOT / "Makefile", ROOT / ".swift-version", *(ROOT / ".ci").iterdir()]:
+        (self.checkout / ".ci/package").mkdir(parents=True)
+        for file in [ROOT / "Makefile", ROOT / ".swift-version", ROOT / ".ci/package/install", *ROOT.glob(".ci/*")]:
             if file.is_file():
                 shutil.copy(file, self.checkout / file.relative_to(ROOT))
         self.environment = {"PATH": str(path / "bin"), "MACHINE": str(path), "TMPDIR": str(path)}
@@ -72,7 +74,7 @@ class Machine:
             body = f'# {file}\n[ -f "$MACHINE/pc/$2" ]'
             for name in (f"packages/{package}", file, f"dpkg/{package}"):
                 self.script(name, body)
-        self.script("shardlab", 'echo "shardlab $1 $2" >>"$MACHINE/calls"')
+        self.script("shardlab", 'echo "shardlab ${0#"$PWD/"} $1 $2" >>"$MACHINE/calls"')
         self.during_build("")
         self.install_swift(f"{SUPPORTED}.1")
 

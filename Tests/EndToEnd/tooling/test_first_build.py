@@ -13,7 +13,8 @@ from .machine import PACKAGES, SUPPORTED, Machine
 
 pytestmark = pytest.mark.quick
 
-ESTIMATE = "The first build takes"
+ESTIMATE = "The full build takes"
+FULL, QUICK = ".build/release/shardlab", ".build/quick/release/shardlab"
 UNHANDLED = "found 1 file(s) which are unhandled; explicitly declare them as resources or exclude from the target"
 
 
@@ -95,7 +96,7 @@ def test_packaging_installs_the_library_that_the_build_does_not_need(machine):
 
 def test_missing_packages_are_installed_quietly_and_none_is_removed(machine):
     machine.remove_packages(*PACKAGES)
-    estimate, installing = machine.make("build").splitlines()
+    installing, estimate = machine.make("build").splitlines()
     assert estimate.startswith(ESTIMATE)
     assert set(installing.split()[1:]) == set(PACKAGES) - {"libjemalloc2"}
     assert all((machine.path / file).exists() for file in PACKAGES.values())
@@ -216,11 +217,46 @@ def test_progress_goes_straight_to_the_terminal(machine):
 def test_run_without_a_terminal_builds_once_and_plays_the_labs(machine):
     machine.make("run")
     assert len(machine.calls("swift")) == 1
-    assert machine.calls("shardlab") == [f"shardlab run scale-out/{lab}" for lab in ("overview", "setup", "execute")]
+    assert machine.calls("shardlab") == [
+        f"shardlab {QUICK} run scale-out/{lab}" for lab in ("overview", "setup", "execute")]
+
+
+def test_serve_uses_the_quick_build_until_there_is_a_full_one(machine):
+    def serve(start, program):
+        machine.during_build(f'[ "$SHARDLAB_BUILD" = "{"quick" if program == QUICK else ""}" ] || exit 1')
+        [line] = machine.make("serve").splitlines()
+        assert line.startswith(start)
+        assert len(machine.calls("swift")) == 1
+        assert machine.calls("shardlab") == [f"shardlab {program} serve --open"]
+
+    serve("The quick build takes", QUICK)
+    serve("Using the quick build.", QUICK)
+    assert not (machine.checkout / FULL).exists()
+    machine.during_build("")
+    machine.make("build")
+    machine.environment["SHARDLAB_BUILD"] = "quick"
+    serve("Using the full build.", FULL)
+
+
+@pytest.mark.parametrize("target", ["build", "test", "install", "package", "wheel", "release"])
+def test_only_the_full_build_is_tested_and_shipped(machine, target):
+    machine.make("serve")
+    commands = machine.make("--dry-run", target)
+    assert ".ci/build release shardlab" in commands and ".build/quick" not in commands
+
+
+def test_sudo_make_install_does_not_take_the_quick_build(machine):
+    machine.make("serve")
+    machine.environment["SUDO_USER"] = "kim"
+    for tool in ("python3", "strip"):
+        machine.tool(tool, "")
+    assert "Run make build first." in machine.refusal("install", f"PREFIX={machine.path}/prefix")
 
 
 def test_readme_and_workflow_agree_with_the_scripts(machine):
     readme = (ROOT / "README.md").read_text()
-    assert machine.make("setup").partition(". ")[0] in readme
+    for target in ("serve", "build"):
+        assert machine.make(target).partition(". ")[0] in readme
     assert f"Swift {SUPPORTED}" in readme
-    assert f"container: swift:{SUPPORTED}." in (ROOT / ".github/workflows/release.yml").read_text()
+    for workflow in ("release", "test"):
+        assert f"container: swift:{SUPPORTED}." in (ROOT / f".github/workflows/{workflow}.yml").read_text()

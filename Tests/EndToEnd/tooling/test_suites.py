@@ -92,7 +92,7 @@ def test_continue_runs_only_what_has_not_passed(checkout):
 
 
 def test_ci_gives_only_the_integration_suites_a_deadline(checkout):
-    (checkout / "Makefile").write_text("setup-integration build test test-integration:\n\t@echo $@ $(DEADLINE)\n")
+    (checkout / "Makefile").write_text("run setup-integration build test test-integration:\n\t@echo $@ $(DEADLINE)\n")
     start = int(time.time())
     environment = {"PATH": os.environ["PATH"]}
     *_, quick, integration = subprocess.check_output([checkout / ".ci/run"], env=environment, text=True).splitlines()

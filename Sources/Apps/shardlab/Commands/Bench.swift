@@ -54,6 +54,7 @@ struct RunBenchmarks: ParsableCommand {
     }
 
     func run() throws {
+        if let warning = BuildKind.current.warning { Console.warn(warning) }
         var chosen = try names.isEmpty ? Benchmark.all : names.map(Benchmark.named)
         if names == ["serve"] {
             let setup = ServeSetup(

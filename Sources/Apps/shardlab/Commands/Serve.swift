@@ -92,6 +92,7 @@ struct Serve: ParsableCommand {
             guard address.access != .owner, StoreFault(error) == .diskFull else { throw error }
             ServerLog.warning("\(error) Until then, staff can read the grades with their existing links.")
         }
+        if address.isPublic, let warning = BuildKind.current.warning { ServerLog.warning(warning) }
         if address.access != .owner {
             _ = try ClassStore(store).setUp(clock: WallTime.now())
         }

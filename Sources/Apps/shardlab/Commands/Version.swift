@@ -17,6 +17,7 @@ struct Version: ParsableCommand {
     private struct Versions: Encodable {
         let version = Release.version
         let commit: String?
+        let build: BuildKind = .current
         let behaviour = Behaviour.current
         let labFormat = Lab.formatVersion
         let submission = Submission.version
@@ -30,7 +31,7 @@ struct Version: ParsableCommand {
         if json { return try Console.printJSON(versions) }
         try Console.print(
             """
-            shardlab \(versions.version)
+            shardlab \(versions.version)\(versions.build == .quick ? " (quick build)" : "")
             commit: \(versions.commit ?? "unknown")
             behaviour: \(versions.behaviour)
             lab format: \(versions.labFormat)

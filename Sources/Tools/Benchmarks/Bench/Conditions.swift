@@ -1,18 +1,13 @@
 import Foundation
+import SystemIO
 
 /// What every figure depends on: the build and the machine.
 enum Conditions {
-    static var machine: String { "\(build) build, \(processor), \(ProcessInfo.processInfo.activeProcessorCount) cores" }
+    static var machine: String {
+        "\(BuildKind.current) build, \(processor), \(ProcessInfo.processInfo.activeProcessorCount) cores"
+    }
 
     static func with(_ detail: String) -> String { "\(detail); \(machine)" }
-
-    private static var build: String {
-        #if DEBUG
-        "debug"
-        #else
-        "release"
-        #endif
-    }
 
     private static var processor: String {
         guard let data = FileManager.default.contents(atPath: "/proc/cpuinfo") else { return "processor unknown" }

@@ -20,6 +20,9 @@ package struct ServerAddress: Sendable {
         access = host == nil && names.isEmpty && publicURL == nil ? .owner : .personalLinks(hostNames: Set(known))
     }
 
+    /// Whether other machines can reach the server, directly or through a proxy.
+    package var isPublic: Bool { !HostRule.isLoopback(host) || publicURL != nil || assumedProxy != nil }
+
     /// A learner's personal link to the server at a URL.
     package static func personalLink(token: String, at url: String) -> String {
         "\(url.hasSuffix("/") ? String(url.dropLast()) : url)/me/\(token)"

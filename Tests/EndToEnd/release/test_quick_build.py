@@ -1,0 +1,72 @@
+"""The quick program gives the same results as the full one, and says what it is."""
+
+import json
+
+import pytest
+from support.paths import QUICK_BUILD, ROOT
+from support.program import Program
+from support.server import Server
+
+LABS = sorted(
+    f"{file.parent.name}/{file.stem}" for file in ROOT.glob("labs/*/*.md")
+    if file.parent.name != "courses" and file.stem != "enhancements")
+SAMPLE = {"scale-out/overview", "mongodb/queries", "patterns/caching", "elastic/rebalancing"}
+STEP = ":solution run\n:check\n:next\n"
+WARNING = "This is a quick build"
+
+
+@pytest.fixture
+def quick(tmp_path):
+    return Program(QUICK_BUILD / "shardlab", tmp_path)
+
+
+def play(program, lab, steps, data):
+    program.run("run", lab, "--learner", "typist", "--script", "-", "--data-dir", data, input=STEP * steps)
+
+
+def submit(program, lab, data):
+    file = program.folder / f"{data}.submission"
+    program.output("submit", lab, "--learner", "typist", "--data-dir", data, "-o", file)
+    return file
+
+
+def journal(file):
+    """Without what depends on the wall clock."""
+    lines = [json.loads(line) for line in file.read_text().splitlines()]
+    return [{key: line[key] for key in line.keys() - {"clock"}} for line in lines if "input" in line]
+
+
+@pytest.mark.parametrize("lab", [pytest.param(lab, marks=() if lab in SAMPLE else pytest.mark.full) for lab in LABS])
+def test_journals_are_identical(program, quick, lab):
+    steps = next(entry["steps"] for entry in program.json("list") if entry["id"] == lab)
+    play(program, lab, steps, "full")
+    play(quick, lab, steps, "quick")
+    expected = journal(submit(program, lab, "full"))
+    assert len(expected) >= 2 * steps
+    assert journal(submit(quick, lab, "quick")) == expected
+
+
+def test_work_continues_with_the_other_program_and_is_verified_by_either(program, quick):
+    lab = "scale-out/overview"
+    for each in (quick, program, quick):
+        play(each, lab, 1, "data")
+    file = submit(quick, lab, "data")
+    results = [each.json("verify", file)[0]["result"] for each in (program, quick)]
+    assert results[0] == results[1]
+    assert [step["passed"] for step in results[0]["steps"]] == [True] * 3
+
+
+def test_version_and_bench_name_the_quick_build(program, quick):
+    for each, build in ((program, "release"), (quick, "quick")):
+        assert each.json("version")["build"] == build
+        assert ("(quick build)" in each.output("version")) == (each is quick)
+        bench = each.run("bench", "run", "proof07", "--json")
+        assert bench.returncode == 0 and f"{build} build" in bench.stdout
+        assert (WARNING in bench.stderr) == (each is quick)
+
+
+def test_serve_warns_only_on_a_public_address(program, quick):
+    public = ["--public-url", "https://labs.example.org/"]
+    for each, options, warns in ((quick, public, True), (quick, [], False), (program, public, False)):
+        with Server(each, "serve", "--host", "127.0.0.1", "--workers", 1, *options) as server:
+            assert (WARNING in server.log) == warns
