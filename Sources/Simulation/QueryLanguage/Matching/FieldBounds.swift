@@ -1,8 +1,9 @@
 import BSON
+import SimKernel
 
 /// Intervals that contain an index key of every document that matches one condition of a filter.
 package struct FieldBounds: Sendable, Hashable {
-    /// Sorted and disjoint.
+    /// Sorted, with a gap after each.
     package let intervals: [ValueInterval]
     /// Whether the bounds are exact: every document with a value in the intervals and no array in the field matches.
     let isExact: Bool
@@ -21,10 +22,29 @@ package struct FieldBounds: Sendable, Hashable {
     /// Equality with a value other than an array or null, or with its hash, which is not exact.
     init(point value: BSONValue, isExact: Bool) { self.init([.point(value)], isExact: isExact) }
 
+    func contains(_ value: BSONValue) -> Bool {
+        let place = intervals.indices.partitioningIndex { BSONValue.compare(intervals[$0].high, value) >= 0 }
+        return place < intervals.count && intervals[place].contains(value)
+    }
+
+    /// Intersects halves, because one list after the other would take quadratic time. There must be at least one.
+    static func intersection(of all: ArraySlice<FieldBounds>) -> FieldBounds {
+        guard all.count > 1 else { return all[all.startIndex] }
+        return intersection(of: all.prefix(all.count / 2)).intersection(intersection(of: all.dropFirst(all.count / 2)))
+    }
+
     func intersection(_ other: FieldBounds) -> FieldBounds {
         var common: [ValueInterval] = []
-        for interval in intervals { common += other.intervals.map(interval.intersection) }
-        var result = FieldBounds(ValueInterval.merged(common), isExact: isExact && other.isExact)
+        var (own, others) = (intervals[...], other.intervals[...])
+        while let first = own.first, let second = others.first {
+            let overlap = first.intersection(second)
+            if !overlap.isEmpty { common.append(overlap) }
+            let order = BSONValue.compare(first.high, second.high)
+            if order <= 0 { own.removeFirst() }
+            if order >= 0 { others.removeFirst() }
+        }
+        WorkMeter.spend((intervals.count + other.intervals.count) / 16)
+        var result = FieldBounds(common, isExact: isExact && other.isExact)
         (result.scope, result.scopeDepth) = scope == other.scope ? (scope, scopeDepth) : (0, 0)
         return result
     }

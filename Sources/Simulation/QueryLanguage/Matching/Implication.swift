@@ -1,9 +1,13 @@
 import BSON
+import SimKernel
 
 /// Whether one filter implies another: whether the other one also matches every document that this one matches.
 extension MatchNode {
     /// Follows the server's rules for partial indexes, which answer false when in doubt.
     package func implies(_ other: MatchNode) -> Bool {
+        // Each condition may be compared with each of the other filter.
+        WorkMeter.spend(1)
+        guard !WorkMeter.isExhausted else { return false }
         switch other {
         case .always: return true
         case .all(let nodes): return nodes.allSatisfy(implies)
@@ -37,8 +41,10 @@ extension MatchPredicate {
             return false
         case .equal, .less, .lessOrEqual, .greater, .greaterOrEqual, .isIn:
             if case .isIn(let values, let patterns) = self {
-                return patterns.isEmpty
-                    && values.allSatisfy { MatchPredicate.equal($0).implies(other, isNested: isNested) }
+                guard patterns.isEmpty else { return false }
+                if values.count < 2 {
+                    return values.allSatisfy { MatchPredicate.equal($0).implies(other, isNested: isNested) }
+                }
             }
             guard let own = FieldBounds.bounds(of: self, hashed: false),
                 let wanted = FieldBounds.bounds(of: other, hashed: false)
@@ -87,6 +93,7 @@ extension MatchPredicate {
     /// Whether a sparse index has all matching documents: only those with the field match.
     var isSparseSafe: Bool {
         switch self {
+        case .less(.maxKey), .lessOrEqual(.maxKey), .greater(.minKey), .greaterOrEqual(.minKey): false
         case .equal(let value): value != .null
         case .isIn(let values, _): !values.contains(.null)
         case .lessOrEqual(let value), .greaterOrEqual(let value): value != .null

@@ -15,6 +15,17 @@ package struct KeyBounds: Sendable, Hashable {
 
     /// The maximum number of ranges from combining several fields' values; beyond it the later fields stay unbounded.
     private static let rangeLimit = 1_000
+    /// The same for the bytes of the combined keys, each of which repeats its values.
+    private static let maxCombinedBytes = 16 << 20
+
+    /// An estimate of the memory that the bounds and a scan within them take.
+    package var memoryBytes: Int {
+        var bytes = ranges.reduce(0) { $0 + 96 + $1.low.bytes.count + $1.high.bytes.count }
+        for case let field? in fields {
+            for interval in field.intervals { bytes += 128 + interval.low.memoryBytes + interval.high.memoryBytes }
+        }
+        return bytes
+    }
 
     /// Nil when the filter does not bound the first field.
     init?(_ matcher: Matcher, _ shape: KeyShape, arrays: [UInt32]?) {
@@ -58,9 +69,13 @@ package struct KeyBounds: Sendable, Hashable {
         var ranges: [KeyRange]?
         var pointFields = 0
         for (bounds, (_, direction)) in zip(fields, pattern) {
-            guard let bounds, prefixes.count * max(1, bounds.intervals.count) <= Self.rangeLimit else { break }
+            guard let bounds else { break }
+            if prefixes.count > 1, bounds.intervals.count > max(1, Self.rangeLimit / prefixes.count) { break }
             let isDescending = (direction.double ?? 1) < 0
             let own = bounds.intervals.map { $0.keyRange(descending: isDescending) }
+            let ownBytes = own.reduce(0) { $0 + max($1.low.bytes.count, $1.high.bytes.count) }
+            let bytes = prefixes.reduce(0) { $0 + $1.count * own.count + ownBytes }
+            if pointFields > 0, bytes > Self.maxCombinedBytes { break }
             if bounds.arePoints {
                 prefixes = prefixes.flatMap { prefix in own.map { prefix + $0.low.bytes } }
                 pointFields += 1
@@ -92,11 +107,11 @@ package struct KeyBounds: Sendable, Hashable {
                 chosen.allSatisfy { fits(bounds, path, mask, $0) }
             }
             guard let best = fitting.first(where: \.arePoints) ?? fitting.first else { return nil }
-            var result = best
-            for other in fitting where other != best {
+            let others = fitting.filter { other in
                 let together = best.scope != 0 && best.scope == other.scope && mask >> UInt32(best.scopeDepth) == 0
-                if mask == 0 || together { result = result.intersection(other) }
+                return (mask == 0 || together) && other != best
             }
+            let result = others.isEmpty ? best : best.intersection(.intersection(of: others[...]))
             chosen.append((path, mask, result))
             return result
         }
@@ -117,7 +132,7 @@ package struct KeyBounds: Sendable, Hashable {
         for place in rangedFields..<fields.count {
             guard let bounds = fields[place] else { continue }
             let value = collation.key(KeyRows.value(at: paths[place], of: document))
-            guard bounds.intervals.contains(where: { $0.contains(value) }) else { return false }
+            guard bounds.contains(value) else { return false }
         }
         return true
     }

@@ -33,6 +33,7 @@ package struct Matcher: Sendable {
         self.constants = constants
         self.root = root
         equalities = PlainEqualities(root)
+        if equalities == nil { units = root.conditionCount / 32 }
     }
 
     package var collation: Collation { constants.collation }
@@ -69,6 +70,15 @@ extension MatchNode {
         case .always, .never, .expression, .schema: 1
         }
     }
+
+    /// The number of conditions and listed values, which determines the work of deriving bounds.
+    package var termCount: Int {
+        switch self {
+        case .all(let nodes), .any(let nodes), .none(let nodes): nodes.reduce(1) { $0 + $1.termCount }
+        case .field(_, let predicate): predicate.termCount
+        case .always, .never, .expression, .schema: 1
+        }
+    }
 }
 
 extension MatchPredicate {
@@ -77,6 +87,16 @@ extension MatchPredicate {
         case .elementMatches(let node): 1 + node.conditionCount
         case .elementSatisfies(let predicates), .not(let predicates): predicates.reduce(1) { $0 + $1.conditionCount }
         case .isIn(_, let patterns): 1 + patterns.count
+        default: 1
+        }
+    }
+
+    fileprivate var termCount: Int {
+        switch self {
+        case .elementMatches(let node): node.termCount
+        case .elementSatisfies(let predicates), .not(let predicates): predicates.reduce(1) { $0 + $1.termCount }
+        case .isIn(let values, let patterns): 1 + values.count + patterns.count
+        case .collated(let comparison): comparison.given.termCount
         default: 1
         }
     }

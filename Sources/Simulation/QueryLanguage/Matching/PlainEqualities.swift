@@ -7,8 +7,12 @@ package import BSON
 package struct PlainEqualities: Sendable {
     private let nodes: [MatchNode]
 
+    /// Finding repeated fields takes quadratic time.
+    private static let maxFields = 64
+
     init?(_ node: MatchNode) {
         if case .all(let nodes) = node { self.nodes = nodes } else { nodes = [node] }
+        guard nodes.count <= Self.maxFields else { return nil }
         for (place, node) in nodes.enumerated() {
             guard case .field(let path, .equal(let value)) = node, path.parts.count == 1, Self.isPlain(value),
                 !nodes[..<place].contains(where: { Self.name($0) == path.parts[0] })

@@ -3,6 +3,8 @@ import BSON
 extension Matcher {
     /// Limit for the combinations of several fields' values; beyond it, a later field counts as one interval.
     private static let combinationLimit = 1_000
+    /// Each range repeats the values of all fields. Beyond this size, all shards are targeted.
+    private static let maxRangeBytes = 128 << 20
 
     /// The ranges of shard keys that a router targets for this filter; nil if it targets all shards.
     ///
@@ -11,6 +13,7 @@ extension Matcher {
     package func shardKeyRanges(for shape: KeyShape) -> [KeyRange]? {
         var ends: [(low: [BSONValue], high: [BSONValue])] = [([], [])]
         var areAllPoints = true
+        var bytes = 0
         for (place, field) in shape.fields.enumerated() {
             let key = IndexedField(path: FieldPath(field.name).parts, isHashed: field.isHashed, arrays: 0)
             let found = intervals(of: key, in: root)
@@ -21,6 +24,8 @@ extension Matcher {
                 own = [ValueInterval(first.low, true, last.high, true)]
             }
             areAllPoints = areAllPoints && own.allSatisfy(\.isPoint)
+            bytes = bytes * own.count + ends.count * own.reduce(0) { $0 + $1.low.memoryBytes + $1.high.memoryBytes }
+            guard bytes <= Self.maxRangeBytes else { return nil }
             ends = ends.flatMap { end in own.map { (end.low + [$0.low], end.high + [$0.high]) } }
         }
         return ends.map {
@@ -70,7 +75,7 @@ extension Matcher {
 
     private static func intersection(_ parts: [[ValueInterval]?]) -> [ValueInterval]? {
         let bounded = parts.compactMap { $0.map { FieldBounds($0, isExact: false) } }
-        return bounded.first.map { bounded.dropFirst().reduce($0) { $0.intersection($1) }.intervals }
+        return bounded.isEmpty ? nil : FieldBounds.intersection(of: bounded[...]).intervals
     }
 
     private static func union(_ parts: [[ValueInterval]?]) -> [ValueInterval]? {

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// A range of values in comparison order, as in `indexBounds` of `explain`.
 package struct ValueInterval: Sendable, Hashable {
@@ -75,6 +76,7 @@ package struct ValueInterval: Sendable, Hashable {
     /// Sorted, with adjacent intervals joined and empty ones removed.
     static func merged(_ intervals: [ValueInterval]) -> [ValueInterval] {
         var result: [ValueInterval] = []
+        WorkMeter.spend(sorting: intervals.count)
         let sorted = StableSort.sorted(intervals.filter { !$0.isEmpty }) { a, b in
             let order = BSONValue.compare(a.low, b.low)
             return order != 0 ? order : a.includesLow == b.includesLow ? 0 : a.includesLow ? -1 : 1

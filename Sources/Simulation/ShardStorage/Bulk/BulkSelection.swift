@@ -30,22 +30,37 @@ package struct BulkSelection {
 
     /// Bounds the memory for counting by key. With more keys, the documents are read one by one.
     private static let maxCountedKeys = 1_000_000
+    /// The same for the pairs of a run and an interval of keys.
+    private static let maxSlices = 2_000_000
 
     private let runs: [BulkRun]
     /// Nil for a collection scan.
     private let order: BulkIndexing.Order?
     private let isReverse: Bool
-    /// The selected ranks of each run that has some, and their positions in a collection scan.
-    private var blocks: [(run: Int, ranks: [Range<Int64>], positions: Range<Int>)] = []
+    /// The selected ranks of each run that has some, how many ranks there are up to the end of each range, and their
+    /// positions in a collection scan.
+    private var blocks: [(run: Int, ranks: [Range<Int64>], ends: [Int], positions: Range<Int>)] = []
+
+    package static func canSelect(_ keys: [Range<Int64>], in runs: [BulkRun]) -> Bool {
+        guard keys.count > 8 else { return true }
+        let slices = runs.reduce(0) { $0 + min($1.ranks.count, overlapping($1, keys).count) }
+        WorkMeter.spend(min(slices, maxSlices) / 4)
+        return slices <= maxSlices
+    }
+
+    private static func overlapping(_ run: BulkRun, _ keys: [Range<Int64>]) -> ArraySlice<Range<Int64>> {
+        let rest = keys[keys.partitioningIndex { $0.upperBound > run.keys.lowerBound }...]
+        return rest[..<rest.partitioningIndex { $0.lowerBound >= run.keys.upperBound }]
+    }
 
     package init(_ runs: [BulkRun], keys: [Range<Int64>], order: BulkIndexing.Order?, isReverse: Bool) {
         self.runs = runs
         self.order = order
         self.isReverse = isReverse
         for (index, run) in runs.enumerated() {
-            let ranks = Array(keys.lazy.map(run.ranks(withKeys:)).filter { !$0.isEmpty })
-            let size = ranks.reduce(0) { $0 + $1.count } * Int(run.repeats)
-            if size > 0 { blocks.append((index, ranks, count..<count + size)) }
+            let ranks = Array(Self.overlapping(run, keys).lazy.map(run.ranks(withKeys:)).filter { !$0.isEmpty })
+            let ends: [Int] = ranks.reduce(into: []) { $0.append(($0.last ?? 0) + $1.count) }
+            if let width = ends.last { blocks.append((index, ranks, ends, count..<count + width * Int(run.repeats))) }
         }
     }
 
@@ -58,14 +73,10 @@ package struct BulkSelection {
         let block = blocks[blocks.partitioningIndex { $0.positions.upperBound > position }]
         let width = block.positions.count / Int(runs[block.run].repeats)
         let batch = (position - block.positions.lowerBound) / width
-        var offset = (position - block.positions.lowerBound) % width
-        var place = 0
-        while offset >= block.ranks[place].count {
-            offset -= block.ranks[place].count
-            place += 1
-        }
-        return Entry(
-            item: item(run: block.run, batch: Int64(batch), rank: block.ranks[place].lowerBound + Int64(offset)))
+        let offset = (position - block.positions.lowerBound) % width
+        let place = block.ends.partitioningIndex { $0 > offset }
+        let rank = block.ranks[place].upperBound - Int64(block.ends[place] - offset)
+        return Entry(item: item(run: block.run, batch: Int64(batch), rank: rank))
     }
 
     package func entries(_ need: Need) -> AnyIterator<Entry> { summary(need)?.makeIterator() ?? everyEntry }

@@ -92,6 +92,9 @@ struct KeyWalk {
         return .found(record, document)
     }
 
+    /// Frees the cursor, which has a position in each run of generated documents.
+    mutating func close() { cursor = nil }
+
     /// Passes the documents of all steps to `body`. Returns false if `body` did.
     @discardableResult
     static func forEach(

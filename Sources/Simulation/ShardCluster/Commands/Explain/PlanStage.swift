@@ -46,6 +46,8 @@ struct PlanStage {
 
     func contains(_ name: String) -> Bool { self.name == name || inputs.contains { $0.contains(name) } }
 
+    var detailBytes: Int { inputs.reduce(details.bytes.count) { $0 + $1.detailBytes } }
+
     /// The index scans, from left to right.
     var scans: [IndexScan] {
         if case .scanIndex(let scan) = action { [scan] } else { inputs.flatMap(\.scans) }

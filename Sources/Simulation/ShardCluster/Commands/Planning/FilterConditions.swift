@@ -55,6 +55,7 @@ extension MatchNode {
 extension StoredIndex {
     /// Whether every document with a key in the bounds meets a condition that the bounds were derived from.
     func decides(_ condition: MatchNode, within bounds: KeyBounds) -> Bool {
+        guard case .field = condition else { return false }
         let collation = definition.fields.collation
         let keyed = collation.isSimple ? condition : Matcher(root: condition).keyed(by: collation).root
         guard case .field(let path, let predicate) = keyed,

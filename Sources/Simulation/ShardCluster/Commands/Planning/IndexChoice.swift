@@ -39,6 +39,7 @@ struct IndexChoice {
         guard !leading.isEmpty, rest.allSatisfy({ index.arrays[$0] == 0 }),
             let isReverse = isReverse(for: sort.fields, by: Array(rest))
         else { return nil }
+        guard bounds?.memoryBytes ?? 0 <= BranchScan.maxSplitBytes else { return nil }
         var prefixes: [[ValueInterval]] = [[]]
         for (points, field) in zip(leading, index.definition.shape.fields) {
             guard prefixes.count * points.count <= BranchScan.maxMerged else { return nil }

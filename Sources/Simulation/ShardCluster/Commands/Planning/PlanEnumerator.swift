@@ -7,13 +7,15 @@ struct PlanEnumerator {
     /// The server's limits on all indexed plans, and on those of one `$or`.
     private static let maxPlans = 64
     private static let maxPlansOfOr = 10
-    /// Limits the pairs of a branch and a condition beside its `$or`, whose number is quadratic in the filter's size.
-    private static let maxPairs = 100_000
+    /// Limits the pairs of a branch and a condition or value beside its `$or`, whose number is quadratic in the filter's
+    /// size. Beyond it, those conditions do not narrow the branches' bounds.
+    private static let maxPairs = 10_000
 
     private let stored: StoredCollection
     private let query: FindQuery
     private let sort: SortPattern?
     private let conditions: [MatchNode]
+    private let budget = StepBudget(.max)
 
     init(_ stored: StoredCollection, _ query: FindQuery) {
         self.stored = stored
@@ -30,16 +32,20 @@ struct PlanEnumerator {
         guard !query.isNatural, query.limits == nil else {
             return [try AccessPlan(stored, query.matcher, sort: sort, hint: query.hint, limits: query.limits)]
         }
-        let simple = try choices(for: query.matcher, conditions, boundedBy: conditions.filter { $0.branches == nil })
+        let plain = conditions.filter { $0.branches == nil }
+        let simple = try choices(for: query.matcher, conditions, boundedBy: plain)
         // As on the server, an equality on a unique index rules out the indexes of other conditions.
         if conditions.count > 1, let unique = simple.first(where: \.findsOneDocument) { return [plan([unique])] }
         var plans: [AccessPlan] = []
         var pairs = 0
+        let outerTerms = plain.reduce(conditions.count - plain.count - 1) { $0 + $1.termCount }
         for place in conditions.indices where plans.count < Self.maxPlans {
             guard let branches = conditions[place].branches else { continue }
-            pairs += branches.count * (conditions.count - 1)
-            guard pairs <= Self.maxPairs else { break }
-            plans += try self.plans(of: branches, beside: Array(conditions[..<place] + conditions[(place + 1)...]))
+            pairs += branches.count * outerTerms
+            // No bounds decide `always`, so the whole filter is applied to what the branches find.
+            let outer: [MatchNode] =
+                pairs > Self.maxPairs ? [.always] : Array(conditions[..<place] + conditions[(place + 1)...])
+            plans += try self.plans(of: branches, beside: outer)
         }
         plans += simple.map { plan([$0]) }
         plans += try wholeIndexPlans(besides: plans)
@@ -61,7 +67,7 @@ struct PlanEnumerator {
     /// The indexes for a branch of an `$or`. The conditions beside the `$or` narrow their bounds.
     func choices(forBranch branch: MatchNode, beside outer: [MatchNode] = []) throws(CommandError) -> [IndexChoice] {
         let own = branch.conditions
-        try StepBudget().take(own.count + outer.count)
+        try budget.take(own.count + outer.count)
         let matcher = Matcher(root: branch, constants: query.matcher.constants)
         return try choices(for: matcher, own, boundedBy: own + outer.filter { $0.branches == nil }).compactMap {
             var choice = $0
@@ -123,8 +129,8 @@ struct PlanEnumerator {
         for place in try AccessPlan.candidates(stored, bounding, hint: query.hint) {
             let index = stored.storedIndexes[place]
             if index.spec.sparse, !index.spec.key.keys.contains(where: bounding.root.isSparseSafe(on:)) { continue }
-            guard let bounds = index.bounds(of: bounding) else { continue }
-            for bounds in index.isMultikey && nodes.count > 1 ? Self.bounds(ofMultikey: index, nodes) : [bounds] {
+            guard let whole = try chargedBounds(of: bounding, in: index) else { continue }
+            for bounds in index.isMultikey && nodes.count > 1 ? try self.bounds(ofMultikey: index, nodes) : [whole] {
                 let isDecided = own.allSatisfy { index.decides($0, within: bounds) }
                 choices.append(
                     IndexChoice(index: index, place: place, bounds: bounds, matcher: matcher, isDecided: isDecided))
@@ -133,13 +139,26 @@ struct PlanEnumerator {
         return choices
     }
 
+    /// Counts the work and memory of bounds, which grow with the filter's size times the number of indexes.
+    private func chargedBounds(of matcher: Matcher, in index: StoredIndex) throws(CommandError) -> KeyBounds? {
+        try budget.take(matcher.root.termCount * index.arrays.count / 32)
+        guard let bounds = index.bounds(of: matcher) else { return nil }
+        let bytes = bounds.memoryBytes
+        // A scan looks for each range in each run of generated documents.
+        try budget.take(bytes / 1_024 * 4 + bounds.ranges.count / 64 * stored.bulk.runs.count)
+        try budget.hold(bytes)
+        return bounds
+    }
+
     /// Different elements can meet the conditions on an array, so each one on the first field gives its own bounds.
-    private static func bounds(ofMultikey index: StoredIndex, _ nodes: [MatchNode]) -> [KeyBounds] {
+    private func bounds(ofMultikey index: StoredIndex, _ nodes: [MatchNode]) throws(CommandError) -> [KeyBounds] {
         let nodes = StableSort.sorted(nodes) { $0.rank - $1.rank }
         let name = index.spec.key.firstKey
         let (first, others) = (nodes.filter { $0.fieldName == name }, nodes.filter { $0.fieldName != name })
-        let lists = index.arrays[0] == 0 || first.isEmpty ? [nodes] : first.prefix(maxPlans).map { [$0] + others }
-        return lists.compactMap { index.bounds(of: Matcher(root: .allOf($0))) }
+        let lists = index.arrays[0] == 0 || first.isEmpty ? [nodes] : first.prefix(Self.maxPlans).map { [$0] + others }
+        return try lists.map { (list) throws(CommandError) in
+            try chargedBounds(of: Matcher(root: .allOf(list)), in: index)
+        }.compactMap(\.self)
     }
 
     /// The scans of each choice; nil unless all provide the sort order.

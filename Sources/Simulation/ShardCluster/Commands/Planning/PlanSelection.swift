@@ -51,7 +51,19 @@ extension ShardPlanner {
     }
 
     private func best(of plans: [AccessPlan]) throws(CommandError) -> Int {
-        plans.count == 1 ? 0 : try PlanTrial(plans.map(stages), of: self).best
+        plans.count == 1 ? 0 : try PlanTrial(chargedStages(of: plans), of: self).best
+    }
+
+    /// The stages of each plan have their own text of the filter and the bounds.
+    private func chargedStages(of plans: [AccessPlan]) throws(CommandError) -> [PlanStage] {
+        let budget = StepBudget(.max)
+        return try plans.map { (plan) throws(CommandError) in
+            let stage = stages(plan)
+            let bytes = stage.detailBytes
+            try budget.take(bytes / 1_024 * 64)
+            try budget.hold(bytes)
+            return stage
+        }
     }
 
     /// Combines the best index of each branch. Nil if a branch has none, or does best with a scan of a whole index.

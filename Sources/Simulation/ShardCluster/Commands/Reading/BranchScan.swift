@@ -12,6 +12,8 @@ struct BranchScan: Sendable {
 
     /// The server's `internalQueryMaxScansToExplode`.
     static let maxMerged = 200
+    /// A scan with larger bounds is not split for merging, because each part has a copy of them.
+    static let maxSplitBytes = 512 << 10
 
     let branches: [Branch]
     /// The order of every branch, if they are merged.
@@ -47,6 +49,7 @@ struct BranchWalk {
         }
         let step = try walks[branch].next()
         if case .end = step {
+            walks[branch].close()
             pending.removeFirst()
             return pending.isEmpty && scan.order == nil ? .end : .skipped
         }

@@ -31,6 +31,7 @@ struct BulkScan {
     ) {
         guard part.computesBulk, let field = part.stored.bulk.field,
             let filterCuts = MatchNode.all([matcher.root, scan?.keyFilter?.root ?? .always]).keyCuts(of: field),
+            let edges = matcher.root.matchEdges(of: field, matcher.constants),
             let orphanCuts = Self.orphanCuts(part, source.pattern)
         else { return nil }
         stored = part.stored
@@ -53,13 +54,15 @@ struct BulkScan {
                 rest = keys.upperBound..<rest.upperBound
                 let document: BSONDocument = [field: .integer(keys.lowerBound)]
                 WorkMeter.spend(part.stored.bulk.runs.count / 256)
-                guard !WorkMeter.isExhausted, let matches = try? matcher.matches(document) else { return nil }
+                guard !WorkMeter.isExhausted else { return nil }
+                let matches = !edges.partitioningIndex { $0 > keys.lowerBound }.isMultiple(of: 2)
                 if (try? scan?.fetches(document)) == false { continue }
                 fetched.append(keys)
                 if output == .owned, source.isOrphan(document, in: part) { continue }
                 if matches || output == .fetched { selected.append(keys) }
             }
         }
+        guard BulkSelection.canSelect(selected, in: part.stored.bulk.runs) else { return nil }
         selection = BulkSelection(
             part.stored.bulk.runs, keys: selected, order: index?.indexing.order, isReverse: scan?.isReverse ?? false)
     }

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardStorage
+import SimKernel
 
 extension MatchNode {
     /// The keys at which the filter's result for generated documents can change. It is nil if they must be tested one by
@@ -21,6 +22,41 @@ extension MatchNode {
             BulkShape.dependence(of: expression.fieldsRead, keyedBy: field) == .constant ? [] : nil
         case .schema: nil
         }
+    }
+
+    /// The keys at which the filter's result changes, in order and starting from no match; nil as for `keyCuts`.
+    ///
+    /// Each condition is tested only at its own cuts, so a filter with n conditions takes O(n log n).
+    func matchEdges(of field: String, _ constants: ExpressionConstants) -> [Int64]? {
+        var edges: [Int64] = []
+        func add(_ key: Int64, matches: Bool) { if matches == edges.count.isMultiple(of: 2) { edges.append(key) } }
+        switch self {
+        case .all(let nodes), .any(let nodes), .none(let nodes):
+            var changes: [Int64: Int] = [.min: 0]
+            for node in nodes {
+                guard let own = node.matchEdges(of: field, constants) else { return nil }
+                for (place, key) in own.enumerated() { changes[key, default: 0] += place.isMultiple(of: 2) ? 1 : -1 }
+            }
+            WorkMeter.spend(sorting: changes.count)
+            var holding = 0
+            for key in changes.keys.sorted() {
+                holding += changes[key, default: 0]
+                switch self {
+                case .all: add(key, matches: holding == nodes.count)
+                case .any: add(key, matches: holding > 0)
+                default: add(key, matches: holding == 0)
+                }
+            }
+        default:
+            guard let cuts = keyCuts(of: field) else { return nil }
+            WorkMeter.spend(cuts.count)
+            let matcher = Matcher(root: self, constants: constants)
+            for key in Set(cuts + [.min]).sorted() {
+                guard let matches = try? matcher.matches([field: .integer(key)]) else { return nil }
+                add(key, matches: matches)
+            }
+        }
+        return WorkMeter.isExhausted ? nil : edges
     }
 }
 
