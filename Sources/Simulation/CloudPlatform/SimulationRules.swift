@@ -41,6 +41,8 @@ package struct SimulationRules: Sendable, Hashable {
     package var hasEnableShardingRole: Bool { behaviour >= 16 }
     /// Whether a load that only reads follows its `keys`, and a pool's read is work for every shard that it asks.
     package var routesReadsByKey: Bool { behaviour >= 16 }
+    /// Whether the learner's random numbers and ids differ from those of the lab's own code.
+    package var separatesRandomSequences: Bool { behaviour >= 17 }
 }
 
 extension Platform {

@@ -168,4 +168,15 @@ package struct ClusterRules: Sendable, Hashable {
     /// Whether a query runs on the plan that explain names. Otherwise it chooses an index by rule, and explain has fewer
     /// candidates: no SORT_MERGE, no OR beside other conditions, and no sort by a bounded multikey index.
     var runsExplainedPlan: Bool { behaviour >= 16 }
+
+    // MARK: Behaviour 17
+
+    /// Whether the price of a load's query weights its sampled values by their frequency.
+    var weightsQuerySamples: Bool { behaviour >= 17 }
+    /// Whether a replica set command on a set's address waits for a primary. Otherwise it fails during an election.
+    var setCommandsAwaitPrimary: Bool { behaviour >= 17 }
+    /// Whether a `fullDisk` fault fails a load's batches, and shows in disk statistics.
+    package var fullDiskAffectsLoads: Bool { behaviour >= 17 }
+    /// Whether a write that waits for replication also takes the time to reach a primary in another region.
+    var countsTripToPrimary: Bool { behaviour >= 17 }
 }
