@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import LabSandbox
 import LabShell
 import QueryLanguage
@@ -17,6 +18,7 @@ extension SessionState {
         if case .failure(let diagnostic) = Parser.parse(text, isExtended: shell.rules.hasExtendedSyntax) {
             return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
         }
+        if sandbox.rules.separatesRandomSequences { shell.random.separate() }
         let result = monitored(text, stepStart: stepStart, spectator: spectator)
         if result.error?.undoesInput != true { evaluateInvariants(stepStart: stepStart) }
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]

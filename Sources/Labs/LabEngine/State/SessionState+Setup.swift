@@ -53,7 +53,10 @@ extension SessionState {
         try setUp(step.setup, of: lab)
         for block in step.given {
             // Questions and closing texts may use the block too, so it also runs in the checker, on a copy of the
-            // sandbox.
+            // sandbox. Both runs draw the same random values.
+            let own = sandbox.rules.separatesRandomSequences ? shell.random : nil
+            if own != nil { shell.random = checker.random }
+            defer { if let own { shell.random = own } }
             var copy = sandbox
             try Self.run(block, in: &checker, on: &copy, of: lab)
             try Self.run(block, in: &shellBox.value, on: &sandboxBox.value, of: lab)

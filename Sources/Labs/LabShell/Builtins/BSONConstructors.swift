@@ -22,10 +22,10 @@ private func wrong(_ machine: Machine, _ call: Call, _ what: String, _ example: 
 extension Machine {
     /// A new ObjectId at the current time. In a sandbox, the same inputs give the same ids.
     mutating func newObjectID() -> ObjectID {
-        if state.objectIDMaker == nil { state.objectIDMaker = randomWord() }
-        state.objectIDCounter &+= 1
+        if state.random.objectIDMaker == nil { state.random.objectIDMaker = randomWord() }
+        state.random.objectIDCounter &+= 1
         let seconds = UInt32(truncatingIfNeeded: world.date / 1000)
-        return ObjectID(seconds: seconds, maker: state.objectIDMaker ?? 0, counter: state.objectIDCounter)
+        return ObjectID(seconds: seconds, maker: state.random.objectIDMaker ?? 0, counter: state.random.objectIDCounter)
     }
 
     fileprivate mutating func integer(_ call: Call, _ example: String) throws(Interruption) -> Int64 {

@@ -16,8 +16,8 @@ package final class RemoteShell {
         self.cluster = cluster
         let address = Address(remote: cluster.address)
         shell = Shell(database: address.database)
-        shell.state.generator = Generator(seed: UInt64.random(in: .min ... .max))
-        shell.state.objectIDCounter = UInt32.random(in: .min ... .max)
+        shell.state.random.generator = Generator(seed: UInt64.random(in: .min ... .max))
+        shell.state.random.objectIDCounter = UInt32.random(in: .min ... .max)
         shell.state.client.settings[Connection().identity] = address.options
     }
 

@@ -1,5 +1,3 @@
-import SimKernel
-
 /// What a shell keeps from one input to the next.
 struct ShellState: Sendable {
     var heap = Heap()
@@ -7,11 +5,7 @@ struct ShellState: Sendable {
     var globals: Reference
     /// A cache of built-in objects, so that they keep their identity.
     var builtins: [String: Reference] = [:]
-    /// For `Math.random()` and new ObjectIds.
-    var generator = Generator(seed: 0x5368_6172_644C_6162)
-    var objectIDCounter: UInt32 = 0
-    /// The random part of this shell's ObjectIds, generated with the first one.
-    var objectIDMaker: UInt64?
+    var random = RandomSequence()
     var client: ClientState
     var exits = ExitRequests()
     /// Constants that only the lab's own code can read.

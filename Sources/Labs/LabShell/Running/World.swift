@@ -76,6 +76,6 @@ extension Machine {
 
     /// 64 bits for an id: seeded in a sandbox, so that a replay gets the same ids, and otherwise from the system.
     mutating func randomWord() -> UInt64 {
-        world.simulation == nil ? UInt64.random(in: .min ... .max) : state.generator.next()
+        world.simulation == nil ? UInt64.random(in: .min ... .max) : state.random.generator.next()
     }
 }
