@@ -100,6 +100,10 @@ extension Shell {
             text +=
                 "| `\(escaped(method.signature))` | \(method.isProperty ? "property" : method.effect.rawValue) | \(escaped(method.summary))\(example) |\n"
         }
+        for method in rows where !method.fields.isEmpty {
+            text += "\nResult of `\(method.name)`:\n\n| field | what it is |\n|---|---|\n"
+            for (name, summary) in method.fields { text += "| `\(name)` | \(summary) |\n" }
+        }
         return text + "\n" + OptionGroup.groups(of: rows).map(options).joined()
     }
 

@@ -138,6 +138,44 @@ private func expect(
         expect(try shop.figure("p95Ms") - 0.7, near: times.sorted()[47_500], within: 0.15)
     }
 
+    @Test(arguments: 1...12)
+    func meanCostIsCloseToTheExactMeanOnSkewedData(seed: Int) throws {
+        var shop = try Shop()
+        try shop.run(["delete": "orders", "deletes": [["q": [:], "limit": 0]]])
+        var chance = Generator(seed: UInt64(seed))
+        // Either one large customer, or a long tail of ever smaller ones.
+        let customers = (0..<3_000).map { (number: Int) -> Int in
+            seed % 2 == 0 ? (chance.unit() < 0.2 ? 0 : number) : Int(chance.below(1 << chance.below(11)))
+        }
+        let documents = customers.enumerated().map { number, customer -> BSONValue in
+            ["_id": .integer(10_000 * seed + number), "customer": .integer(customer), "parcel": .integer(number)]
+        }
+        try shop.run(["insert": "orders", "documents": .array(documents)])
+        let both = Shop.track.setting("filter", ["customer": "$$doc.customer", "parcel": "$$doc.parcel"])
+        try shop.call("load.start", Shop.load([Shop.mine, both]))
+        let pairs = Dictionary(grouping: customers) { $0 }.values.reduce(0) { $0 + $1.count * $1.count }
+        expect(try shop.figure("docsExamined"), near: Double(pairs) / 3_000, within: 0.25)
+        expect(try shop.figure("returned"), near: Double(pairs) / 3_000, within: 0.25)
+        expect(try shop.figure("docsExamined", of: 1), near: Double(pairs) / 3_000, within: 0.25)
+    }
+
+    @Test func everyShardReadsWhatTheRouterSkips() throws {
+        var shop = try Shop(
+            ["name": "page", "rate": 1, "sort": ["_id": 1], "skip": 300, "limit": 10], Shop.mine.setting("skip", 1))
+        #expect(try shop.figure("docsExamined") == 600)
+        #expect(try shop.figure("returned") == 10)
+        #expect(try shop.figure("returned", of: 1) == 1)
+    }
+
+    @Test func aHintForcesItsIndexAndFailsWithoutIt() throws {
+        var shop = try Shop()
+        try shop.run(Shop.index)
+        try shop.call("load.start", Shop.load([Shop.mine.setting("hint", ["parcel": 1])]))
+        #expect(try shop.figure("docsExamined") == 200)
+        try shop.run(["dropIndexes": "orders", "index": "parcel_1"])
+        #expect(try shop.figure("throughput") == 0)
+    }
+
     @Test func anIndexEndsSaturation() throws {
         var shop = try Shop(Shop.track.setting("rate", 6_000))
         try shop.wait(30)
@@ -296,6 +334,8 @@ private func expect(
             (Shop.load([Shop.track.setting("filter", ["a": ["$nope": 1]])]), "unknown operator: $nope"),
             (Shop.load([Shop.track.setting("filter", ["a": "$$doc.parsel"])]), "value for parsel"),
             (Shop.load([Shop.track.setting("sort", ["a": 7])]), "cannot run \"track\""),
+            (Shop.load([Shop.track.setting("hint", 1)]), "hint must be"),
+            (Shop.load([Shop.track.setting("hint", "none")]), "an existing index"),
             (Shop.load([Shop.track.setting("rate", -1)]), "rate must be from"),
             (Shop.load([Shop.track.setting("rate", .double(.nan))]), "rate must be from"),
             (Shop.load([Shop.track.setting("rate", nil)]), "needs a rate"),

@@ -39,7 +39,8 @@ extension Rule {
 
     static let shellSyntax = Rule("shell-syntax", at: "the token", "Commands, checks or expressions that do not parse.")
     static let shellOption = Rule(
-        "shell-option", at: "the value", "An option that its method does not have.", severity: .warning)
+        "shell-option", at: "the value", "An option that its method does not have, or `$doc` for `$$doc`.",
+        severity: .warning)
     static let shellName = Rule(
         "shell-name", at: "the name", "A namespace, method or variable that the shell does not know.")
     static let checkEmpty = Rule("check-empty", at: "the opening fence", "A check or claim that asserts nothing.")

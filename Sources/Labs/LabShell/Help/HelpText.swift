@@ -50,6 +50,8 @@ package enum HelpText {
             guard let options = parameter.options else { continue }
             text += "\n\n" + options.listed.map { "  \($0.name): \($0.text)" }.joined(separator: "\n")
         }
+        if !method.fields.isEmpty { text += "\n\n  Fields of the result:" }
+        for (name, summary) in method.fields { text += "\n  \(name): \(summary)" }
         return text
     }
 

@@ -18,6 +18,8 @@ final class Method: Sendable {
     /// The unit of the number that it returns, for explanations: "s".
     let unit: String?
     let isProperty: Bool
+    /// The fields of the documents that it returns.
+    let fields: KeyValuePairs<String, String>
     /// For the effect `readsOrWrites`: whether a call with these arguments only reads.
     let onlyReads: ReadTest?
     private let body: Body
@@ -38,7 +40,8 @@ final class Method: Sendable {
     init(
         _ name: String, _ parameters: [Parameter] = [], _ effect: Effect = .computes, _ summary: String,
         example: String = "", result: String? = nil, unit: String? = nil, isProperty: Bool = false,
-        since: Int = 0, before: OldSignature? = nil, onlyReads: ReadTest? = nil, body: @escaping Body
+        fields: KeyValuePairs<String, String> = [:], since: Int = 0, before: OldSignature? = nil,
+        onlyReads: ReadTest? = nil, body: @escaping Body
     ) {
         self.name = name
         self.parameters = parameters
@@ -50,6 +53,7 @@ final class Method: Sendable {
         self.result = result
         self.unit = unit
         self.isProperty = isProperty
+        self.fields = fields
         self.onlyReads = onlyReads
         self.body = body
     }
@@ -64,7 +68,7 @@ final class Method: Sendable {
     func copy(since: Int? = nil, body: Body? = nil) -> Method {
         Method(
             name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty,
-            since: since ?? self.since, before: before, onlyReads: onlyReads, body: body ?? self.body)
+            fields: fields, since: since ?? self.since, before: before, onlyReads: onlyReads, body: body ?? self.body)
     }
 
     func run(_ machine: inout Machine, _ call: Call) throws(Interruption) -> Value {

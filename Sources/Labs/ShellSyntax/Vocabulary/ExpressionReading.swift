@@ -141,9 +141,20 @@ extension VocabularyReader {
                     continue
                 }
                 if !option.inner.isEmpty { check(value, against: option.inner) }
+                if name == "queries" { checkReferences(in: value) }
             }
         default: return
         }
+    }
+
+    /// Reports `"$doc.k"` in a load's queries.
+    private mutating func checkReferences(in expression: Expression) {
+        for part in expression.parts { checkReferences(in: part) }
+        guard case .string(let text) = expression.kind, text.hasPrefix("$doc.") else { return }
+        var problem = SyntaxDiagnostic(
+            expression.span, "This takes no value from a stored document.", remedy: "Did you mean \"$\(text)\"?")
+        problem.isUnknownOption = true
+        problems.append(problem)
     }
 
     private mutating func report(_ name: String, at span: SourceSpan, _ known: [String]) {

@@ -22,6 +22,7 @@ extension Platform {
             load.clients = []
             try load.price(in: cluster)
             reply.append("queries", .array(queries.map { .string($0.name) }))
+            reply["warning"] = queries.compactMap(\.template.warning).first.map(BSONValue.string)
         }
         try start(load)
         updateQueries(&cluster)

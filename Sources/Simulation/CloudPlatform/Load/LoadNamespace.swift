@@ -62,7 +62,7 @@ extension Platform {
         },
         .reads("queries", [], "Shows each query's rate, latency, plan and work.") { platform, _, cluster in
             .array(platform.queriesSnapshot(in: cluster).queries.map { .document($0.document) })
-        },
+        }.with { $0.fields = QueriesSnapshot.Query.fields },
         .reads("status", [], "Shows all loads.") { platform, _, _ in
             .document(platform.loadStatus)
         },

@@ -57,7 +57,7 @@ extension Platform {
                         on: ShardID(slot), query.template.namespace, application: load,
                         command: query.template.command(query.drawFilter(&chance, on: ShardID(slot))),
                         plan: plans[Int(position) % plans.count].summary, elapsed: .seconds(elapsed),
-                        isQueued: elapsed < wait))
+                        wait: .seconds(wait)))
             }
         }
         return operations
@@ -95,7 +95,7 @@ extension Platform {
                     LoadActivity.Operation(
                         on: shard, name, application: loads.loads[batch.load].name, command: command,
                         plan: index.map { "IXSCAN \($0.key.serverText)" }, elapsed: now - batch.arrival,
-                        isQueued: now < batch.start))
+                        wait: batch.start - batch.arrival))
             }
         }
         WorkMeter.spend(5 * operations.count)

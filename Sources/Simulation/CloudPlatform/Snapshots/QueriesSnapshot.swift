@@ -103,6 +103,16 @@ extension Platform {
 }
 
 extension QueriesSnapshot.Query {
+    static let fields: KeyValuePairs<String, String> = [
+        "name, namespace, paused, rate": "The query's settings.",
+        "throughput": "Executions answered per second.",
+        "failed, error": "Failed executions so far, and why they fail now.",
+        "meanMs, p95Ms": "Latency; null while nothing is answered.",
+        "plan, indexes, sortsInMemory": "The most frequent plan.",
+        "shards, keysExamined, docsExamined, returned, cpuMs": "Means per execution, over all shards.",
+        "workShare": "Its share of all queries' CPU time, from 0 to 1.",
+    ]
+
     /// An entry of `load.queries()`.
     var document: BSONDocument {
         let milliseconds = { (seconds: Double?) -> BSONValue in seconds.map { .double($0 * 1_000) } ?? .null }

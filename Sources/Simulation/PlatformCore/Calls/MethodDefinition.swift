@@ -28,6 +28,8 @@ package struct MethodDefinition<Body: Sendable>: Sendable {
     /// Returns a kind for the calls whose arguments make them differ from `change`.
     package var changeOfCall: (@Sendable ([BSONValue]) -> ChangeKind?)?
     package var roundsFigures = false
+    /// The fields of the documents that it returns, for help and the reference.
+    package var fields: KeyValuePairs<String, String> = [:]
     package let body: Body
 
     package var writes: Bool { change != nil }
@@ -45,7 +47,8 @@ package struct MethodDefinition<Body: Sendable>: Sendable {
         MethodDefinition<Other>(
             name: name, parameters: parameters, change: change, summary: summary, example: example, unit: unit,
             isProperty: isProperty, caption: caption, isInternal: isInternal, onlyReads: onlyReads,
-            subjectPosition: subjectPosition, changeOfCall: changeOfCall, roundsFigures: roundsFigures, body: wrap(body)
+            subjectPosition: subjectPosition, changeOfCall: changeOfCall, roundsFigures: roundsFigures, fields: fields,
+            body: wrap(body)
         )
     }
 

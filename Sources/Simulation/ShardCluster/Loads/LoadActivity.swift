@@ -12,11 +12,12 @@ package struct LoadActivity: Sendable {
         let command: BSONDocument
         let plan: String?
         let elapsed: Micros
-        let isQueued: Bool
+        /// How long it has to queue in all.
+        let wait: Micros
 
         package init(
             on shard: ShardID, _ namespace: Namespace, application: String?, command: BSONDocument, plan: String?,
-            elapsed: Micros, isQueued: Bool
+            elapsed: Micros, wait: Micros
         ) {
             self.shard = shard
             self.namespace = namespace
@@ -24,10 +25,13 @@ package struct LoadActivity: Sendable {
             self.command = command
             self.plan = plan
             self.elapsed = elapsed
-            self.isQueued = isQueued
+            self.wait = wait
         }
 
         var isRead: Bool { command.firstKey == "find" }
+        var isQueued: Bool { elapsed < wait }
+        /// A running query yields every 10 ms, the server's `internalQueryExecYieldPeriodMS`.
+        var yields: Int { isRead ? Int(max(0, elapsed - wait) / 10_000) : 0 }
     }
 
     /// How long a read or write waits, by shard slot. Empty unless a load runs queries.
@@ -76,6 +80,7 @@ extension Cluster {
                 "command": .document(operation.command),
             ])
             if let plan = operation.plan { document.append("planSummary", .string(plan)) }
+            document.append(fieldsOf: ["numYields": .integer(operation.yields), "waitingForLock": false])
             return isRouter ? routed(document, from: operation.shard) : document
         }
     }

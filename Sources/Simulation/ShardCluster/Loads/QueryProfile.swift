@@ -21,18 +21,21 @@ package struct QueryProfile: Sendable {
     package struct Work: Sendable {
         /// The plan of each sampled execution.
         package var plans: [Plan] = []
+        /// How many executions each of them represents.
+        package var weights: [Double] = []
         package var keys = 0.0
         package var documents = 0.0
         package var sorted = 0.0
         package var returned = 0.0
 
-        mutating func add(_ plan: Plan, keys: Int = 0, documents: Int = 0, sorted: Int = 0, returned: Int = 0) {
-            plans.append(plan)
-            let count = Double(plans.count)
-            self.keys += (Double(keys) - self.keys) / count
-            self.documents += (Double(documents) - self.documents) / count
-            self.sorted += (Double(sorted) - self.sorted) / count
-            self.returned += (Double(returned) - self.returned) / count
+        mutating func add(_ run: Work, weight: Double) {
+            plans += run.plans
+            weights.append(weight)
+            let count = weights.reduce(0, +) / weight
+            keys += (run.keys - keys) / count
+            documents += (run.documents - documents) / count
+            sorted += (run.sorted - sorted) / count
+            returned += (run.returned - returned) / count
         }
     }
 

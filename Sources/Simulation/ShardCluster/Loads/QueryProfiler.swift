@@ -11,8 +11,13 @@ package struct QueryProfiler {
     /// The upper bound applies until the runs have examined `cheapWork` keys and documents.
     private static let plannedValues = 4...24
     private static let cheapWork = 4_000
+    /// After this much work, no more runs are added for the groups of `SampleStrata`.
+    private static let maxWork = 500_000
 
-    private typealias Execution = (filter: BSONDocument, shards: [ShardID])
+    private typealias Sample = (filter: BSONDocument, values: [BSONValue])
+    private typealias Execution = (sample: Sample, shards: [ShardID])
+    /// The work on each shard that was asked, and the documents that the client received.
+    private typealias Run = (work: [QueryProfile.Work], returned: Int, scansAll: Bool)
 
     private let cluster: Cluster
     private let name: Namespace
@@ -48,19 +53,19 @@ package struct QueryProfiler {
     package mutating func profile(_ template: QueryTemplate, keeping earlier: QueryProfile? = nil)
         throws(CommandError) -> QueryProfile
     {
-        let filters = try filters(for: template)
-        let constants = try query(template, filters[0]).constants
+        let samples = try samples(for: template)
+        let constants = try query(template, samples[0].filter).constants
         var executions: [Execution] = []
         var routes: [QueryProfile.Route] = []
-        for filter in filters {
+        for (filter, values) in samples {
             let shards = cluster.shards(holding: name, matching: try Matcher(filter, constants: constants))
-            executions.append((filter, shards))
+            executions.append(((filter, values), shards))
             let place = routes.firstIndex { $0.shards == shards } ?? routes.count
             if place == routes.count { routes.append(QueryProfile.Route(shards: shards)) }
             routes[place].filters.append(filter)
-            routes[place].share = Double(routes[place].filters.count) / Double(filters.count)
+            routes[place].share = Double(routes[place].filters.count) / Double(samples.count)
         }
-        WorkMeter.spend(5 * filters.count)
+        WorkMeter.spend(5 * samples.count)
         var profile: QueryProfile
         if let earlier, routes.allSatisfy({ earlier.covers($0.shards) }) {
             profile = earlier
@@ -79,61 +84,98 @@ package struct QueryProfiler {
         return try cluster.findQuery(try Cluster.findArguments(request), on: name)
     }
 
-    /// Runs the first few executions, and at least one on each shard that is asked.
+    /// Runs the first few executions, and at least one of each group on each shard that is asked.
     private func run(_ executions: [Execution], of template: QueryTemplate) throws(CommandError) -> QueryProfile {
+        let isWeighted = cluster.rules.weightsQuerySamples
+        let first = try execute(executions[0], of: template)
+        // Only a very frequent value affects the cost of a complete scan.
+        var groups = SampleStrata(
+            values: executions.map(\.sample.values), shards: executions.map(\.shards),
+            minFrequency: !isWeighted ? .max : first.scansAll ? 16 : 2)
+        var known = [executions[0].sample.filter: first]
+        var runs: [(place: Int, run: Run)] = []
+        var (asked, examined, hasEnough) = (Set<ShardID>(), 0, false)
+        for (place, execution) in executions.enumerated() {
+            let isCovered = examined < Self.maxWork ? groups.represents(place) : asked.isSuperset(of: execution.shards)
+            if hasEnough, isCovered { continue }
+            let filter = execution.sample.filter
+            let run = if let earlier = known[filter] { earlier } else { try execute(execution, of: template) }
+            if known.updateValue(run, forKey: filter) == nil || place == 0 || !isWeighted {
+                examined += run.work.reduce(0) { $0 + Int($1.keys + $1.documents) }
+            }
+            runs.append((place, run))
+            groups.countRun(of: place)
+            asked.formUnion(execution.shards)
+            // A complete scan examines the same documents for every value.
+            let needed = run.scansAll ? 1 : Self.plannedValues.lowerBound
+            hasEnough = runs.count >= (examined < Self.cheapWork ? Self.plannedValues.upperBound : needed)
+        }
         var profile = QueryProfile()
         profile.work = Array(repeating: QueryProfile.Work(), count: cluster.shards.count)
-        var (runs, examined, hasEnough) = (0, 0, false)
-        for (filter, shards) in executions where !hasEnough || !profile.covers(shards) {
-            let query = try query(template, filter)
-            var (returned, scansAll) = (0, true)
-            for shard in shards {
-                guard let part = source.parts.first(where: { $0.shard == shard }) else {
-                    profile.work[shard.slot].add(QueryProfile.Plan())
-                    continue
-                }
-                let stage = try ShardPlanner(
-                    query: query, write: nil, command: template.command(filter), part: part, source: source,
-                    filteredKey: cluster.filteredKey(of: name, for: query.matcher)
-                ).plans().winner
-                let figures = try PlanRun(stage, on: part, of: source, StepBudget()).figures
-                let plan = QueryProfile.Plan(
-                    summary: stage.summary, indexes: stage.indexNames, sortsInMemory: stage.contains("SORT"))
-                profile.work[shard.slot].add(
-                    plan, keys: figures.totalKeys, documents: figures.totalDocuments,
-                    sorted: stage.sortedRows(figures), returned: figures.returned)
-                returned += figures.returned
-                examined += figures.totalKeys + figures.totalDocuments
-                scansAll = scansAll && plan.indexes.isEmpty && (query.limit == nil || plan.sortsInMemory)
+        var total = 0.0
+        for (place, run) in runs {
+            var weights = groups.weights(of: place).map { isWeighted ? $0 : 1 }
+            let weight = weights.removeLast()
+            for (index, shard) in executions[place].shards.enumerated() {
+                profile.work[shard.slot].add(run.work[index], weight: weights[index])
             }
-            runs += 1
-            profile.returned += (Double(min(returned, query.limit ?? .max)) - profile.returned) / Double(runs)
-            // A complete scan examines the same documents for every value.
-            let needed = scansAll ? 1 : Self.plannedValues.lowerBound
-            hasEnough = runs >= (examined < Self.cheapWork ? Self.plannedValues.upperBound : needed)
+            total += weight
+            profile.returned += (Double(run.returned) - profile.returned) / (total / weight)
         }
         let plans = profile.work.flatMap(\.plans)
-        let counts = Dictionary(plans.map { ($0, 1) }, uniquingKeysWith: +)
+        let counts = Dictionary(zip(plans, profile.work.flatMap(\.weights)), uniquingKeysWith: +)
         profile.plan = plans.max { counts[$0, default: 0] < counts[$1, default: 0] } ?? profile.plan
         return profile
     }
 
+    private func execute(_ execution: Execution, of template: QueryTemplate) throws(CommandError) -> Run {
+        var query = try query(template, execution.sample.filter)
+        // If it asks several shards, the router skips documents after merging their results.
+        let skipped = execution.shards.count > 1 ? query.skip : 0
+        query.skip -= skipped
+        query.limit? += skipped
+        var run: Run = ([], 0, true)
+        for shard in execution.shards {
+            guard let part = source.parts.first(where: { $0.shard == shard }) else {
+                run.work.append(QueryProfile.Work(plans: [QueryProfile.Plan()]))
+                continue
+            }
+            let stage = try ShardPlanner(
+                query: query, write: nil, command: template.command(execution.sample.filter), part: part,
+                source: source,
+                filteredKey: cluster.filteredKey(of: name, for: query.matcher)
+            ).plans().winner
+            let figures = try PlanRun(stage, on: part, of: source, StepBudget()).figures
+            let plan = QueryProfile.Plan(
+                summary: stage.summary, indexes: stage.indexNames, sortsInMemory: stage.contains("SORT"))
+            run.work.append(
+                QueryProfile.Work(
+                    plans: [plan], keys: Double(figures.totalKeys), documents: Double(figures.totalDocuments),
+                    sorted: Double(stage.sortedRows(figures)), returned: Double(figures.returned)))
+            run.returned += figures.returned
+            run.scansAll = run.scansAll && plan.indexes.isEmpty && (query.limit == nil || plan.sortsInMemory)
+        }
+        run.returned = max(0, min(run.returned, query.limit ?? .max) - skipped)
+        return run
+    }
+
     // MARK: Sampling
 
-    /// At least one filter.
-    private mutating func filters(for template: QueryTemplate) throws(CommandError) -> [BSONDocument] {
-        guard !template.paths.isEmpty else { return [template.filter] }
+    /// At least one.
+    private mutating func samples(for template: QueryTemplate) throws(CommandError) -> [Sample] {
+        guard !template.paths.isEmpty else { return [(template.filter, [])] }
         let candidates = if let count = template.newest { try newest(count, for: template) } else { try all() }
-        var filters: [BSONDocument] = []
+        var samples: [Sample] = []
         for document in candidates where template.hasValues(in: document) {
-            filters.append(template.filled { document.value(at: $0) ?? .null })
-            if filters.count == Self.routedValues { break }
+            let value = { (path: [String]) in document.value(at: path) ?? .null }
+            samples.append((template.filled(with: value), template.paths.map(value)))
+            if samples.count == Self.routedValues { break }
         }
-        guard filters.isEmpty else { return filters }
+        guard samples.isEmpty else { return samples }
         // Without documents, any value will do that the filter's operators accept.
         let values: [BSONValue] = [1, "", .array([])]
-        filters = values.map { value in template.filled { _ in value } }
-        return [filters.first { (try? query(template, $0)) != nil } ?? filters[0]]
+        let filters = values.map { value in template.filled { _ in value } }
+        return [(filters.first { (try? query(template, $0)) != nil } ?? filters[0], [])]
     }
 
     private mutating func all() throws(CommandError) -> [BSONDocument] {

@@ -34,6 +34,16 @@ package struct QueryTemplate: Sendable, Hashable {
         return command
     }
 
+    /// Reports a reference with only one dollar sign.
+    package var warning: String? {
+        var found: String?
+        _ = Self.replacing(in: .document(filter), prefix: "$doc.") { path in
+            found = found ?? path.joined(separator: ".")
+            return .null
+        }
+        return found.map { "\"$doc.\($0)\" takes no value from a stored document. Did you mean \"$$doc.\($0)\"?" }
+    }
+
     func hasValues(in document: BSONDocument) -> Bool {
         var values = BSONDocument()
         return paths.allSatisfy { path in
@@ -47,12 +57,15 @@ package struct QueryTemplate: Sendable, Hashable {
         Self.replacing(in: .document(filter), value).document ?? filter
     }
 
-    private static func replacing(in part: BSONValue, _ value: ([String]) -> BSONValue) -> BSONValue {
+    private static func replacing(in part: BSONValue, prefix: String = Self.prefix, _ value: ([String]) -> BSONValue)
+        -> BSONValue
+    {
         switch part {
         case .string(let text) where text.utf8.starts(with: prefix.utf8):
             value(text.split(separator: ".").dropFirst().map(String.init))
-        case .array(let parts): .array(parts.map { replacing(in: $0, value) })
-        case .document(let fields): .document(BSONDocument(fields.map { ($0.key, replacing(in: $0.value, value)) }))
+        case .array(let parts): .array(parts.map { replacing(in: $0, prefix: prefix, value) })
+        case .document(let fields):
+            .document(BSONDocument(fields.map { ($0.key, replacing(in: $0.value, prefix: prefix, value)) }))
         default: part
         }
     }

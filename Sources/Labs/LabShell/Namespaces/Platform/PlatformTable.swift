@@ -20,10 +20,13 @@ extension Method {
         self.init(
             declared.name, declared.parameters, effect, declared.summary,
             example: declared.isProperty ? name : "\(name)(\(declared.example))", unit: declared.unit,
-            isProperty: declared.isProperty, onlyReads: onlyReads
+            isProperty: declared.isProperty, fields: declared.fields, onlyReads: onlyReads
         ) { machine, call in
             let value = try machine.platform(name, call.arguments, parameters: declared.parameters, at: call.span)
-            return declared.caption.map { machine.captioned(value, $0) } ?? value
+            guard let caption = declared.caption else { return value }
+            // The caption hides the reply's fields.
+            if case .string(let text)? = machine.ownMember(value, "warning") { try machine.warn("Warning: " + text) }
+            return machine.captioned(value, caption)
         }
     }
 }

@@ -59,6 +59,9 @@ extension LoadQuery {
         MethodOption("sort", .names("a sort order"), "As in find."),
         MethodOption("projection", .names("a projection"), "As in find."),
         MethodOption("limit", .integer(1...1_000_000), "As in find."),
+        MethodOption("skip", .integer(0...1_000_000), "As in find."),
+        MethodOption(
+            "hint", .other("an index's name or key"), "The query fails while this index is missing or hidden."),
         MethodOption("newest", .integer(1...1_000), "Takes values only from this many documents with the highest _id."),
     ]
 
@@ -74,7 +77,15 @@ extension LoadQuery {
         for key in ["sort", "projection"] {
             if let given = try options.options(key) { fields.append(key, .document(given.document)) }
         }
-        if let limit = try options.integer("limit") { fields.append("limit", .number(limit)) }
+        for key in ["skip", "limit"] {
+            if let count = try options.integer(key) { fields.append(key, .number(count)) }
+        }
+        if let hint = options.value("hint") {
+            guard hint.string != nil || hint.document != nil else {
+                throw .badValue("\(options.owner): hint must be an index's name or key.")
+            }
+            fields.append("hint", hint)
+        }
         fields.append("comment", .string(name))
         let template = QueryTemplate(
             namespace: namespace, filter: try options.options("filter")?.document ?? [:], options: fields,

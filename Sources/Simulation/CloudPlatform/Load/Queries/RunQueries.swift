@@ -135,7 +135,8 @@ extension LoadQuery {
                 count(rate), on: ShardID(slot), keys: count(rate * work.keys), documents: count(rate * work.documents))
             var uses = work.plans.flatMap(\.indexes)
             while let index = uses.first {
-                let share = Double(uses.count { $0 == index }) / Double(work.plans.count)
+                let weight = zip(work.plans, work.weights).reduce(0.0) { $1.0.indexes.contains(index) ? $0 + $1.1 : $0 }
+                let share = weight / work.weights.reduce(0, +)
                 uses.removeAll { $0 == index }
                 cluster.countLoadReads(count(rate * share), ofIndex: index, of: template.namespace, on: ShardID(slot))
             }
