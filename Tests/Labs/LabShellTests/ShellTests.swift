@@ -96,7 +96,8 @@ import Testing
             "This takes more than 5000000 steps. The input was undone. Check for an infinite loop, or split the work into smaller inputs."
         ),
         ("const f = () => f(); f()", 16, "Maximum call stack size exceeded. Check for infinite recursion."),
-        ("'a'.repeat(1e9)", 4, "RangeError: Invalid count value: 1000000000."),
+        ("'a'.repeat(1e9)", 4, "A string is longer than 4 MiB. Use a shorter string."),
+        ("'a'.repeat(-1)", 4, "RangeError: Invalid count value: -1."),
         ("show nothing", 0, "show does not support nothing. Use dbs, collections, users or roles."),
         (
             "wait('soon')", 0,

@@ -134,9 +134,10 @@ let arrayNamespace = MemberTable(
     constructor: Method("Array", [.rest("values")], .computes, "An array; with one number, of that length.") {
         machine, call in
         guard call.count == 1, case .number(let number) = call[0] else { return try machine.array(call.arguments) }
-        guard let length = Int(exactly: number), length >= 0, length <= machine.limits.objects else {
+        guard let length = Int(exactly: number), length >= 0, length < 1 << 32 else {
             throw Interruption.error(ShellError("RangeError", "Invalid array length.", at: call.span))
         }
+        try machine.checkCount(length, at: call.span)
         return try machine.array([Value](repeating: .undefined, count: length))
     },
     [
@@ -153,10 +154,12 @@ let arrayNamespace = MemberTable(
             var values: [Value]
             if machine.isDocument(call[0]) {
                 let length = try machine.number(of: try machine.member(call[0], "length", at: call.span))
-                guard length.isNaN || (length >= 0 && length <= Double(machine.limits.objects)) else {
+                guard length.isNaN || (length >= 0 && length < 0x1p32) else {
                     throw Interruption.error(ShellError("RangeError", "Invalid array length.", at: call.span))
                 }
-                values = [Value](repeating: .undefined, count: length.isNaN ? 0 : Int(length))
+                let count = length.isNaN ? 0 : Int(length)
+                try machine.checkCount(count, at: call.span)
+                values = [Value](repeating: .undefined, count: count)
                 try machine.reserve(values: values.count, at: call.span)
                 if !call[1].isNullish { try machine.step(values.count / 64, at: call.span) }
             } else {

@@ -28,9 +28,7 @@ private func padded(_ machine: inout Machine, _ call: Call, atStart: Bool) throw
     let wanted = try machine.number(of: call[0])
     let filler = call[1].isNullish ? " " : try machine.text(of: call[1], at: call.span)
     guard wanted.isFinite, wanted > Double(text.utf16.count), !filler.isEmpty else { return .string(text) }
-    guard wanted <= Double(machine.limits.stringBytes) else {
-        throw .error(.limit("A string is too long.", at: call.span, remedy: "Pad it to fewer characters."))
-    }
+    try machine.checkLength(Int(min(wanted, 0x1p32)), at: call.span)
     let missing = Int(wanted) - text.utf16.count
     let unit = Array(filler.utf16)
     let padding = String(decoding: (0..<missing).map { unit[$0 % unit.count] }, as: UTF16.self)
@@ -103,11 +101,13 @@ private let stringParts: [Method] = [
     Method("repeat", [.number("count")], .computes, "Repeats the text.") { machine, call in
         let count = try machine.number(of: call[0])
         let text = machine.receiverText(call)
-        guard count >= 0, count * Double(max(1, text.utf8.count)) <= Double(machine.limits.stringBytes) else {
+        guard count >= 0, count.isFinite else {
             throw Interruption.error(
                 ShellError("RangeError", "Invalid count value: \(NumberText.text(count)).", at: call.span))
         }
-        return .string(text.repeated(Int(count)))
+        let times = text.isEmpty ? 0 : Int(min(count, 0x1p32))
+        try machine.checkLength(times * text.utf8.count, at: call.span)
+        return .string(text.repeated(times))
     },
     Method("padStart", [.number("length"), .any("filler").optional], .computes, "Pads the text at the start.") {
         machine, call in try padded(&machine, call, atStart: true)

@@ -196,6 +196,11 @@ extension Machine {
         if let missing = UnavailableNames.method(name, of: tableName(of: object), at: span) {
             return ShellError("", missing.message, at: span, remedy: missing.remedy)
         }
+        if cursorTable.method(name) != nil, isPlan(object) {
+            return ShellError(
+                "", "In ShardLab, explain() returns the plan at once, so \(name)() cannot follow it.", at: span,
+                remedy: "Put it last, as in db.orders.find().sort({ qty: 1 }).explain().")
+        }
         let table = Tables.byName[tableName(of: object)]
         let near = nearest(name, in: table?.methods.map(\.name) ?? [])
         let what = memberOwner(object)

@@ -32,6 +32,9 @@ extension Machine {
         if !call[2].isNullish { command["commitQuorum"] = try bson(of: call[2], at: call.span) }
         let reply = try self.command(command, on: collection.database, at: call.span)
         try checkWriteConcern(reply, at: call.span)
+        if world.simulation != nil, keys.joined().contains(where: { $0.key.hasSuffix("$**") && $0.value.isNumber }) {
+            try warn("Warning: ShardLab lists wildcard indexes, but no query uses them. Index the fields by name.")
+        }
         return names
     }
 

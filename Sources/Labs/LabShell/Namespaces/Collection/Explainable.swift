@@ -20,6 +20,13 @@ extension Machine {
         }
     }
 
+    /// Whether a value is the result of explain.
+    func isPlan(_ value: Value) -> Bool {
+        guard let reference = value.reference else { return false }
+        if case .lazyDocument(let lazy) = state.heap[reference] { return lazy.document["queryPlanner"] != nil }
+        return state.heap[reference].readField("queryPlanner") != nil
+    }
+
     mutating func explain(_ command: BSONDocument, _ call: Call) throws(Interruption) -> Value {
         guard case .object(let reference) = call.receiver,
             case .explainable(_, _, let verbosity, _) = state.heap[reference]
