@@ -54,3 +54,13 @@ package struct CollectionEntry: Sendable {
         table = RoutingTable(namespace: namespace, pattern: pattern, generation: generation, chunks: chunks)
     }
 }
+
+extension CollectionEntry {
+    /// Keeps the settings of the entry that this one replaces.
+    mutating func keepBalancing(of old: CollectionEntry) {
+        maxChunkSizeBytes = old.maxChunkSizeBytes
+        noBalance = old.noBalance
+        enableAutoMerge = old.enableAutoMerge
+        defragmentation = old.defragmentation
+    }
+}

@@ -71,7 +71,8 @@ extension Cluster {
             }
             return entry.chunks.index(containing: key)
         case (nil, let bounds?):
-            guard let range = entry.pattern.range(bounds) else {
+            let ordered = bounds.map { $0.document.map { BSONValue.document(entry.pattern.ordered($0)) } ?? $0 }
+            guard let range = entry.pattern.range(ordered) else {
                 throw choice.error(choice.boundsCode, entry.pattern.invalidBounds(bounds))
             }
             guard let index = entry.chunks.index(of: range) else {
@@ -91,6 +92,12 @@ extension Cluster {
 }
 
 extension ShardKeyPattern {
+    /// A complete shard key with its fields in the pattern's order. Any other document is returned unchanged.
+    func ordered(_ key: BSONDocument) -> BSONDocument {
+        let values = fields.compactMap { field in key[field.name].map { (field.name, $0) } }
+        return values.count == fields.count && key.count == fields.count ? BSONDocument(values) : key
+    }
+
     /// A range from two documents; nil if they do not fit the pattern.
     func range(_ bounds: [BSONValue]) -> ShardKeyRange? {
         guard let low = bounds[0].document, let high = bounds[1].document, let min = try? bound(low),

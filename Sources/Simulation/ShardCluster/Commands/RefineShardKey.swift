@@ -57,9 +57,7 @@ extension Cluster {
             namespace: name, uuid: old.uuid, pattern: pattern, unique: old.unique,
             generation: CollectionGeneration(epoch: clock.objectID(at: now), timestamp: clock.tick(at: now)),
             chunks: ChunkMap(chunks))
-        entry.maxChunkSizeBytes = old.maxChunkSizeBytes
-        entry.noBalance = old.noBalance
-        entry.enableAutoMerge = old.enableAutoMerge
+        entry.keepBalancing(of: old)
         catalog.collections[name] = entry
         let keys: BSONDocument = [
             "shardKey": .document(pattern.document), "oldShardKey": .document(old.pattern.document),

@@ -106,11 +106,8 @@ extension CollectionEntry {
     fileprivate func renamed(_ name: Namespace, _ generation: CollectionGeneration) -> CollectionEntry {
         var entry = CollectionEntry(
             namespace: name, uuid: uuid, pattern: pattern, unique: unique, generation: generation, chunks: chunks)
-        entry.maxChunkSizeBytes = maxChunkSizeBytes
         entry.unsplittable = unsplittable
-        entry.noBalance = noBalance
-        entry.enableAutoMerge = enableAutoMerge
-        entry.defragmentation = defragmentation
+        entry.keepBalancing(of: self)
         return entry
     }
 }

@@ -171,8 +171,7 @@ extension Cluster {
             chunks: resharding.chunks
         )
         entry.unsplittable = resharding.endsUnsharded
-        entry.maxChunkSizeBytes = old?.maxChunkSizeBytes
-        entry.noBalance = old?.noBalance ?? false
+        if let old { entry.keepBalancing(of: old) }
         catalog.collections[name] = entry
     }
 
