@@ -11,6 +11,7 @@ struct ShardReading {
     let collections: Int
     let migrating: Bool
     let resharding: Bool
+    fileprivate let hasFullDiskFault: Bool
     /// The files of collections and indexes.
     private let fileBytes: Int64
     /// The primary's tier.
@@ -28,6 +29,7 @@ struct ShardReading {
         resharding = copied != nil
         let keepsFileSizes = cluster.topology.keepsFileSizes
         let acting = shard.acting
+        hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard.id), member ?? acting))
         var overhead = copied ?? 0
         shard.collections.forEachValue { collection in
             documents += Int64(collection.count)
@@ -54,11 +56,17 @@ struct ShardReading {
 }
 
 extension Platform {
+    /// The disk usage that statistics and metrics show.
+    func usedGB(_ reading: ShardReading) -> Double {
+        let isFull = reading.hasFullDiskFault && rules.cluster.fullDiskAffectsLoads
+        return isFull ? Double(hardware[reading.name].diskGB) : reading.diskUsedGB
+    }
+
     func describeDisks(to cluster: inout Cluster) {
         for shard in cluster.shards {
             let total = Double(hardware[shard.name].diskGB) * Volume.bytesPerGB
             for member in shard.replicaSet.members.indices {
-                let used = ShardReading(shard, member: member, in: cluster).diskUsedGB * Volume.bytesPerGB
+                let used = usedGB(ShardReading(shard, member: member, in: cluster)) * Volume.bytesPerGB
                 cluster.diskReadings[.member(shard.id, member)] = (Int64(used), Int64(total))
             }
         }

@@ -93,7 +93,7 @@ extension Platform {
             let index = loads.queueIndex(shard.name)
             let activity = ShardActivity(
                 inserts: loads.queues[index].inserts, lag: lag,
-                diskShare: shard.diskUsedGB / Double(hardware[shard.name].diskGB))
+                diskShare: usedGB(shard) / Double(hardware[shard.name].diskGB))
             loads.queues[index].inserts = 0
             ShardActivity.meter.sample(activity, shard.name, at: now, into: &metrics)
         }
@@ -114,7 +114,7 @@ extension Platform {
     func disks(_ shards: [ShardReading]) -> (total: Double, used: Double) {
         shards.reduce(into: (0, 0)) { sum, reading in
             sum.total += Double(hardware[reading.name].diskGB)
-            sum.used += reading.diskUsedGB
+            sum.used += usedGB(reading)
         }
     }
 }

@@ -59,7 +59,7 @@ enum TierDocuments {
         set.members.indices.filter { set.members[$0].isConfigured }.map { index in
             [
                 "host": .string(set.members[index].host), "stateStr": .string(set.members[index].role.stateName),
-                "instanceSize": .string(set.tier(of: index)),
+                "instanceSize": .string(set.tier(of: index)), "tier": .string(set.tier(of: index)),
             ]
         }
     }

@@ -1,4 +1,5 @@
 import BSON
+import QueryLanguage
 import ShardStorage
 import SimKernel
 
@@ -32,6 +33,21 @@ extension Cluster {
         shards[shard.slot].orphans.remove(at: index)
         if let entry = catalog.collections[orphan.namespace] { discard(orphan.range, of: entry, on: shard) }
         answerCleanups()
+    }
+
+    /// A shard's `config.rangeDeletions`.
+    func rangeDeletions(on shard: ShardID) -> [BSONDocument] {
+        self[shard].orphans.map { orphan in
+            var generator = Generator(seed: UInt64(orphan.id))
+            let entry = catalog.collections[orphan.namespace]
+            return [
+                "_id": .binary(.uuid(generator.next(), generator.next())), "nss": .string(orphan.namespace.text),
+                "collectionUuid": entry.map { BSONValue.binary($0.uuid) } ?? .null,
+                "range": ["min": .document(orphan.range.min.document), "max": .document(orphan.range.max.document)],
+                "numOrphanDocs": .int64(Int64(orphan.documents)),
+                "keyPattern": .document(entry?.pattern.document ?? [:]),
+            ]
+        }
     }
 
     /// Whether a shard still stores orphans in a range.

@@ -46,6 +46,11 @@ extension Cluster {
             if definition.traits.contains(.changesCatalog), let awaited = awaitConfig(request, limit: limit) {
                 return awaited
             }
+            if case .config = request.node, awaitsPrimary(request, of: .config),
+                let awaited = awaitConfig(request, limit: limit)
+            {
+                return awaited
+            }
             if let held = awaitCriticalSection(request, isWrite: definition.isWrite, limit: limit) {
                 return .waiting(held)
             }

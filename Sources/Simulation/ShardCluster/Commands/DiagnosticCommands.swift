@@ -118,13 +118,16 @@ extension Cluster {
     /// The operations that match the command's other fields, as in `{currentOp: 1, secs_running: {$gte: 3}}`.
     fileprivate mutating func currentOperations(_ request: CommandRequest) throws(CommandError) -> BSONDocument {
         let filter = BSONDocument(
-            request.document.dropFirst().filter { !$0.key.hasPrefix("$") && !Self.genericFields.contains($0.key) })
+            request.document.dropFirst().filter {
+                $0.key.hasPrefix("$")
+                    ? ["$and", "$or", "$nor", "$expr"].contains($0.key) : !Self.genericFields.contains($0.key)
+            })
         let matcher = try Matcher(filter)
         contact(activeShards)
         var shown: [BSONValue] = []
         let isRouted = if case .router = request.node { topology.sharded } else { false }
         for (shard, found) in activeOperations {
-            let operation = isRouted ? routed(found, from: shard) : found
+            let operation = located(found, on: shard, isRouted: isRouted)
             if try matcher.matches(operation) { shown.append(.document(operation)) }
         }
         for operation in loadOperations(seenFrom: request.node) where try matcher.matches(operation) {
@@ -151,7 +154,7 @@ extension Cluster {
                 migration.from,
                 [
                     "type": "op", "desc": "moveRange", "opid": .int64(migration.operationNumber),
-                    "ns": .string(migration.namespace.text),
+                    "active": true, "waitingForLock": false, "numYields": 0, "ns": .string(migration.namespace.text),
                     "secs_running": .int64((now - migration.startedAt) / 1_000_000),
                     "command": [
                         "_shardsvrMoveRange": .string(migration.namespace.text),

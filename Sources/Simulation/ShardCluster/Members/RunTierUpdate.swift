@@ -127,6 +127,9 @@ extension Cluster {
             other != member && self[set, other].priority > 0 && isSecondary(other, in: set)
                 && self[set, other].applied >= own
         }
+        let isLate = now - (tierUpdate?.steps.last?.returned ?? 0) >= TierUpdateTimes.successorTimeout
+        let obstacle = "No electable secondary of \(self[set].name) has caught up with the primary."
+        tierUpdate?.obstacle = !hasSuccessor && isLate ? obstacle : nil
         guard hasSuccessor else {
             return advanceTierUpdate(to: .waitingForSuccessor(shard, member), after: TierUpdateTimes.fastPollInterval)
         }

@@ -53,6 +53,8 @@ enum TierUpdateTimes {
     static let fastPollInterval: Micros = .milliseconds(100)
     /// After this time, a member that is not up is reported as an obstacle, and one that lags is no longer awaited.
     static let returnTimeout: Micros = .minutes(2)
+    /// This long after the last secondary has returned, the lack of a successor is reported as an obstacle.
+    static let successorTimeout: Micros = .seconds(15)
     /// How long a primary that stepped down for its update starts no election.
     static let stepDown: Micros = .seconds(60)
 }

@@ -24,6 +24,9 @@ extension Cluster {
 
     /// Runs a command. If it meets an obstacle, its effects are undone and it is retried later.
     mutating func attempt(_ request: CommandRequest, _ definition: CommandDefinition, began: Micros) -> Attempt {
+        if case .primary(let shard) = request.node, awaitsPrimary(request, of: .shard(shard)) {
+            return retry(request, after: .noMember(shard, .primary), began: began)
+        }
         let isWrite = definition.isWrite
         let before = mayBeBlocked(request, isWrite: isWrite) ? snapshot(before: request) : nil
         let outer = running.context.begin(request, isWrite: isWrite)
@@ -50,6 +53,12 @@ extension Cluster {
         case .reply(let reply, let latency): return acknowledge(reply, latency, met, request, began: began)
         case nil: return .done(reply: failure?.reply ?? [:], latency: CommandCosts.roundTrip + met.extraRoundTrip)
         }
+    }
+
+    /// Whether a replica set command on the address of a whole set has to wait for an election.
+    func awaitsPrimary(_ request: CommandRequest, of set: SetRef) -> Bool {
+        guard request.traits.contains(.isAboutReplicaSet), rules.setCommandsAwaitPrimary else { return false }
+        return self[set].primary.map { !self[set, $0].isWritablePrimary } ?? true
     }
 
     /// Whether a command may meet an obstacle, so that it needs a snapshot to undo its effects. A write or a transaction's

@@ -134,7 +134,9 @@ extension Cluster {
             let delay = pathDelay(from: .member(.shard(place.shard), place.member), to: sender)
             back = max(back, delay)
         }
-        answer(id, reply, latency: max(readyAt - now, back))
+        // The write was applied when it was sent, so its trip to another region has not been counted yet.
+        let there = rules.countsTripToPrimary ? max(0, back - RegionLatency.withinRegion / 2) : 0
+        answer(id, reply, latency: max(readyAt - now, there + back))
     }
 
     /// Ends a command whose deadline has passed, if it still waits.

@@ -144,6 +144,7 @@ extension Cluster {
         var shown: [BSONValue] = []
         for user in try accounts(named: request.target, in: request.database) {
             var document = user.shown(credentials: withCredentials)
+            if try arguments.bool("showCustomData") == false { document["customData"] = nil }
             guard try matcher.matches(document) else { continue }
             if withPrivileges {
                 document.append(

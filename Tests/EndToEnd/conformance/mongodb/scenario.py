@@ -108,7 +108,7 @@ def parse_step(line):
 def expanded(value, index=None):
     if isinstance(value, dict):
         match value:
-            case {"$range": [int(start), int(end), dict(template)]}:
+            case {"$range": [int(start), int(end), (dict() | "$i") as template]}:
                 return [expanded(template, index) for index in range(start, end)]
             case {"$repeat": [str(text), int(count)]}:
                 return text * count

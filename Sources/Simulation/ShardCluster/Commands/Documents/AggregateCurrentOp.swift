@@ -114,13 +114,16 @@ extension Cluster {
         return activeOperations.compactMap { shard, operation in
             if !stage.idleSessions, operation["type"] == "idleSession" { return nil }
             if !isRouter, let shard, !isOn(shard, node) { return nil }
-            var document = BSONDocument()
-            if isRouter { document.append("shard", .string(shard.map { self[$0].name } ?? "config")) }
-            let members = shard.map { self[$0].replicaSet } ?? configServers
-            document.append("host", .string(members.members[members.primary ?? 0].host))
-            document.append(fieldsOf: isRouter ? routed(operation, from: shard) : operation)
-            return document
+            return located(operation, on: shard, isRouted: isRouter)
         }
+    }
+
+    /// An operation with its host and, on a router, its shard.
+    func located(_ operation: BSONDocument, on shard: ShardID?, isRouted: Bool) -> BSONDocument {
+        var document: BSONDocument = isRouted ? ["shard": .string(shard.map { self[$0].name } ?? "config")] : [:]
+        document.append("host", .string(host(of: shard.map(NodeAddress.primary) ?? .config)))
+        document.append(fieldsOf: isRouted ? routed(operation.setting("shard", nil), from: shard) : operation)
+        return document
     }
 
     /// An operation of the router itself.

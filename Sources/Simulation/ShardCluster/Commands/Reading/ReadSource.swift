@@ -73,10 +73,11 @@ extension Cluster {
     mutating func source(
         of name: Namespace, for matcher: Matcher, _ request: CommandRequest
     ) throws(CommandError) -> ReadSource {
-        if name == Namespace("config", "transactions") {
+        if name.database == "config", ["transactions", "rangeDeletions"].contains(name.collection) {
             switch request.node {
             case .primary(let shard), .member(let shard, _):
-                return ReadSource(documents: transactionDocuments(on: shard))
+                let isSessions = name.collection == "transactions"
+                return ReadSource(documents: isSessions ? transactionDocuments(on: shard) : rangeDeletions(on: shard))
             default: return .empty
             }
         }
