@@ -74,13 +74,13 @@ struct NameMatchingTests {
         #expect(RosterMatching(try roster(["Student, Test", "Roy, Al"]), people: []).absent.map(\.name) == ["Roy, Al"])
     }
 
-    @Test("A roster key wins over the name, unless it is not on the roster")
+    @Test("A roster key wins over the name, even if it is no longer on the roster")
     func keys() throws {
         let roster = try roster(["Chen, Bo", "Roy, Al"])
         let people = ["102", "999", Roster.nobody].map { RosterMatching.Person(name: "Bo Chen", rosterKey: $0) }
         #expect(
             RosterMatching(roster, people: people).matches
-                == [.chosen(roster.entries[1]), .exact(roster.entries[0]), .excluded])
+                == [.chosen(roster.entries[1]), .dropped, .excluded])
     }
 
     @Test("The uploader decides where the name does not, and never takes a classmate's work")

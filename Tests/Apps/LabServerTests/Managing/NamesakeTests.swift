@@ -37,4 +37,16 @@ struct NamesakeTests {
         let matches = RosterMatching(roster, members: try site.classes.members(of: id)).matches
         #expect(matches.map { $0.entry?.identifiers.first } == ["200", "100", nil, "400", "500"])
     }
+
+    @Test func aDroppedLearnerIsUnmatchedUntilTheirEntryReturns() async throws {
+        let site = try ManagedSite()
+        let id = try site.launch("1", from: "Fall", name: "Ann Lee", idNumber: "16").labClass.id
+        for numbers in [[15, 16], [15], [15], [16, 15]] {
+            let export = "First name,Last name,ID number\n" + numbers.map { "Ann,Lee,\($0)\n" }.joined()
+            let file = RosterFile(name: "a.csv", bytes: Array(export.utf8), uploaded: 0)
+            try site.classes.replaceRoster(with: file, of: id)
+            let page = try await site.get("/classes/\(id)/people", as: site.administrator).body
+            #expect(page.contains(numbers.contains(16) ? "Ann Lee (16)" : "No longer on the roster"))
+        }
+    }
 }

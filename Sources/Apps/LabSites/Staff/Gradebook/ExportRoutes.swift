@@ -114,8 +114,7 @@ struct ExportRoutes: Sendable {
             if let upload {
                 let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: WallTime.now())
                 try await services.query(for: membership.queue) { classes in
-                    _ = try Roster(file)
-                    try classes.setRoster(file, of: membership.labClass.id)
+                    try classes.replaceRoster(with: file, of: membership.labClass.id)
                 }
                 return .seeOther(ClassAddress(membership.labClass).path("grades"), notice: Outcome.roster)
             }

@@ -38,6 +38,7 @@ struct MatchList {
     /// Nil if there is nothing to check.
     private func remark(on learner: ClassImport.Learner, shared: Set<Roster.Entry>) -> Markup? {
         let match: RosterMatch = learner.match
+        if match == .dropped { return "<span class=\"tag warn\">No longer on the roster: left out</span>" }
         guard let entry = match.entry else {
             return match == .excluded
                 ? "<span class=\"tag\">Left out</span>" : "<span class=\"tag warn\">No match: left out</span>"

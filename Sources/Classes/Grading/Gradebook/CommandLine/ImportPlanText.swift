@@ -60,7 +60,7 @@ struct ImportPlanText {
         var (missing, ambiguous, examples) = ([String](), [String](), [String]())
         for person in plan.people where !person.row.scores.isEmpty {
             switch person.match {
-            case .missing: missing.append(label(person.row))
+            case .missing, .dropped: missing.append(label(person.row))
             case .suggested(let entry): missing.append("\(label(person.row)), perhaps \(entry.label)")
             case .ambiguous: ambiguous.append(label(person.row))
             case .chosen, .exact, .folded, .uploader, .excluded: continue

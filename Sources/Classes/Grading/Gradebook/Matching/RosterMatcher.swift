@@ -53,7 +53,9 @@ package final class RosterMatcher: Sendable {
     /// A name on the roster wins over the uploader, so that handing in a classmate's file earns nothing.
     private static func match(_ person: Person, in roster: Roster, _ index: NameIndex) -> RosterMatch {
         if person.rosterKey == Roster.nobody { return .excluded }
-        if let entry = person.rosterKey.flatMap(roster.entry) { return .chosen(entry) }
+        if let key = person.rosterKey, key != Roster.declined {
+            return roster.entry(key: key).map(RosterMatch.chosen) ?? .dropped
+        }
         if let match = RosterMatch(byIdentifierOf: person, in: roster, index) { return match }
         let exact = index.exact(person.name)
         if exact.count == 1 { return .exact(roster.entries[exact[0]]) }

@@ -17,12 +17,14 @@ package enum RosterMatch: Sendable, Hashable {
     case missing
     /// The roster key is `Roster.nobody`.
     case excluded
+    /// The person's entry is no longer on the roster. An entry with their name may be a namesake's.
+    case dropped
 
     /// Nil unless the match is certain enough for a grade.
     package var entry: Roster.Entry? {
         switch self {
         case .chosen(let entry), .exact(let entry), .folded(let entry), .uploader(let entry): entry
-        case .ambiguous, .suggested, .missing, .excluded: nil
+        case .ambiguous, .suggested, .missing, .excluded, .dropped: nil
         }
     }
 
@@ -31,7 +33,7 @@ package enum RosterMatch: Sendable, Hashable {
         switch self {
         case .ambiguous(let entries): entries
         case .suggested(let entry): [entry]
-        case .chosen, .exact, .folded, .uploader, .missing, .excluded: []
+        case .chosen, .exact, .folded, .uploader, .missing, .excluded, .dropped: []
         }
     }
 }
@@ -45,7 +47,6 @@ package struct RosterMatching: Sendable {
         /// See `Member.identifier`.
         let identifier: String?
 
-        /// A key that is not on the roster is ignored.
         package init(name: String, rosterKey: String? = nil, uploader: Uploader? = nil, identifier: String? = nil) {
             self.identifier = identifier
             (self.name, self.rosterKey, self.uploader) = (name, rosterKey, uploader)

@@ -42,11 +42,10 @@ struct PeopleForm {
         guard let upload else { throw SiteError(.badRequest, "Choose a file to upload.") }
         let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: request.now)
         do {
-            _ = try Roster(file)
-        } catch {
+            try classes.replaceRoster(with: file, of: classID)
+        } catch let error as PlainError {
             throw SiteError(.badRequest, error.message)
         }
-        try classes.setRoster(file, of: classID)
         return .seeOther(path, notice: Change.roster)
     }
 

@@ -75,7 +75,7 @@ struct PersonBoxes {
             .option(byName, value: ""),
             member.rosterKey == Roster.declined
                 ? .option("Declined a similar name", value: Roster.declined, isSelected: true) : "",
-            .option("Not on the roster", value: Roster.nobody, isSelected: member.rosterKey == Roster.nobody),
+            .option("Not on the roster", value: Roster.nobody, isSelected: match == .excluded || match == .dropped),
             options("Not joined", stored.absent),
             options(
                 "Joined", roster.entries.filter { !absent.contains($0) && (!$0.isTestStudent || $0 == match.entry) }),

@@ -19,6 +19,7 @@ struct RosterCell {
         let choose: Markup = "<a href=\"\(url: request.address.person(member.person.id))#details\">Choose</a>"
         switch match {
         case .excluded: return "<span class=\"dim\">Not on the roster</span>"
+        case .dropped: return "<span class=\"tag warn\">No longer on the roster</span> \(choose)"
         case .ambiguous: return "<span class=\"tag warn\">Several entries</span> \(choose)"
         case .suggested(let entry):
             if let twin = roster.member(for: entry) { return mergeOffer(member.person, into: twin) }

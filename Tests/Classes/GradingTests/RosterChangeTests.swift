@@ -1,0 +1,67 @@
+import Classroom
+import SimKernel
+import Storage
+import StoreTestSupport
+import Testing
+
+@testable import Grading
+
+@Suite("Grades follow people from one roster to the next")
+struct RosterChangeTests {
+    private static let students = 10..<18
+
+    /// Each student has namesakes, and the first three share an e-mail address.
+    private func export(of students: [Int], format: Int) -> RosterFile {
+        let header = [
+            "Student,ID,SIS User ID,Section", "First name,Last name,ID number,Email address",
+            "First name,Last name,ID number",
+        ][format]
+        let rows = students.map { id in
+            let name = ["Wang", "Lee"][id % 2]
+            let address = "u\(max(id, 12))@example.edu"
+            return ["\"\(name), Wei\",\(id),S\(id),A", "Wei,\(name),S\(id),\(address)", "Wei,\(name),S\(id)"][format]
+        }
+        return RosterFile(name: "a.csv", bytes: Array(([header] + rows).joined(separator: "\n").utf8), uploaded: 0)
+    }
+
+    @Test(arguments: 1...12 as ClosedRange<UInt64>)
+    func confirmedPointsNeverReachAnotherEntry(seed: UInt64) throws {
+        var generator = Generator(seed: seed)
+        func draw(_ count: Int) -> Int { Int(generator.next() % UInt64(count)) }
+        let classes = ClassStore(try TestStore.open())
+        let classID = try classes.addClass(named: "Fall", clock: 0).id
+        let people = try ["Wei Wang", "Wei Lee", "Wei Wang 2", "Nickname"].map {
+            try #require(try classes.addMember(named: $0, to: classID, clock: 0)).id
+        }
+        var confirmed: [PersonID: Int] = [:]
+        var neverDropped: Set<Int> = []
+        for _ in 0..<20 {
+            var enrolled: [Int] = []
+            for id in Self.students where id == 17 || draw(3) > 0 { enrolled.insert(id, at: draw(enrolled.count + 1)) }
+            let file = export(of: enrolled, format: draw(3))
+            let roster = try Roster(file)
+            try classes.replaceRoster(with: file, of: classID)
+            neverDropped.formIntersection(enrolled)
+
+            let person = people[draw(people.count)]
+            let position = draw(enrolled.count)
+            try classes.setRosterKey(roster.entries[position].key, of: person, in: classID)
+            if let old = confirmed.updateValue(enrolled[position], forKey: person) { neverDropped.remove(old) }
+            neverDropped.insert(enrolled[position])
+
+            // A learner's points are the number of the student whom they were confirmed as.
+            let rows = try classes.members(of: classID).compactMap { member in
+                confirmed[member.person.id].map {
+                    Gradebook.Row(
+                        id: member.person.name, name: member.person.name, rosterKey: member.rosterKey,
+                        scores: ["t/a": .init(points: Double($0), of: 20)])
+                }
+            }
+            let gradebook = Gradebook(labs: [.init(id: "t/a", title: nil, maxPoints: 20)], rows: rows)
+            let table = try ImportPlan(gradebook, roster: roster).table().rows
+            let exported = table.dropFirst(roster.platform == .canvas ? 2 : 1)
+            for row in exported { try #require(row.contains("S\(row.last ?? "")")) }
+            try #require(neverDropped.isSubset(of: exported.compactMap { Int($0.last ?? "") }))
+        }
+    }
+}
