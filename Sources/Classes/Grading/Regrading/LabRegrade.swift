@@ -149,19 +149,34 @@ package struct LabRegrade {
 
 extension ClassGrader {
     /// By lab: how many of these attempts are in an earlier edition, and have not been through a regrade to the present one.
+    /// A lab is left out if none of them can gain from a regrade.
     package func outdatedAttempts(among attempts: [MemberAttempt], in schedule: Schedule) throws -> [String: Int] {
         guard schedule.labClass.ended == nil else { return [:] }
         var counts: [String: Int] = [:]
         for (id, indices) in Dictionary(grouping: attempts.indices, by: { attempts[$0].attempt.header.lab }) {
-            guard schedule.contains(id), let logic = listed[id].map(LabDigest.logic) else { continue }
+            guard schedule.contains(id), let lab = listed[id] else { continue }
+            let logic = LabDigest.logic(lab)
             let outdated: [MemberAttempt] = try indices.filter {
                 try !rules.isInEdition(logic, attempts[$0].attempt.header)
             }
             .map { attempts[$0] }.filter { $0.isGradedWork && $0.isInClass }
             guard !outdated.isEmpty else { continue }
             let stayed: Set<Int64> = try classes.unmovedAttempts(of: id, logic: logic, in: schedule.labClass.id)
-            counts[id] = outdated.count { !stayed.contains($0.attempt.id) }
+            let open = outdated.filter { !stayed.contains($0.attempt.id) }
+            if try open.contains(where: { try canGain($0, in: lab, schedule) }) { counts[id] = open.count }
         }
-        return counts.filter { $0.value > 0 }
+        return counts
+    }
+
+    /// False if it is clear without a replay that the attempt cannot move, or that it has earned all points on time.
+    private func canGain(_ work: MemberAttempt, in lab: Lab, _ schedule: Schedule) throws -> Bool {
+        let header = work.attempt.header
+        guard let played = try rules.playedLab(header) else { return true }
+        let steps = StepMapping(from: played, to: lab).stepNumbers(in: header.mode).prefix(work.status.step)
+        let hasCase = header.labCase.map(lab.cases.map(\.id).contains) ?? lab.cases.isEmpty
+        guard hasCase, !steps.contains(nil) else { return false }
+        let cutoffs = schedule.cutoffs(of: lab.id, for: work.person).ending(at: work.cutoff, due: work.dueCutoff)
+        let isLate = (work.status.history.last?.clock ?? .min) > (cutoffs.started(at: work.attempt.began).due ?? .max)
+        return try isLate || work.status.points < played.classPoints(in: header.mode) || !rules.isKnownEdition(header)
     }
 }

@@ -209,4 +209,43 @@ struct RegradeTests {
         try await site.site.press("Move to the new edition", on: offer, headers: user.headers)
         #expect(try await site.get(Self.page, as: user).body.contains("4 of 4 points"))
     }
+
+    @Test func fullPointsGetNoOfferUnlessTheyWereLate() async throws {
+        try await upload(count: 1)
+        try await learner("A", "db.items.insertOne({})", ":check")
+        #expect(try await !upload(count: 2).body.contains("earlier edition"))
+        try site.classes.changeSchedule(of: site.classID) { $0.assignments[Self.id, default: Assignment()].due = 1 }
+        #expect(try await site.get(site.path("gradebook")).body.contains("earlier edition"))
+    }
+
+    @Test func severalChangedLabsShareOneNotice() async throws {
+        let ids = [Self.id, "mine/second"]
+        func upload(count: Int) async throws {
+            let files = ids.map { ("\($0).md", ManagedSite.lab("Items", count: count)) }
+            try await site.upload(pack: ManagedSite.pack(Dictionary(uniqueKeysWithValues: files)))
+        }
+        try await upload(count: 1)
+        let user = try site.add("A")
+        for id in ids { try await site.site.type(Self.insertTwo, at: "/labs/\(id)", headers: user.headers) }
+        try await upload(count: 2)
+        let page = try await site.get(site.path("gradebook")).body
+        #expect(page.contains("<details class=\"notice\"><summary>2 labs have changed."))
+        #expect(page.ranges(of: ">Regrade</a></li>").count == 2)
+    }
+
+    @Test func anEditionThatNeedsANewerReleaseSaysSo() throws {
+        let setup = """
+
+            ```shell setup
+            load.start({ namespace: "a.b", keys: { field: "k", distribution: "random", low: 1, high: 9 } })
+            ```
+            """
+        let lab = try #require(parseLab(text: ManagedSite.lab("Items", count: 1) + setup, path: "\(Self.id).md").lab)
+        var header = try Session(lab, identity: SessionIdentity(lab: Self.id, learner: "A")).journal.header
+        header.behaviour = 15
+        let obstacle = #expect(throws: RegradedJournal.Obstacle.self) {
+            try RegradedJournal(header, [], from: lab, in: lab, logic: "")
+        }
+        #expect(obstacle?.reason.hasPrefix("It was started with shardlab 0.6.0, which cannot run") == true)
+    }
 }

@@ -33,24 +33,26 @@ struct GradeWarnings {
             "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(accounts)\(ungraded)\(unreleased)"
     }
 
-    private var unreleased: [Markup] {
-        grades.labs.filter { grades.hasUnreleasedPoints(in: $0.id) }.map { lab in
+    private var unreleased: Markup {
+        let texts = grades.labs.filter { grades.hasUnreleasedPoints(in: $0.id) }.map { lab -> Markup in
             """
-            <p class="notice">\(lab.title): the written points are not released. They count here and in downloads, but not in
+            \(lab.title): the written points are not released. They count here and in downloads, but not in
               what learners see or a learning platform receives. <a
-              href="\(url: ClassAddress(labClass).questions(of: lab.id))">Review and release</a></p>
+              href="\(url: ClassAddress(labClass).questions(of: lab.id))">Review and release</a>
             """
         }
+        return .notices(texts, summary: "\(texts.count) labs have written points to release.")
     }
 
-    private var ungraded: [Markup] {
-        grades.labs.compactMap { lab in
+    private var ungraded: Markup {
+        let texts = grades.labs.compactMap { lab -> Markup? in
             let count = grades.rows.reduce(0) { $0 + ($1.grades[lab.id]?.ungradedAnswers ?? 0) }
             guard count > 0 else { return nil }
             return """
-                <p class="notice">\(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a
-                  href="\(url: ClassAddress(labClass).questions(of: lab.id))">Grade answers</a></p>
+                \(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a
+                  href="\(url: ClassAddress(labClass).questions(of: lab.id))">Grade answers</a>
                 """
         }
+        return .notices(texts, summary: "\(texts.count) labs have written answers to grade.")
     }
 }
