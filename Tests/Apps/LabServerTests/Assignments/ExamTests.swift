@@ -71,6 +71,15 @@ struct ExamTests {
         #expect(try site.schedule.lastClose(of: AssignedLab.id) == cutoffs.closes)
     }
 
+    @Test func anExamIsStartedBeforeItsFirstInput() async throws {
+        try lab.assign(.exam) { $0.minutes = 600 }
+        #expect(try await site.get(lab.gradePath).body.contains("Not started"))
+        try await lab.send(["do": "start"])
+        let page = try await site.get(lab.gradePath).body
+        #expect(page.contains("Started, no work yet"))
+        #expect(!page.contains("Not started"))
+    }
+
     @Test func moreMinutesCountFromNowOnceTheTimeIsUp() async throws {
         try lab.assign(.exam)
         try await lab.send(["do": "start"])

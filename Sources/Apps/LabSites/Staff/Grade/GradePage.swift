@@ -16,11 +16,12 @@ struct GradePage {
     private var request: ClassRequest { target.request }
     private var person: Person { target.person }
     private var canChange: Bool { request.isInstructor && request.labClass.ended == nil }
+    private var hasStarted: Bool { target.work.attempts.contains { $0.isInClass && $0.attempt.header.isGraded } }
 
     func html(notice: Notice?) -> String {
         let breakdown: Markup =
             details.quotedGrade.map { GradeBreakdown(grade: $0, dates: request.dates).markup }
-            ?? "<p class=\"grade-total dim\">Not started</p>"
+            ?? "<p class=\"grade-total dim\">\(hasStarted ? "Started, no work yet" : "Not started")</p>"
         return request.frame(.gradebook).page(
             "\(person.name) - \(details.title)", notice: notice,
             """
