@@ -85,7 +85,7 @@ final class LabPage {
             """
             \(part(header(title)))
             \(StatusLine(page: self).markup())
-            <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(visitor.person.learner)"
+            <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="person:\(visitor.person.id)"
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
                 \(help.map(part))
