@@ -49,6 +49,7 @@ struct UndoHistory: Sendable {
         states.remove(at: 1)
         inputs.remove(at: 1)
         sizes.remove(at: 1)
+        inputs[0] = "all earlier inputs, so the step is back at its start"
     }
 
     /// Removes the last `count` states; returns the oldest of them and the inputs that are undone by it, the last one first.

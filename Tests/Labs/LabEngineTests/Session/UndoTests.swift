@@ -197,6 +197,7 @@ struct UndoTests {
             undoHistory.remember(state, before: state, after: "input \(number)")
         }
         #expect(undoHistory.count == UndoHistory.limit)
+        #expect(undoHistory.inputs.first == "all earlier inputs, so the step is back at its start")
         #expect(undoHistory.take(UndoHistory.limit)?.state.entered == [1: "0"])
         #expect(undoHistory.count == 0)
     }
