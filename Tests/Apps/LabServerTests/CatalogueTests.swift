@@ -39,14 +39,13 @@ struct CatalogueTests {
         #expect(try await site.get("/").link("Start") == "/labs/sample/shop")
     }
 
-    @Test("A lab of several courses has one card, and the page of each course has all its labs")
+    @Test("A lab of several courses is listed in each of them")
     func sharedLabs() async throws {
         let again = "---\ntitle: Again\nplace: 3\nlabs: [sample/two, sample/extra]\nmodes: [lab]\n---\n"
         let site = try Site.withCourses(adding: ["courses/again.md": again])
         let page = try await site.get("/")
-        #expect(page.body.ranges(of: "Lab two").count == 1 && page.body.contains("Includes 2 labs from above."))
-        #expect(page.body.contains("labs (2 shown above)"))
-        #expect(page.link("See the whole course") == "/courses/again")
+        #expect(page.body.ranges(of: "Lab two").count == 2)
+        #expect(page.body.contains("/labs/sample/two?course=again"))
         #expect(try await site.get("/courses/again").link("Lab two") == "/labs/sample/two?course=again")
     }
 

@@ -4,7 +4,6 @@ import LabHosting
 import LabMarkup
 import LabViews
 import Storage
-import Wording
 
 /// The home page: the lab to do next, the labs of the learner's classes, and the courses.
 struct CataloguePage {
@@ -68,20 +67,17 @@ struct CataloguePage {
                 \(if: !section.labs.isEmpty, LabCards.progress(in: section.asCourse))
               </div>
               \(if: hasDeadlines, "<p class=\"story\">Due dates are in the time zone \(labClass.timeZone).</p>")
-              \(section.labs.isEmpty ? "<p class=\"story\">\(empty)</p>" : LabCards.grid(section.labs, of: section.asCourse))
+              \(section.labs.isEmpty ? "<p class=\"story\">\(empty)</p>" : LabCards.grid(section.labs))
             </section>
             """
     }
 
     /// Labs outside the learner's classes stay available, but in a collapsed section.
     private var courses: Markup {
-        var shown = Set(overview.classes.flatMap(\.labs).map(\.id))
         var (sections, followsPath): (Markup, Bool) = ("", false)
         for course in overview.sections {
-            let labs: [ListedLab] = course.labs.filter { shown.insert($0.id).inserted }
             let isPath: Bool = course.course != nil && course.course?.id == overview.catalogue.introductoryCourse
-            sections += section(
-                course, labs: labs, style: isPath ? "course path" : followsPath ? "course further" : "course")
+            sections += section(course, isPath: isPath, isCompact: followsPath)
             followsPath = followsPath || isPath
         }
         guard overview.isLimitedToClasses else { return sections }
@@ -93,26 +89,24 @@ struct CataloguePage {
             """
     }
 
-    /// `labs` are those of the section that the page has not shown yet.
-    private func section(_ section: CourseSection, labs: [ListedLab], style: String) -> Markup {
+    private func section(_ section: CourseSection, isPath: Bool, isCompact: Bool) -> Markup {
         let course = section.course
+        let assigned = overview.classes.flatMap(\.labs)
+        let labs = section.labs.map { lab in assigned.first { $0.id == lab.id } ?? lab }
         let title: Markup =
             course.map { "<a href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
             ?? "\(section.title)"
         let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
         let (subtitle, story) = (course?.subtitle ?? "", course?.description ?? course?.story ?? "")
-        let others: Int = section.labs.count - labs.count
-        let link: Markup? = course.map { " <a href=\"\(url: $0.pagePath())\">See the whole course</a>" }
         return """
-            <section class="\(style)">
+            <section class="course\(if: isPath, " path")\(if: isCompact, " further")">
               <div class="course-head">
                 <h2>\(title)</h2>
                 \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(prose.inline(subtitle))</p>")
-                \(LabCards.progress(in: section, above: others))
+                \(LabCards.progress(in: section))
               </div>
               \(if: !story.isEmpty, "<p class=\"story\">\(prose.inline(story))</p>")
-              \(if: !labs.isEmpty, LabCards.grid(labs, of: section))
-              \(if: others > 0, "<p class=\"note\">Includes \(counted(others, "lab")) from above.\(link)</p>")
+              \(LabCards.grid(labs, hasThumbnails: !isCompact))
             </section>
             """
     }

@@ -20,7 +20,7 @@ struct CoursePage {
             \(summary)
             <section class="course\(if: course.id == overview.catalogue.introductoryCourse, " path")">
               <div class="course-head"><h2>Labs</h2>\(LabCards.progress(in: section))</div>
-              \(LabCards.grid(section.labs, of: section))
+              \(LabCards.grid(section.labs))
             </section>
             \(section.isDone ? nextCourse : nil)
             <div class="panels">\(section.isDone ? questions : about)\(resources)</div>

@@ -4,11 +4,9 @@ import Wording
 
 /// Labs as cards with a thumbnail, a description and the learner's progress.
 enum LabCards {
-    /// Each card has its lab's number in the section, which the introductory course shows.
-    static func grid(_ labs: [ListedLab], of section: CourseSection) -> Markup {
-        let cards: [Markup] = labs.map { lab in
-            card(lab, number: (section.labs.firstIndex { $0.id == lab.id } ?? 0) + 1)
-        }
+    /// Each card has a number, which the catalogue's courses show.
+    static func grid(_ labs: [ListedLab], hasThumbnails: Bool = true) -> Markup {
+        let cards: [Markup] = zip(labs, 1...).map { card($0, number: $1, hasThumbnail: hasThumbnails) }
         return "<ol class=\"lab-cards\" role=\"list\">\(cards)</ol>"
     }
 
@@ -32,12 +30,11 @@ enum LabCards {
     }
 
     /// Such as "2 of 7 labs", with a bar.
-    /// - Parameter above: How many of its labs have their cards in earlier sections.
-    static func progress(in section: CourseSection, above: Int = 0) -> Markup {
+    static func progress(in section: CourseSection) -> Markup {
         let text = "\(section.doneLabs) of \(counted(section.labs.count, "lab"))"
         return """
             <p class="course-progress\(if: section.isDone, " complete")">
-              <span>\(if: section.isDone, "\u{2713} ")\(text)\(if: above > 0, " (\(above) shown above)")</span>
+              <span>\(if: section.isDone, "\u{2713} ")\(text)</span>
               \(bar(section.doneLabs, of: section.labs.count))
             </p>
             """
@@ -48,14 +45,15 @@ enum LabCards {
         "<progress class=\"meter\" value=\"\(value)\" max=\"\(max(total, 1))\" aria-hidden=\"true\"></progress>"
     }
 
-    private static func card(_ lab: ListedLab, number: Int) -> Markup {
+    private static func card(_ lab: ListedLab, number: Int, hasThumbnail: Bool) -> Markup {
+        let thumbnail: Markup = "<img src=\"\(url: lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
         let isLocked = !lab.requires.isEmpty
         let title: Markup =
             isLocked ? "\(lab.markedTitle)" : "<a href=\"\(url: lab.address.path())\">\(lab.markedTitle)</a>"
         let prerequisites = listed((isLocked ? lab.requires : lab.buildsOn).map { "\u{201C}\($0)\u{201D}" })
         return """
             <li class="card\(if: isLocked, " locked")">
-              <img src="\(url: lab.thumbnailPath)" alt="" loading="lazy">
+              \(if: hasThumbnail, thumbnail)
               <span class="number" aria-hidden="true">\(number)</span>
               <h3>\(title)</h3>
               \(if: !lab.description.isEmpty, "<p>\(lab.description)</p>")
