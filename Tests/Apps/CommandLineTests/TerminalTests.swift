@@ -131,6 +131,21 @@ extension CommandLineTests {
             try plain.wait(for: "insertOne")
         }
 
+        @Test("The next card waits until a reply that fills the window has been read")
+        func longReply() throws {
+            let shardlab = try Shardlab()
+            let first = "```shell\nprint('row\\n'.repeat(34))\n```\nSecond card.\n```shell\n"
+            try shardlab.write(
+                SampleLab.shop.replacing("```shell\n", with: first, maxReplacements: 1), to: "labs/sample/long.md")
+            let terminal = try Terminal(shardlab, "run", "sample/long", "--learner", "ann")
+            try terminal.wait(for: "shop> ")
+            terminal.type(":1\r")
+            try terminal.wait(for: "Enter to continue")
+            #expect(!terminal.text.contains("Second card."))
+            terminal.type("\r")
+            try terminal.wait(for: "Second card.")
+        }
+
         @Test("A narrow window breaks lines between words")
         func narrow() throws {
             try withTerminal(columns: 30) { terminal in

@@ -48,6 +48,7 @@ struct CardPagerTests {
         private static let surface = Surface(width: 200)
         var session: Session
         var pager: CardPager
+        var room = 100
 
         init(_ text: String = CardPagerTests.lab) throws {
             let lab = try #require(parseLab(text: text, path: "labs/sample/shop.md").lab)
@@ -56,18 +57,17 @@ struct CardPagerTests {
         }
 
         func page(isRepeated: Bool = false) -> String {
-            pager.page(session, on: Self.surface, isRepeated: isRepeated).joined(separator: "\n")
+            var pager = pager
+            return pager.page(session, on: Self.surface, room: room, isRepeated: isRepeated).joined(separator: "\n")
         }
 
         /// What is shown after the line's own output.
         @discardableResult mutating func type(_ line: String) -> String {
             guard case .input(let input) = pager.meaning(of: TypedLine(line), in: session) else {
-                return pager.turn(in: session, on: Self.surface).joined(separator: "\n")
+                return pager.turn(in: session, on: Self.surface, room: room).joined(separator: "\n")
             }
-            let before = session
             let effects = session.handle(input)
-            let scene = pager.scene(after: input, from: before, in: session, on: Self.surface)
-            return (scene + pager.lines(after: effects, in: session, on: Self.surface)).joined(separator: "\n")
+            return pager.lines(after: effects, in: session, on: Self.surface, room: room).joined(separator: "\n")
         }
     }
 
@@ -105,12 +105,62 @@ struct CardPagerTests {
             ])
     }
 
-    @Test func aWaitDrawsTheSceneIfTheCardSaysToWatch() throws {
+    @Test func aChangeDrawsTheSceneIfTheCardSaysToWatch() throws {
         var learner = try Learner()
-        #expect(learner.type("wait('5s')") == "")
+        #expect(learner.type("db.items.insertOne({})") == "")
         learner.type("")
-        #expect(learner.type("wait('5s')").contains("shard-01"))
-        #expect(learner.type(":undo") == "")
+        #expect(learner.type("sh.addShard('north')").contains("north"))
+        #expect(learner.type("db.items.find()") == "")
+    }
+
+    @Test func aStepBeginsWithItsSceneIfThereIsRoom() throws {
+        var learner = try Learner(Self.lab.replacing("modes:", with: "scene: shards\nmodes:"))
+        #expect(learner.page().contains("shard-01"))
+        learner.room = 9
+        #expect(!learner.page().contains("shard-01"))
+        #expect(learner.page().contains("Welcome."))
+    }
+
+    @Test func whatDoesNotFitBelowAReplyWaitsForEnter() throws {
+        var learner = try Learner()
+        learner.type("")
+        learner.room = 4
+        #expect(learner.type("") == "\nEnter to see the scene   :help\n")
+        let scene = learner.type("")
+        #expect(scene.contains("shard-01"))
+        #expect(!scene.contains("Will a second tea fit?"))
+        learner.type("2")
+        #expect(learner.type("").contains("Will a second tea fit?"))
+        #expect(learner.session.journal.lines.map(\.input) == [.runShown(1), .command("2")])
+    }
+
+    @Test func enterChecksOnceAllCardsAreDone() throws {
+        var learner = try Learner()
+        for _ in 0..<4 { learner.type("") }
+        #expect(learner.type("").contains("This card is not done yet."))
+        #expect(learner.type("db.items.insertOne({})").contains("Enter or :check"))
+        learner.type("")
+        #expect(learner.session.hasPassed(step: 1))
+    }
+
+    @Test(arguments: [
+        ("print(${size})", "1", 1), ("db.items.insertOne(${size})", "1", 1), ("wait(${size})", "wait('8s')", 0),
+    ])
+    func enterDoesNotRepeatAFailedTry(run: String, typed: String, tries: Int) throws {
+        let controls = """
+            ```controls
+            start: step
+            settings:
+              - { name: size, label: Size, choice: [{ value: 1, label: S }, { value: 8, label: L }], default: 8, solution: 1 }
+            run: \(run)
+            ```
+            ```check
+            """
+        var learner = try Learner(Self.lab.replacing("```check", with: controls))
+        learner.type(typed)
+        for _ in 0..<8 { learner.type("") }
+        #expect(learner.session.journal.lines.count(where: { $0.input == .runTry("size=8") }) == tries)
+        #expect(learner.type("").contains(":try with other settings"))
     }
 
     @Test(arguments: [

@@ -32,9 +32,12 @@ struct CardPage {
             case .node(let node): sections += [page.section(node), page.blanks(node.blanks)]
             }
         }
-        let tasks: [Verdict] = verdicts.filter { card.tasks.contains($0.id) }
-        if isCurrent, !tasks.isEmpty { sections += [page.words(), page.goals(titled: Set(tasks.map(\.title)))] }
-        return Self.spaced(sections)
+        let tasks = isCurrent ? tasks(of: card) : []
+        return Self.spaced(sections + [tasks.isEmpty ? [] : page.words()]) + tasks
+    }
+
+    func tasks(of card: Card) -> [String] {
+        Self.spaced([page.goals(titled: Set(verdicts.filter { card.tasks.contains($0.id) }.map(\.title)))])
     }
 
     private static func spaced(_ sections: [[String]]) -> [String] {

@@ -9,11 +9,17 @@ struct CardPager {
     /// The cards that the learner has left with Enter.
     private var left: Set<Int> = []
     /// The card that was shown last; `cards.count` after the last one.
-    private var current = 0
+    private(set) var current = 0
     private var progress: [CardProgress] = []
     private var verdicts: [Verdict]
     /// The state that `verdicts` belong to.
     private var state: SessionState
+    private var scene = SceneWatch()
+    /// What did not fit into the window below a reply, and waits for Enter.
+    private var isSceneDue = false
+    private var isCardDue = false
+    /// Whether a try has run, even one that ended with an error.
+    private var hasTried = false
 
     init(_ session: Session) {
         cards = CardCutter(session.step, of: session.plan).cards
@@ -22,26 +28,33 @@ struct CardPager {
         current = firstOpen(session)
     }
 
-    /// The step's heading and the current card. With `isRepeated`, also the cards before it.
-    func page(_ session: Session, on surface: Surface, isRepeated: Bool = false) -> [String] {
+    /// The step's heading, its scene if there is room, and the current card. With `isRepeated`, also the cards before it.
+    ///
+    /// - Parameter room: How many rows can be printed before unread output leaves the window.
+    mutating func page(_ session: Session, on surface: Surface, room: Int, isRepeated: Bool = false) -> [String] {
         let page = page(of: session, surface)
         let first: Int = isRepeated ? 0 : firstNeeded
-        let earlier: [String] = cards[first..<current].flatMap { page.lines(of: $0, isCurrent: false) }
-        return page.heading + earlier + card(session, surface)
+        let head = page.heading + cards[first..<current].flatMap { page.lines(of: $0, isCurrent: false) }
+        isSceneDue = false
+        isCardDue = true
+        return head + dueLines(session, surface, room: room - head.count, followsReply: false)
     }
 
-    /// What to show after an input: the next card if there is a new one, or how to go on.
-    mutating func lines(after effects: [Effect], in session: Session, on surface: Surface) -> [String] {
-        let wasHeld: Bool = isHeld(current)
+    /// What to show after an input: the scene if it has changed, the next card if there is a new one, or how to go on.
+    mutating func lines(after effects: [Effect], in session: Session, on surface: Surface, room: Int) -> [String] {
+        let oldKeys = keys(session, surface)
+        if case .runTry? = session.journal.lines.last?.input { hasTried = true }
         verdicts = session.currentVerdicts(after: effects, from: state, known: verdicts)
         state = session.state
-        updateProgress(session)
-        let next: Int = firstOpen(session)
-        guard next == current else {
-            current = next
-            return session.hasEnded(step: session.stepNumber) ? [] : card(session, surface)
-        }
-        return isHeld(current) && !wasHeld ? keys(session, surface) : []
+        // After any other shown command, a scene that does not fit is not worth a page of its own.
+        let isNeeded = isWatched || current == cards.count || cards[current].commands.isEmpty
+        isSceneDue =
+            scene.update(session, on: surface, isWatched: isWatched)
+            && (isNeeded || scene.lines.count + oldKeys.count <= room)
+        advance(session)
+        let lines = dueLines(session, surface, room: room, followsReply: true)
+        guard lines.isEmpty, !session.hasEnded(step: session.stepNumber) else { return lines }
+        return keys(session, surface) == oldKeys ? [] : keys(session, surface)
     }
 
     /// What a line means on the current card: Enter runs its command, and a number answers its question.
@@ -49,8 +62,8 @@ struct CardPager {
         if case .input(.runTry(let text)) = line, let settings = session.settings {
             return .input(settings.input(typed: text))
         }
-        guard current < cards.count else { return line }
-        if line == .empty { return inputForEnter(in: session).map(TypedLine.input) ?? line }
+        if line == .empty, !isSceneDue, !isCardDue { return inputForEnter(in: session).map(TypedLine.input) ?? line }
+        guard current < cards.count, !isCardDue else { return line }
         guard case .input(.command(let command)) = line, case let text = command.trimmed else { return line }
         let isNumeric = text.first?.isNumber == true && text.allSatisfy { $0.isNumber || "., ".contains($0) }
         switch cards[current].action {
@@ -64,34 +77,67 @@ struct CardPager {
         }
     }
 
-    /// The scene after a wait or a try, if the current card or the text that leads to it says to watch.
-    func scene(after input: Input, from before: Session, in session: Session, on surface: Surface) -> [String] {
-        switch input {
-        case .command, .runShown, .runTry: break
-        default: return []
-        }
-        guard current < cards.count, cards[...current].last(where: \.hasProse)?.saysToWatch == true,
-            session.journal.lines.last?.record.refused != true,
-            session.state.hasWaited(since: before.startState(of: input)),
-            let lines = try? ScenePage(session: session, surface: surface).lines("").get()
-        else { return [] }
-        return [""] + lines
-    }
-
-    /// The current card's next command or first try; nil if Enter leaves the card.
+    /// The current card's next command or first try, or what ends the step; nil if Enter leaves the card.
     private func inputForEnter(in session: Session) -> Input? {
+        guard current < cards.count else {
+            guard session.hasEnded(step: session.stepNumber) else { return session.step.isReading ? .next : .check }
+            // There is no way back to a goal that is still open.
+            return session.isFinished || verdicts.contains { $0.part == .goal && !$0.holds } ? nil : .next
+        }
         guard !progress[current].hasFailed, session.predictionToMake == nil else { return nil }
-        if case .controls = cards[current].action, !progress[current].isStarted { return session.settings?.input }
+        if case .controls = cards[current].action, !progress[current].isStarted, !hasTried {
+            // If the try would restart an experiment that has just run, its defaults only repeat the result.
+            return session.state.hasWaited(since: session.startState(of: .runTry(""))) ? nil : session.settings?.input
+        }
         return cards[current].commands.first { !session.hasRun(line: $0.number) }.map { .runShown($0.number) }
     }
 
-    /// Leaves the current card, for Enter on an empty line.
-    mutating func turn(in session: Session, on surface: Surface) -> [String] {
-        guard current < cards.count else { return [] }
-        if isRequiredPrediction(current) { return surface.sentence("This prediction cannot be skipped.") }
-        left.insert(current)
-        return lines(after: [], in: session, on: surface)
+    /// Shows what is due, or else leaves the current card, for Enter on an empty line.
+    mutating func turn(in session: Session, on surface: Surface, room: Int) -> [String] {
+        if !isSceneDue, !isCardDue, current < cards.count {
+            if isRequiredPrediction(current) { return surface.sentence("This prediction cannot be skipped.") }
+            left.insert(current)
+            advance(session)
+            if !isCardDue { return surface.sentence("This card is not done yet.") + keys(session, surface) }
+        }
+        let lines = dueLines(session, surface, room: room, followsReply: false)
+        return lines.isEmpty ? keys(session, surface) : lines
     }
+
+    private mutating func advance(_ session: Session) {
+        updateProgress(session)
+        let next = firstOpen(session)
+        isCardDue = (isCardDue || next != current) && !session.hasEnded(step: session.stepNumber)
+        current = next
+    }
+
+    /// The scene and the card that are due, as far as they fit. Unless they follow a reply, at least one is shown.
+    private mutating func dueLines(_ session: Session, _ surface: Surface, room: Int, followsReply: Bool) -> [String] {
+        let line = KeyLine(session: session, surface: surface)
+        let card = isCardDue ? card(session, surface) : []
+        let keys = keys(session, surface)
+        let room = room - keys.count
+        if isCardDue, !isSceneDue {
+            _ = scene.update(session, on: surface, isWatched: isWatched)
+            isSceneDue = !scene.isSeen && scene.lines.count + card.count <= room
+        }
+        var lines: [String] = []
+        if isSceneDue {
+            lines = scene.lines
+            if !isCardDue, current < cards.count { lines += page(of: session, surface).tasks(of: cards[current]) }
+            if followsReply, lines.count > room { return [""] + line.lines(["Enter to see the scene"]) + [""] }
+            isSceneDue = false
+            scene.isSeen = true
+        }
+        if isCardDue, followsReply || !lines.isEmpty, lines.count + card.count > room {
+            return lines + [""] + line.lines(["Enter to continue"]) + [""]
+        }
+        defer { isCardDue = false }
+        return lines.isEmpty && !isCardDue ? [] : lines + card + keys
+    }
+
+    /// Whether the current card, or the text that leads to it, says to watch.
+    private var isWatched: Bool { cards.prefix(current + 1).last(where: \.hasProse)?.saysToWatch == true }
 
     private mutating func updateProgress(_ session: Session) {
         let earlier: [CardProgress] = progress
@@ -123,6 +169,12 @@ struct CardPager {
         return progress[index].hasFailed || progress[index].awaitsGoal
     }
 
+    private func canSkip(in session: Session) -> Bool {
+        var skipped = self
+        skipped.left.insert(current)
+        return skipped.firstOpen(session) != current
+    }
+
     private func isRequiredPrediction(_ index: Int) -> Bool {
         if case .question(let quiz) = cards[index].action { quiz.locksShell } else { false }
     }
@@ -138,18 +190,24 @@ struct CardPager {
 
     private func card(_ session: Session, _ surface: Surface) -> [String] {
         let page = page(of: session, surface)
-        guard current < cards.count else { return page.ending + keys(session, surface) }
+        guard current < cards.count else { return page.ending }
         return page.rule(number: current + 1, of: cards.count) + page.lines(of: cards[current], isCurrent: true)
-            + keys(session, surface)
     }
 
     private func keys(_ session: Session, _ surface: Surface) -> [String] {
         let line = KeyLine(session: session, surface: surface)
-        guard current < cards.count else { return [""] + line.lines(line.ending) + [""] }
+        guard current < cards.count else {
+            var words = line.ending
+            if inputForEnter(in: session) != nil { words[0] = "Enter or " + words[0] }
+            return [""] + line.lines(words) + [""]
+        }
         var words: [String] = []
         let commands: [ShownCommand] = cards[current].commands
         if let next = commands.first(where: { session.reply(toLine: $0.number)?.hasFailed ?? true }) {
             words.append(":\(next.number) to run \(commands.count == 1 ? "it" : "line \(next.number)")")
+        }
+        if case .controls = cards[current].action, inputForEnter(in: session) == nil {
+            words.append(":try with other settings")
         }
         if progress[current].hasFailed { words.append(":undo") }
         if case .question(let quiz) = cards[current].action, case .options = quiz.response {
@@ -159,7 +217,7 @@ struct CardPager {
             words = [words.first.map { "Enter or " + $0 } ?? "Enter to run this try"]
         } else if progress[current].kind == .read || isHeld(current) {
             words.append("Enter to continue")
-        } else if !isRequiredPrediction(current), current + 1 < cards.count || progress[current].kind != .task {
+        } else if !isRequiredPrediction(current), canSkip(in: session) {
             words.append("Enter to skip")
         }
         return [""] + line.lines(words + (progress[current].kind == .task ? line.ending : [])) + [""]

@@ -28,6 +28,7 @@ struct RunLoop {
 
     var driverPort: DriverPort?
     var showsCards = false
+    var window = WindowRows()
 
     private let limits: InputLimits
     private var held: Set<String>
@@ -70,6 +71,7 @@ struct RunLoop {
             case .end: return try finish(atEnd: true)
             case .text(let line, let isAsTyped):
                 StopRequest.process.reset()
+                if showsCards { window.begin(with: prompt + line, on: surface()) }
                 if isScript, !line.allSatisfy(\.isWhitespace) { try display.echo(line, prompt: prompt) }
                 guard try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil) else {
                     return try finish(atEnd: false)
@@ -81,11 +83,15 @@ struct RunLoop {
     private mutating func showStep() throws {
         guard showsCards else { return try display.page(persisted.session, held: held) }
         cards = CardPager(persisted.session)
-        try show(card: cards?.page(persisted.session, on: surface()))
+        try showCards { $0.page($1, on: $2, room: $3) }
     }
 
-    private func show(card lines: [String]?) throws {
-        if let lines { try display.showLines(lines, word: "card") }
+    /// Prints what the pager returns for the session, the surface and the free rows.
+    private mutating func showCards(_ body: (inout CardPager, Session, Surface, Int) -> [String]) throws {
+        guard var pager = cards else { return }
+        let lines = body(&pager, persisted.session, surface(), window.free)
+        cards = pager
+        try display.showLines(lines, word: "card")
     }
 
     private func openDriverPort() throws {
@@ -131,17 +137,14 @@ struct RunLoop {
         var typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
         if depth == 0, let cards { typed = cards.meaning(of: typed, in: session) }
         switch typed {
-        case .empty:
-            let surface: Surface = self.surface()
-            let lines: [String]? = cards?.turn(in: session, on: surface)
-            try show(card: lines)
+        case .empty: try showCards { $0.turn(in: $1, on: $2, room: $3) }
         case _ where !session.hasLab && typed.needsLab:
             try refuse("This command is only available in a lab. Type :help for a list.")
         case .problem(let message): try refuse(message)
         case .view("quit", _): return false
         case .view("clear", _): if showsProgress { try Console.write("\u{1B}[H\u{1B}[2J") }
         case .view("give-up", _): try refuse(limits.givingUpQuestion(in: session))
-        case .view("text", "") where showsCards: try show(card: cards?.page(session, on: surface(), isRepeated: true))
+        case .view("text", "") where showsCards: try showCards { $0.page($1, on: $2, room: $3, isRepeated: true) }
         case .view("text", ""): try display.page(session, held: held)
         case .view("wrong", let title): try play(wrongAnswer: title)
         case .view(let word, let argument): try showView(word, argument)
@@ -238,11 +241,10 @@ struct RunLoop {
         } else {
             let session = persisted.session
             let surface = self.surface()
-            try show(card: cards?.scene(after: input, from: before, in: session, on: surface))
-            let lines: [String]? = cards?.lines(after: effects, in: session, on: surface)
-            try show(card: lines)
+            let card = cards?.current
+            try showCards { $0.lines(after: effects, in: $1, on: $2, room: $3) }
             let opened = Set(waiting).subtracting(session.waitingQuizzes(inStep: step))
-            for quiz in session.step.quizzes where opened.contains(quiz.number) && lines?.isEmpty != false {
+            for quiz in session.step.quizzes where opened.contains(quiz.number) && cards?.current == card {
                 let page = StepPage(session, surface: surface, held: held, verdicts: [])
                 try display.showLines(page.section(.quiz(quiz)), word: "question")
             }

@@ -15,6 +15,7 @@ package struct SessionPlayer {
     let isPlain: Bool
     package let facts = TerminalFacts.now()
     package var driverPort: DriverPort?
+    private let window = WindowRows()
 
     package init(library: LabSearchPath, script: String?, isJSON: Bool, isPlain: Bool) {
         self.library = library
@@ -38,7 +39,7 @@ package struct SessionPlayer {
         if isJSON { return JSONDisplay() }
         return TextDisplay(
             currentSurface: surface, call: call, library: library, showsCards: showsCards && call.mode != .demo,
-            allowsSolutions: allowsSolutions)
+            allowsSolutions: allowsSolutions, window: showsCards ? window : nil)
     }
 
     /// - Parameter resumeCommand: the command that resumes the session, for a learner who stops the program.
@@ -55,6 +56,7 @@ package struct SessionPlayer {
             isScript: !isTyped,
             showsProgress: showsProgress && isTyped, candidates: candidates, notice: notice)
         loop.driverPort = driverPort
+        loop.window = window
         loop.showsCards = showsCards && session.session.hasLab
         return try loop.run()
     }

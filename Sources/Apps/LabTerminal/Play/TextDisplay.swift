@@ -15,6 +15,7 @@ struct TextDisplay: Display {
     /// If so, the introduction is the first card.
     let showsCards: Bool
     let allowsSolutions: Bool
+    var window: WindowRows?
 
     private var surface: Surface { currentSurface() }
 
@@ -114,6 +115,8 @@ struct TextDisplay: Display {
 
     private func print(_ lines: [String]) throws {
         guard !lines.isEmpty else { return }
-        try Console.write(lines.joined(separator: "\n") + "\n")
+        let text = lines.joined(separator: "\n")
+        window?.add(text, on: surface)
+        try Console.write(text + "\n")
     }
 }

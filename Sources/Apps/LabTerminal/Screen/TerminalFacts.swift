@@ -46,9 +46,12 @@ package struct TerminalFacts {
         return locale.contains("UTF-8") || locale.contains("UTF8")
     }
 
-    private var columns: Int {
+    private var columns: Int { Self.size(\.ws_col) ?? 80 }
+    static var rows: Int { size(\.ws_row) ?? 24 }
+
+    private static func size(_ side: (winsize) -> UInt16) -> Int? {
         var size = winsize()
-        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return 80 }
-        return Int(size.ws_col)
+        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, side(size) > 0 else { return nil }
+        return Int(side(size))
     }
 }
