@@ -13,11 +13,22 @@ extension LabReport {
         if let library, FileFacts(path, isLink: true) != nil {
             errors = ((try? LintPaths.diagnostics(ofLab: path, in: library)) ?? []).filter { $0.severity == .error }
         }
-        var problems: [(subject: String, line: Int, message: String)] = errors.map { error in
-            error.path == path
-                ? (error.rule, error.line, "\(error.sentences) [\(error.rule)]") : (error.rule, 1, error.rendered)
-        }
+        var problems = errors.map { $0.problem(isInLab: $0.path == path) }
         if problems.isEmpty { problems = [("the file", 1, error.message)] }
         self.init(untested: LabPath.id(of: path), path: path, problems: problems)
+    }
+
+    /// Adds lint's errors in a lab that passes. They are warnings, because earlier releases passed such a lab.
+    mutating func warn(of diagnostics: [Diagnostic]) {
+        guard passed else { return }
+        let problems = diagnostics.filter { $0.severity == .error && LabPath.id(of: $0.origin) == lab }
+            .map { $0.problem(isInLab: $0.path == $0.origin) }
+        results += LabReport(untested: lab, path: path, problems: problems).results.map(\.asWarning)
+    }
+}
+
+extension Diagnostic {
+    fileprivate func problem(isInLab: Bool) -> (subject: String, line: Int, message: String) {
+        isInLab ? (rule, line, "\(sentences) [\(rule)]") : (rule, 1, rendered)
     }
 }

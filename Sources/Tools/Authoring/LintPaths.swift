@@ -104,9 +104,7 @@ package enum LintPaths {
         if library.isFolder { library.outer = searchPath.outer }
         let scenes = SceneRegistry.all.map { $0.kind }
         let metrics = MetricRegistry.all.map { KnownMetric(name: $0.name, label: $0.label) }
-        let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics).filter {
-            isSelected($0.origin)
-        }
+        let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics, isSelected: isSelected)
         let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.origin))
         let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
         return (found + sound.flatMap(obstacles)).sorted()

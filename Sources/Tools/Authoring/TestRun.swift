@@ -23,9 +23,11 @@ package struct TestRun {
     package func run() throws -> [LabReport] {
         let tests = try LabTests(LabPaths.labs(paths, in: library), in: library, options: options)
         if let junit { try Self.prepareToWrite(junit) }
-        let reports = ProgressLine.during(
+        var reports = ProgressLine.during(
             { "\(tests.progress.finished) of \(tests.progress.total) runs finished" }, isShown: showsProgress, tests.run
         )
+        let diagnostics = (try? LintPaths.diagnostics(paths, in: library)) ?? []
+        for index in reports.indices { reports[index].warn(of: diagnostics) }
         if let junit {
             let xml = JUnitText.xml(reports, in: library, paths: format.paths(for: paths))
             do { try OutputFile.write(xml, to: junit) } catch { throw AuthoringError.cannotWrite(junit) }

@@ -59,7 +59,8 @@ struct LabRun {
                 try depth == .solutionsOnly
                 ? learners.newSession(of: index, in: mode) : learners.session(of: index, in: mode)
         } catch {
-            note("the lab in \(mode.rawValue) mode", step: 1, failure: error.description)
+            let failure = if case .setup = error { error.message } else { error.description }
+            note("the lab in \(mode.rawValue) mode", step: 1, line: error.line, failure: failure)
             return
         }
         if !depth.isAdditional { note("the lab in \(mode.rawValue) mode", step: 1, failure: nil) }
@@ -155,8 +156,11 @@ struct LabRun {
         let effects = next.handle(.next)
         guard next.current == end.current + 1 else {
             let reason = effects.compactMap(\.labFailure).first
+            // The effects have only the error's message.
+            var line: Int?
+            do { try next.enter(end.current + 1) } catch { line = error.line }
             note(
-                "step \(end.stepNumber + 1)", step: end.stepNumber + 1,
+                "step \(end.stepNumber + 1)", step: end.stepNumber + 1, line: line,
                 failure: reason ?? "Cannot start the next step.")
             return nil
         }
@@ -164,8 +168,10 @@ struct LabRun {
     }
 
     /// Records whether the lab or a step starts.
-    private mutating func note(_ subject: String, step: Int, failure: String?) {
-        results.append(result(.begins, subject, step: step, failure: failure))
+    private mutating func note(_ subject: String, step: Int, line: Int? = nil, failure: String?) {
+        var found = result(.begins, subject, step: step, failure: failure)
+        if let line { found.line = line }
+        results.append(found)
     }
 
     private func result(_ kind: ProofResult.Kind, _ subject: String, step: Int?, failure: String?) -> ProofResult {

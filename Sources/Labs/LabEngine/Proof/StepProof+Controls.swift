@@ -16,22 +16,31 @@ extension StepProof {
     func controls(solvedAt end: Session, isFirstSeed: Bool) -> [ProofResult] {
         guard let block = step.controls, !step.checks.isEmpty else { return [] }
         var sample = ControlSample(block, from: entry.beforeControls)
+        var warnings: [ProofResult] = []
         if !sample.play(sample.solution).passes {
             // The step may need typed commands as well.
             var later = ControlSample(block, from: end)
             let reference: TryOutcome = later.play(later.solution)
-            if reference.passes {
-                sample = later
-            } else if isFirstSeed, !sample.sliders.isEmpty {
-                let failure: String = "These settings do not pass the step. Give each control a `solution` that does."
-                let subject: String = sample.settings(at: sample.solution).input.line()
-                return [result(.controls, subject, line: block.line, failure: reference.failure ?? failure)]
+            let advice = "These settings do not pass the step. Give each control a `solution` that does."
+            let settings = sample.settings(at: sample.solution)
+            let finding = result(
+                .controls, settings.input.line(), line: block.line, failure: reference.failure ?? advice)
+            if isFirstSeed, sample.sliders.isEmpty {
+                // Choices that are only there to explore need no solution, and no setting of them passes.
+                sample.fill(isWide: false)
+                let isWrong = !reference.passes && settings != TrySettings(defaultsOf: block)
+                if isWrong || sample.points.contains(where: { sample[$0]?.passes == true }) {
+                    warnings = [finding.asWarning]
+                }
+            } else if isFirstSeed, !reference.passes {
+                return [finding]
             }
+            if reference.passes { sample = later }
         }
         sample.fill(isWide: !isFirstSeed)
         let findings: [ProofResult] = sample.sliders.compactMap { gap(in: sample, along: $0) } + flips(in: sample)
         let passed: ProofResult = result(.controls, "a sample of the settings", line: block.line, failure: nil)
-        return (isFirstSeed ? extremes(in: sample) : []) + (findings.isEmpty ? [passed] : findings)
+        return warnings + (isFirstSeed ? extremes(in: sample) : []) + (findings.isEmpty ? [passed] : findings)
     }
 
     /// With the other controls at their `solution`, each end of a slider must fail the step or have a cost.

@@ -24,7 +24,8 @@ struct StepProof {
     func solution(_ route: Route?, isForAuthor: Bool = false) -> (result: ProofResult, end: Session) {
         let commands = route.map(commands) ?? []
         let (failure, end) = play(step.moves(route), commands, isForAuthor: isForAuthor)
-        let name = route.map { $0.name.isEmpty ? "the step's own commands" : $0.name } ?? "the answers"
+        let name =
+            route.map { $0.isOwn ? "the step's own commands" : $0.name.isEmpty ? "unnamed" : $0.name } ?? "the answers"
         let line = failure?.line ?? route?.line ?? step.line
         return (result(.solution, name, line: line, failure: failure?.text), end)
     }

@@ -35,6 +35,14 @@ package enum SessionError: Error, Sendable, Hashable, CustomStringConvertible {
         }
     }
 
+    /// The line of the block that failed.
+    var line: Int? {
+        switch self {
+        case .unreadable(_, let line, _), .setup(_, let line, _), .unsolved(_, let line, _, _): line
+        default: nil
+        }
+    }
+
     /// The message with advice for an author at the command line.
     package var description: String {
         switch self {

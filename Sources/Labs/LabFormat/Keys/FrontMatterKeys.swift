@@ -81,8 +81,8 @@ extension KeySet {
                 "labs", .list(.either([.text, .mapping(courseLab)])), "The labs in order, as `topic/name`.",
                 required: "List the course's labs in order: `- lab: topic/name`"),
             YAMLKey(
-                "modes", .list(.cases(of: Mode.self)), "The modes in which the labs are played.",
-                required: "Add `modes: [lab, demo, challenge]`, or a subset"),
+                "modes", .list(.cases(of: Mode.self)),
+                "The modes in which the labs are played; by default lab and demo."),
             YAMLKey("audience", .prose, "Who the course is for."),
             YAMLKey("story", .prose, "A few sentences on what learners do and learn."),
             YAMLKey("resources", .list(.mapping(resource)), "Further reading."),

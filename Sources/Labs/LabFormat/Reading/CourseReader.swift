@@ -9,7 +9,7 @@ enum CourseReader {
         guard let fields = document.frontMatterFields(.course) else { return course }
         course.title = fields.text("title")?.text ?? ""
         course.labs = labs(fields, document)
-        course.modes = fields.choices("modes", of: Mode.self) ?? []
+        course.modes = fields.modes
         course.place = fields.count("place")
         course.subtitle = fields.text("subtitle")?.text ?? ""
         course.description = fields.line("description")

@@ -43,7 +43,7 @@ struct LabReader {
             lab.minutes = minutes
             lab.minutesPosition = document.findings.position(of: entry.value.offset)
         }
-        lab.modes = fields.entry("modes") == nil ? [.lab, .demo] : fields.choices("modes", of: Mode.self) ?? []
+        lab.modes = fields.modes
         lab.description = fields.line("description")
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
@@ -168,4 +168,9 @@ extension Document {
         let entries = isEmpty ? [] : YAMLReader.mapping(frontMatter, of: keys.what, findings: findings)
         return entries.map { Fields($0, keys, at: 0, findings: findings) }
     }
+}
+
+extension Fields {
+    /// The modes in the front matter of a lab or a course.
+    var modes: [Mode] { entry("modes") == nil ? [.lab, .demo] : choices("modes", of: Mode.self) ?? [] }
 }

@@ -47,7 +47,9 @@ struct AdviceReader {
 
     /// A text that is indented further continues the advice, even if its first word is "if" or "else".
     private func continues(_ comment: Comment, _ first: Comment) -> Bool {
-        let indent = { (comment: Comment) in content(of: comment).start - comment.span.start }
+        let indent = { (comment: Comment) in
+            source.slice(SourceSpan(start: comment.span.start, end: content(of: comment).start)).unicodeScalars.count
+        }
         return !isElse(comment) && afterIf(in: comment) == nil
             || isAdviceLine(first) && indent(comment) >= indent(first) + 2
     }
@@ -132,13 +134,16 @@ struct AdviceReader {
     }
 
     private func dropping(_ keyword: String, from span: SourceSpan) -> SourceSpan? {
-        let word = source.slice(span).utf8.prefix { !$0.isWhitespace && $0 != UInt8(ascii: "(") }
-        return word.elementsEqual(keyword.utf8) ? trimmed(span.start + word.count, span.end) : nil
+        let word = source.slice(span).unicodeScalars.prefix { !$0.properties.isWhitespace && $0 != "(" }
+        return word.elementsEqual(keyword.unicodeScalars) ? trimmed(span.start + word.count, span.end) : nil
     }
 
+    /// Also removes no-break spaces, which some keyboard layouts type by accident.
     private func trimmed(_ start: Int, _ end: Int) -> SourceSpan {
-        var bytes = Array(source.slice(SourceSpan(start: start, end: end)).utf8).drop(while: \.isWhitespace)
-        while bytes.last?.isWhitespace == true { bytes.removeLast() }
-        return SourceSpan(start: start + bytes.startIndex, end: start + bytes.endIndex)
+        var text = source.slice(SourceSpan(start: start, end: end)).unicodeScalars.drop(
+            while: \.properties.isWhitespace)
+        let first = end - Substring(text).utf8.count
+        while text.last?.properties.isWhitespace == true { text = text.dropLast() }
+        return SourceSpan(start: first, end: first + Substring(text).utf8.count)
     }
 }

@@ -17,7 +17,9 @@ package enum ReportFormat: String, CaseIterable, Sendable {
         let paths = paths(for: arguments)
         let shown = diagnostics.map { paths.shown($0) }
         switch self {
-        case .text: try Console.print(shown.map { TerminalText.cleanLine($0.rendered) })
+        case .text:
+            let lines = shown.map { $0.severity == .warning ? $0.renderedWithSeverity : $0.rendered }
+            try Console.print(lines.map { TerminalText.cleanLine($0) })
         case .gcc: try Console.print(shown.map { TerminalText.cleanLine($0.renderedWithSeverity) })
         case .github: try Console.print(shown.map { GitHubAnnotation($0).text })
         case .json: try Console.printJSON(shown.map(DiagnosticRecord.init))

@@ -37,6 +37,7 @@ struct AdviceTests {
         ("false; false // Both.", ["Both.", "Both."]),
         ("false\n//> One.\n// A note.\nfalse //> if (true) Two.", ["One.", "Two."]),
         ("false\n//> if (false) Never.", []),
+        ("false\n//> if\u{A0}(false) Never.\n//>\u{202F}else\u{A0}if (true)\u{A0}Voilà\u{A0}", ["Voilà"]),
         ("false\n//> if (1 +) Broken.\n//> else Other.", ["Other."]),
         ("false\n//> if (null.x) Throws.\n//> if (true) Next.", ["Next."]),
         ("false\n//> if ((() => { while (true) {} })()) Hangs.\n//> else Other.", ["Other."]),
