@@ -76,7 +76,7 @@ extension CommandLineTests {
             let check = "db.items.countDocuments({ n: 1 }) == 0   // One is left.\n"
             let guarded = "db.items.countDocuments() == 1   // It is missing.\n"
             let lab = """
-                \(Self.lab.prefix(upTo: try #require(Self.lab.firstRange(of: "```check")).lowerBound))
+                \(Self.lab.split(separator: "```check")[0])
                 ```shell setup
                 db.items.insertOne({ n: 1 })
                 ```

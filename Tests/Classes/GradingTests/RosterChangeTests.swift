@@ -10,7 +10,7 @@ import Testing
 struct RosterChangeTests {
     private static let students = 10..<18
 
-    /// Each student has namesakes, and the first three share an e-mail address.
+    /// Each student has namesakes, and the first four share an e-mail address. Two of those never leave.
     private func export(of students: [Int], format: Int) -> RosterFile {
         let header = [
             "Student,ID,SIS User ID,Section", "First name,Last name,ID number,Email address",
@@ -18,7 +18,7 @@ struct RosterChangeTests {
         ][format]
         let rows = students.map { id in
             let name = ["Wang", "Lee"][id % 2]
-            let address = "u\(max(id, 12))@example.edu"
+            let address = "u\(max(id, 13))@example.edu"
             return ["\"\(name), Wei\",\(id),S\(id),A", "Wei,\(name),S\(id),\(address)", "Wei,\(name),S\(id)"][format]
         }
         return RosterFile(name: "a.csv", bytes: Array(([header] + rows).joined(separator: "\n").utf8), uploaded: 0)
@@ -37,7 +37,7 @@ struct RosterChangeTests {
         var neverDropped: Set<Int> = []
         for _ in 0..<20 {
             var enrolled: [Int] = []
-            for id in Self.students where id == 17 || draw(3) > 0 { enrolled.insert(id, at: draw(enrolled.count + 1)) }
+            for id in Self.students where id < 12 || draw(3) > 0 { enrolled.insert(id, at: draw(enrolled.count + 1)) }
             let file = export(of: enrolled, format: draw(3))
             let roster = try Roster(file)
             try classes.replaceRoster(with: file, of: classID)
