@@ -1,5 +1,6 @@
 // Shows a step one card at a time. `data-view` of a card is 'current', 'folded', 'reopened', 'context' or 'later'.
 import { CardOrder, isHeld, isResult } from './card-order.js'
+import { grow } from './growing.js'
 import { resume, skipToEnd, viewing, watchAgain } from './stage.js'
 
 const MIN_REPLY_HEIGHT = 88
@@ -48,9 +49,9 @@ function title(card, isFolded) {
     const [predicted, actual] = [`You predicted: ${words('.comparison dd')}`, `What happened: ${words('.comparison > :last-child dd')}`]
     return { right: predicted, wrong: `${predicted}\n${actual}`, skipped: actual }[card.dataset.outcome]
   }
-  if (!isFolded && card.querySelector('.question')) return card.querySelector('legend .tag') ? 'a prediction' : 'a question'
-  const answer = [...card.querySelectorAll('.predicted, .option.right')].map(line).join('\n') || null
-  return (answer === 'Correct.' ? null : answer) ?? words('.prose > :is(h3, h4)') ?? words('legend')?.replace(/^Predict /, '')
+  if (!isFolded && card.querySelector('.question')) return card.querySelector('[data-predict]') ? 'a prediction' : 'a question'
+  const answer = [...card.querySelectorAll('[data-answer]')].map(line).join('\n') || null
+  return answer ?? words('.prose > :is(h3, h4)') ?? words('.ask') ?? words('legend')
     ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('#controls .try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? words('') ?? ''
 }
 
@@ -116,7 +117,7 @@ function contextOf(current, all) {
 
 function update() {
   const text = byId('text')
-  if (!text.dataset.cards) return
+  if (!text.dataset.cards) return grow([], true)
   if (text !== step.text) beginStep(text)
   const all = cards()
   const hadFocus = isInCards(document.activeElement)
@@ -147,6 +148,7 @@ function update() {
   showNext(all)
   earlier?.removeAttribute('aria-current')
   if (!showsAll) step.current?.setAttribute('aria-current', 'step')
+  grow(all.slice(0, all.findLastIndex((card) => card.dataset.view !== 'later') + 1), showsAll)
   const hasLostFocus = hadFocus && document.activeElement === document.body
   const replies = viewing.isUnfinished ? step.replies : [...text.querySelectorAll('.line-reply')].map((reply) => reply.id).join()
   const hasNewReply = replies !== step.replies && step.current && lastReply(step.current)

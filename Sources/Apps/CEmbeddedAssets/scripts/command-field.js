@@ -1,6 +1,6 @@
 // The command field: its keys, its history, and a draft that survives links and reloads in the same tab.
 import { openMark } from './open-input.js'
-import { fitShell } from './page.js'
+import { fitShell } from './shell-size.js'
 import { closeSuggestions, handleSuggestionKey } from './suggestions.js'
 
 const field = document.getElementById('command')
@@ -58,7 +58,7 @@ function fitField() {
     field.rows = 1
     field.rows = Math.max(1, Math.round(field.scrollHeight / parseFloat(getComputedStyle(field).lineHeight) - 0.3))
   }
-  if (field.value.includes('\n')) fitShell()
+  if (field.value.includes('\n') || !document.getElementById('entries').firstChild) fitShell()
 }
 
 const draftKey = () => `draft ${content.dataset.learner} ${field.form.action.replace(/[?&]tab=\d+/, '')}`

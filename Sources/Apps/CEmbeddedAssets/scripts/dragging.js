@@ -1,16 +1,20 @@
 // Dropping a part of the scene on another, such as a chunk on a shard, runs the command that its menu has for that target.
-import { closeMenu } from './part-menus.js'
+import { closeMenu, menuOf } from './part-menus.js'
+import { skipToEnd, viewing } from './stage.js'
+import { hasTiles } from './tiles.js'
 
 const MIN_DISTANCE = 6
 
 const byId = (id) => document.getElementById(id)
 const scene = byId('scene')
 const isIdle = () => byId('sandbox').dataset.state === 'now' && !document.body.classList.contains('busy')
-const dropsOf = (part) => part && isIdle() ? [...byId(`menu-${part.id}`)?.querySelectorAll('data') ?? []] : []
+const dropsOf = (part) => (part?.isConnected && isIdle() ? [...(menuOf(part)?.querySelectorAll('data') ?? [])] : [])
 
 // `ghost` is the copy that follows the pointer, once that has moved.
 let drag = null
 let hasDragged = false
+// Whether a dropped part is waiting for the server's response.
+let isPending = false
 
 function dropAt({ clientX: x, clientY: y }) {
   return drag.drops.find((drop) => {
@@ -38,11 +42,21 @@ function cancel() {
   drag = null
 }
 
+// Tiles wait where they were dropped, and the next scene carries them on from there.
+function putDown({ part, offset }) {
+  isPending = true
+  for (const shape of part.querySelectorAll('[x][y]')) {
+    for (const axis of ['x', 'y'])
+      shape.setAttribute(axis, (Number(shape.getAttribute(axis)) + offset[axis]).toFixed(1))
+  }
+}
+
 // A form of its own leaves the text in the command field alone.
 function run(line) {
   const form = Object.assign(document.createElement('form'), { method: 'post', action: byId('command').form.action })
-  for (const [name, value] of Object.entries({ do: 'line', line })) form.append(Object.assign(document.createElement('input'), { name, value }))
-  document.body.append(form)
+  for (const [name, value] of Object.entries({ do: 'line', line }))
+    form.append(Object.assign(document.createElement('input'), { name, value }))
+  byId('part-menus').append(form)
   form.requestSubmit()
   form.remove()
 }
@@ -51,6 +65,8 @@ scene.addEventListener('pointerdown', (start) => {
   cancel()
   hasDragged = false
   const part = start.target.closest('.part')
+  // The next action does not have to wait for the playback of the last one.
+  if (part && viewing.isUnfinished && (viewing.isSceneAction || hasTiles(scene))) skipToEnd()
   const drops = dropsOf(part)
   if (drops.length && start.isPrimary && start.button === 0) drag = { part, drops, start }
 })
@@ -61,16 +77,24 @@ scene.addEventListener('pointermove', (event) => {
   if (!drag.ghost && Math.hypot(x, y) < MIN_DISTANCE) return
   if (!drag.ghost) lift()
   const scale = scene.firstElementChild.getScreenCTM().a
-  drag.ghost.setAttribute('transform', `translate(${x / scale} ${y / scale})`)
+  drag.offset = { x: x / scale, y: y / scale }
+  drag.ghost.setAttribute('transform', `translate(${drag.offset.x} ${drag.offset.y})`)
   const over = dropAt(event)
   for (const drop of drag.drops) byId(drop.value).dataset.drag = drop === over ? 'over' : 'target'
 })
 
 document.addEventListener('pointerup', (event) => {
   const drop = drag?.ghost && dropAt(event)
+  if (drop && hasTiles(drag.part)) putDown(drag)
   cancel()
   if (drop) run(drop.textContent)
 })
+
+document.addEventListener('stage:change', () => {
+  isPending = false
+})
+// Without a response, the part returns to its place.
+document.addEventListener('page:idle', () => isPending && skipToEnd())
 
 // The click that ends a drag opens no menu.
 scene.addEventListener('click', (event) => {

@@ -32,7 +32,7 @@ document.addEventListener('submit', (event) => {
   if (form.closest('#menu')) closeMenu()
   if (runsCommand(data)) answerChosenPredictions()
   if (commitsDrafts(data)) submitUnstoredAnswers()
-  queue.push({ action: form.action, data, typed })
+  queue.push({ action: form.action, data, typed, isSceneAction: form.closest('#part-menus') !== null })
   queueChanged()
   if (queue.length === 1) sendQueue()
   else setStatus('Running. Your next input is queued.')
@@ -44,6 +44,9 @@ document.addEventListener('click', (event) => {
   event.preventDefault()
   openTab(link.href)
 })
+
+// A learner who changes a blank of a line that has run means to run it again.
+document.addEventListener('input', ({ target }) => target.closest('.line')?.querySelector('.again')?.setAttribute('open', ''))
 
 const runsCommand = (data) => ['play', 'try'].includes(data.get('do')) || /^\s*([^:\s]|:\d|:try\b)/.test(data.get('line') ?? '')
 
@@ -86,6 +89,7 @@ async function sendQueue() {
     queueChanged()
   }
   document.body.classList.remove('busy')
+  document.dispatchEvent(new Event('page:idle'))
 }
 
 // The attempt, the step and the sandbox to which an input applies.
@@ -94,7 +98,7 @@ function currentContext() {
 }
 
 // Returns whether the server accepted the input.
-async function send({ action, data, typed }) {
+async function send({ action, data, typed, isSceneAction }) {
   const notice = setTimeout(() => {
     document.body.classList.add('running')
     if (queue.length === 1) setStatus('Running…')
@@ -106,7 +110,7 @@ async function send({ action, data, typed }) {
   const earlierEntry = lastEntry()
   try {
     const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1', ...partsHeader() } })
-    if (!show(completePage(await response.text()))) return false
+    if (!show(completePage(await response.text()), { isSceneAction })) return false
     if (response.ok && commitsDrafts(data)) reportUnsaved()
     // A reload must not return to an earlier step or fill the command field again.
     if (location.href !== action) history.replaceState(null, '', action)

@@ -1,6 +1,7 @@
 // Shows the server's responses, and keeps focus, scroll positions and typed text.
 import { copyAttributes, morphChanged, track } from './morph.js'
 import { fetchScenes } from './scene-layout.js'
+import { showLastEntry } from './shell-size.js'
 import { setStatus } from './status.js'
 
 const byId = (id) => document.getElementById(id)
@@ -12,7 +13,7 @@ const parts = ['bar', 'reading', 'tries', 'shell', 'inputs', 'places'].map(byId)
 for (const part of parts) track(part)
 
 // Returns false if the text is not a lab's page.
-export function show(text) {
+export function show(text, { isSceneAction = false } = {}) {
   const page = new DOMParser().parseFromString(text, 'text/html')
   if (!page.getElementById('shell')) {
     setStatus(page.querySelector('main p')?.textContent ?? 'The request failed. Reload the page.')
@@ -42,9 +43,9 @@ export function show(text) {
     const isWriting = document.activeElement.matches('[data-draft]')
     for (const part of feedbackParts()) if (!feedback.has(part.id) && !isWriting) reveal(part)
   }
-  if (byId('entries').lastElementChild !== lastEntry) showLastEntry()
+  if (byId('entries').lastElementChild !== lastEntry) showLastEntry({ isInUse: !page.querySelector('#player[data-new]') })
   pollRunningInput()
-  document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page } }))
+  document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction } }))
   return true
 }
 
@@ -69,42 +70,6 @@ function focusFirst(ids) {
   if (!part) return
   if (part.tabIndex < 0) part.tabIndex = -1
   part.focus({ preventScroll: true })
-}
-
-// A try, and a reply that a card shows, are not worth a smaller scene.
-function needsRoom(entry) {
-  const input = entry.id.replace('exchange-', '')
-  const isInCard = document.querySelector(`.line-reply[id$="-${input}"], .step-card[data-reply="${input}"]`)
-  return !isInCard || entry.querySelector('.chart, .error') !== null
-}
-
-// Makes room for the last entry and the command field. layout.css limits it.
-export function fitShell() {
-  const entry = byId('entries').lastElementChild
-  const entryHeight = Math.max(entry && needsRoom(entry) ? entry.offsetHeight : 0, 44)
-  const rest = [...byId('shell').querySelectorAll('.prompt, #driver-port')].reduce((sum, part) => sum + part.offsetHeight, 16)
-  document.documentElement.style.setProperty('--shell-height', `${entryHeight + rest}px`)
-}
-
-// Scrolls the log to its end, or to the start of the last entry if that is taller than the log. A chart comes first.
-function showLastEntry() {
-  const log = byId('log')
-  const entry = byId('entries').lastElementChild
-  fitShell()
-  const { style } = document.documentElement
-  style.removeProperty('--cut-line')
-  if (!entry) return
-  log.scrollTop = 0
-  const { top, bottom } = log.getBoundingClientRect()
-  const start = Math.min((entry.querySelector('.chart') ?? entry).getBoundingClientRect().top - top - 2, 0)
-  log.scrollTop = start
-  // The log ends above a line that would be cut in half.
-  const range = new Range()
-  range.selectNodeContents(entry)
-  const line = [...range.getClientRects()].find((box) => box.height < 20 && box.top < bottom && box.bottom > bottom + 1)
-  if (!line) return
-  style.setProperty('--cut-line', `${bottom - line.top}px`)
-  log.scrollTop = start - (bottom - line.top)
 }
 
 const fetchPage = async () => (await fetchScenes(location.href)).text()
@@ -144,5 +109,5 @@ export async function openTab(address) {
   else if (show(text)) history.replaceState(null, '', address.split('#')[0])
 }
 
-showLastEntry()
+showLastEntry({ isInUse: false })
 pollRunningInput()

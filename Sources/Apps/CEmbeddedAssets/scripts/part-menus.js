@@ -1,18 +1,24 @@
-// The menus of a scene's parts. An entry puts its command into the command field.
+// The menus of a scene's parts. A button runs its command, and a link puts one that needs a value into the shell.
+
+const ENTRY = '.part-menu li > :is(a, button)'
 
 let open = null
+
+export const menuOf = (part) => document.getElementById(`menu-${part.id}`)
 
 export function closeMenu({ refocus = false } = {}) {
   if (!open) return
   open.menu.classList.remove('open')
   open.part.removeAttribute('aria-expanded')
-  if (refocus) open.part.focus()
+  if (refocus) open.part.focus({ preventScroll: true })
   open = null
 }
 
 function openMenu(part, pointer) {
-  const menu = document.getElementById(`menu-${part.id}`)
+  const menu = menuOf(part)
   if (!menu) return
+  // A place to split has only one command.
+  if (part.matches('.split')) return menu.querySelector(ENTRY).click()
   menu.classList.add('open')
   part.setAttribute('aria-expanded', 'true')
   open = { part, menu }
@@ -23,26 +29,42 @@ function openMenu(part, pointer) {
   const top = Math.max(Math.min(y + 8, innerHeight - menu.offsetHeight - 8), 8) - stage.top
   menu.style.left = `${Math.max(left, 8)}px`
   menu.style.top = `${top}px`
-  menu.querySelector('a').focus({ preventScroll: true })
+  menu.querySelector(ENTRY).focus({ preventScroll: true })
 }
 
-document.addEventListener('click', event => {
+function focusNeighbour(selector, container, step) {
+  const all = [...container.querySelectorAll(selector)]
+  all.at((all.indexOf(document.activeElement) + step) % all.length).focus()
+}
+
+document.addEventListener('click', (event) => {
   const part = event.target.closest('#scene .part')
-  const entry = event.target.closest('.part-menu li a')
+  const entry = event.target.closest(ENTRY)
+  // The second half of a double click must not act on what the first has put under the pointer.
+  if (event.detail > 1 && (entry || part?.matches('.split')) && event.pointerType !== 'touch')
+    return event.preventDefault()
   const wasOpen = open?.part
-  closeMenu()
-  if (part || entry) event.preventDefault()
-  if (entry) document.dispatchEvent(new CustomEvent('command:edit', { detail: entry.querySelector('code').textContent }))
-  else if (part && part !== wasOpen) openMenu(part, event.detail > 0 ? [event.clientX, event.clientY] : null)
+  closeMenu({ refocus: entry !== null })
+  if (entry?.matches('a')) {
+    event.preventDefault()
+    document.dispatchEvent(new CustomEvent('command:edit', { detail: entry.querySelector('code').textContent }))
+  } else if (part) {
+    event.preventDefault()
+    if (part !== wasOpen) openMenu(part, event.detail > 0 ? [event.clientX, event.clientY] : null)
+  }
 })
 
-document.addEventListener('keydown', event => {
-  if (!open) return
-  const entries = [...open.menu.querySelectorAll('li a')]
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-  if (step) entries.at((entries.indexOf(document.activeElement) + step) % entries.length).focus()
-  else if (event.key === 'Escape' || event.key === 'Tab') closeMenu({ refocus: true })
+function handleKey(event) {
+  const { key, target } = event
+  if (event.altKey || event.ctrlKey || event.metaKey) return
+  const down = { ArrowDown: 1, ArrowUp: -1 }[key]
+  const right = { ArrowRight: 1, ArrowLeft: -1 }[key]
+  if (open && down) focusNeighbour(ENTRY, open.menu, down)
+  else if (open && (key === 'Escape' || key === 'Tab')) closeMenu({ refocus: true })
+  else if (right && target.matches?.('#scene .split')) focusNeighbour('.split', target.ownerSVGElement, right)
   else return
   event.preventDefault()
   event.stopPropagation()
-}, true)
+}
+
+document.addEventListener('keydown', handleKey, true)

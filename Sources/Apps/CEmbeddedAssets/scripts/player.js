@@ -21,7 +21,7 @@ export async function loadPlayback(address, signal) {
   const parsed = new DOMParser().parseFromString(await response.text(), 'text/html')
   const frames = Array.from(parsed.querySelectorAll('.frame'), ({ dataset, children: [svg, ...quantities] }) => ({
     time: Number(dataset.time), clock: dataset.clock, caption: dataset.caption, event: dataset.event, svg, quantities,
-    decided: dataset.decided.split(' ').filter(Boolean), isSteady: 'steady' in dataset,
+    decided: dataset.decided.split(' ').filter(Boolean), isSteady: 'steady' in dataset, isFailing: 'failing' in dataset,
   }))
   return { frames, chart: document.importNode(parsed.querySelector('.time-chart'), true) }
 }

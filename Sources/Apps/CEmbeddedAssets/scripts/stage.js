@@ -5,6 +5,7 @@ import { morph } from './morph.js'
 import { closeMenu } from './part-menus.js'
 import { loadPlayback, Player } from './player.js'
 import { fetchScenes, fitsWindow, keepFitted, narrowWindow } from './scene-layout.js'
+import { CARRY_MS, hasTiles } from './tiles.js'
 import { reducedMotion, showScene } from './tween.js'
 
 const CHANGE_MS = 350
@@ -24,8 +25,9 @@ let loading = null
 let isPresent = true
 
 /** `frame` is what the stage shows of the learner's own sandbox; null for the present and for a fork.
-    Until a new playback has reached its end, `isUnfinished` is true and `decided` lists the predictions that it has settled. */
-export const viewing = { frame: null, isUnfinished: false, decided: [] }
+    Until a new playback has reached its end, `isUnfinished` is true and `decided` lists the predictions that it has settled.
+    `isSceneAction` is true if the playback follows a drag or a command from a menu. */
+export const viewing = { frame: null, isUnfinished: false, decided: [], isSceneAction: false }
 
 const runLink = () => byId('player').querySelector(`[data-run="${run}"]`)
 const isFork = () => runLink()?.hasAttribute('data-fork') ?? false
@@ -34,7 +36,8 @@ const hasNextRun = () => isFork() && stage.querySelector(`[data-run="${run + 1}"
 
 function readFrame(section) {
   const text = id => section.querySelector(id).textContent
-  return { svg: section.querySelector('#scene > *').cloneNode(true), clock: text('#clock'), caption: text('#caption') }
+  const isFailing = section.querySelector('#caption.failure') !== null
+  return { svg: section.querySelector('#scene > *').cloneNode(true), clock: text('#clock'), caption: text('#caption'), isFailing }
 }
 
 function show(frame, milliseconds) {
@@ -47,13 +50,13 @@ function show(frame, milliseconds) {
   byId('clock').textContent = frame.clock
   const caption = byId('caption')
   if (caption.dataset.text !== frame.caption) caption.textContent = caption.dataset.text = frame.caption
-  caption.className = { failure: 'failure', normal: 'event' }[frame.event] ?? ''
+  caption.className = { failure: 'failure', normal: 'event' }[frame.event] ?? (frame.isFailing ? 'failure' : '')
   updateControls()
 }
 
 function showPresent() {
   player?.rest()
-  show(present, CHANGE_MS)
+  show(present, hasTiles(present.svg) ? CARRY_MS : CHANGE_MS)
 }
 
 function updateControls() {
@@ -127,7 +130,7 @@ function markButtons() {
   for (const link of stage.querySelectorAll('.transport a')) link.setAttribute('role', 'button')
 }
 
-function update(section) {
+function update(section, isSceneAction = false) {
   for (const selector of ['#stage-tools', '#part-menus', '#scene-note', '.waits']) {
     const [own, other] = [stage.querySelector(selector), section.querySelector(selector)]
     if (own && other) morph(own, other)
@@ -138,6 +141,8 @@ function update(section) {
   const earlier = present
   present = readFrame(section)
   const controls = section.querySelector('#player')
+  // Tiles show the result of an action at once, and its playback is only offered.
+  if (isSceneAction && hasTiles(present.svg)) controls.removeAttribute('data-new')
   const [input, earlierInput] = [controls.dataset.input, byId('player').dataset.input]
   // A command that is too short for a playback has changed the scene, so the time chart no longer ends at the present.
   const isOutdated = player && !byId('scene-note').hasChildNodes() && !isFork() && !isIncident() && present.clock !== earlier.clock && !present.svg.isEqualNode(earlier.svg)
@@ -148,7 +153,7 @@ function update(section) {
     else updateControls()
     return
   }
-  Object.assign(viewing, { frame: null, decided: [], isUnfinished: controls.hasAttribute('data-new') && !reducedMotion.matches })
+  Object.assign(viewing, { frame: null, decided: [], isSceneAction, isUnfinished: controls.hasAttribute('data-new') && !reducedMotion.matches })
   stop()
   run = 0
   byId('player').replaceWith(document.importNode(controls, true))
@@ -253,7 +258,7 @@ if (stage && !stage.querySelector('#timeline form')) {
   })
   document.addEventListener('page:update', event => {
     const section = event.detail.document.getElementById('sandbox')
-    if (section) update(section)
+    if (section) update(section, event.detail.isSceneAction)
     // The page's address is updated after this event.
     setTimeout(fitWindow)
   })

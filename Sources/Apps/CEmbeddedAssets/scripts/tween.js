@@ -1,5 +1,7 @@
 // Turns one frame of a scene into the next. Elements with the same id move; all others are updated in place.
 
+import { carryTiles, easeOut, hasTiles, tilePlaces } from './tiles.js'
+
 const GEOMETRY = new Set(['x', 'y', 'width', 'height', 'cx', 'cy', 'r', 'd', 'stroke-width'])
 const NUMBER = /-?\d+(?:\.\d+)?/g
 
@@ -17,8 +19,13 @@ export function showScene(container, target, duration = 0) {
     return
   }
   const moves = duration > 0 && !reducedMotion.matches ? [] : null
+  const places = tilePlaces(current)
+  const focused = current.contains(document.activeElement) && document.activeElement
   update(current, target, moves, duration)
+  if (!reducedMotion.matches) carryTiles(current, places)
   if (moves?.length) animate(container, moves, duration)
+  // A part loses the focus when it is reordered or removed.
+  if (focused && focused !== document.activeElement) (focused.isConnected ? focused : container).focus({ preventScroll: true })
 }
 
 function update(element, target, moves, duration) {
@@ -53,8 +60,8 @@ function updateChildren(element, target, moves, duration) {
     const child = existing ?? document.importNode(wanted, true)
     if (child === next) next = next.nextElementSibling
     else element.insertBefore(child, next)
-    if (existing) update(existing, wanted, moves, duration)
-    else if (moves && child.id) child.animate({ opacity: [0, 1] }, Math.min(duration, 250))
+    if (existing) update(existing, wanted, wanted.dataset.tile ? null : moves, duration)
+    else if (moves && child.id && !child.dataset.tile && !hasTiles(child)) child.animate({ opacity: [0, 1] }, Math.min(duration, 250))
   }
 }
 
@@ -70,9 +77,10 @@ function interpolation(from, to) {
 
 function animate(container, moves, duration) {
   const start = performance.now()
+  const ease = hasTiles(container) ? easeOut : share => share
   const step = now => {
     const share = Math.min(Math.max(now - start, 0) / duration, 1)
-    for (const move of moves) move(share)
+    for (const move of moves) move(ease(share))
     if (share < 1) animations.set(container, requestAnimationFrame(step))
   }
   animations.set(container, requestAnimationFrame(step))
