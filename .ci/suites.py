@@ -46,6 +46,7 @@ def lint() -> list[Suite]:
         Suite("bundle", [".ci/bundle", "--check"]),
         Suite("shellcheck", ["shellcheck", *scripts("sh")]),
         Suite("oxlint", ["oxlint", "--deny-warnings", "Sources", "Tests"]),
+        Suite("biome", ["biome", "format"]),
     ]
 
 
