@@ -26,9 +26,9 @@ def test_live_updates(browser, shared_site):
     reply = instructor.field("Reply to Learner 07")
     reply.fill("Begin with")
     send(second, text="Me too.")
-    first.type("db.test_coll.fnid()")
+    first.type("db.orders.fnid()")
     shows("Me too.")
-    shows("test_coll is sharded by customer")
+    shows("Neither server is overloaded")
     page.keyboard.type(" the key.")
     assert reply.input_value() == "Begin with the key.", "An update steals the focus or clears a reply."
 

@@ -89,7 +89,7 @@ def test_stopping_an_input(deployment, learner):
 
 def test_playback(learner):
     learner.path = "/labs/scale-out/overview"
-    for line in ['sh.shardCollection("shard_test.test_coll", { customer: 1 })', 'wait("10s")']:
+    for line in ['sh.shardCollection("shop.orders", { customer: 1 })', 'wait("10s")']:
         learner.type(line)
     first, second = twice(learner, f"{learner.path}/film")
     assert 'class="frame"' in first

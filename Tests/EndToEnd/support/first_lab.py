@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -44,7 +45,7 @@ class Player:
     def play(self) -> None:
         self.divide()
         self.finish(1)
-        self.add_shard()
+        self.add_shards()
         self.finish(2)
         self.fix_slowdown()
         self.finish(3)
@@ -54,36 +55,53 @@ class Player:
         assert not self.person.faults, f"The browser reports errors: {self.person.faults}"
 
     def divide(self) -> None:
-        self.run_lines(3)
-        self.person.wait_for_present()
-        self.even_out()
+        self.run_lines(1)
+        self.split("Ivy")
+        self.move("Ivy", "shard-02")
+        self.follow_requests()
 
-    def even_out(self) -> None:
-        self.try_option(self.reach(self.person.page.get_by_label("8 MB", exact=True)))
-        self.choose(1, "small compared with a chunk")
+    def follow_requests(self) -> None:
+        self.run_lines(2, 3)
+        self.predict(1, "Both shards")
+        self.run_lines(4)
+        self.choose(2, "orders for tea")
 
-    def try_option(self, option: Locator) -> None:
-        """Chooses an option of instant controls. Only a page without scripts needs their button."""
-        self.tick(option)
-        if self.person.page.evaluate("matchMedia('(scripting: none)').matches"):
-            self.press(self.person.button("Try these settings"))
-        self.person.page.locator("#tries .current").wait_for()
-        self.person.wait()
-
-    def add_shard(self) -> None:
-        shard = re.search(r"a third shard called (\S+)", self.person.page.text_content("#text"))[1]
-        self.run_lines(2)
-        self.predict(1, "a chunk has moved to it")
-        self.run(f'sh.addShard("{shard}")')
-        self.run('wait("35m")')
+    def add_shards(self) -> None:
+        self.predict(1, "None")
+        self.run_lines(1, 2, 3, 4)
+        self.choose(2, "the gap was tiny")
+        self.run('sh.addShard("shard-04")')
+        self.run('wait("5m")')
+        question = self.reach(self.person.page.locator("#question-3"))
+        growth = int(re.search(r"(\d+) times", question.inner_text())[1])
+        self.fill(question.get_by_role("textbox"), str(math.ceil(5 * 60 * growth / 70)))
+        self.answer(3)
 
     def fix_slowdown(self) -> None:
-        self.run('sh.shardCollection("shard_test.clicks", { visitor: 1 })')
-        self.run('wait("15m")')
-        self.choose(1, "also has to send chunks")
+        self.run_lines(1)
+        self.choose(1, "only orders")
+        self.run('sh.shardCollection("shop.reviews", { product: 1 })')
+        for shard, product in (("shard-04", "Vase"), ("shard-03", "Pen"), ("shard-02", "K")):
+            self.run(f'sh.moveRange("shop.reviews", "{shard}", {{ product: "{product}" }})')
+        self.run('wait("30s")')
 
-    def run_lines(self, count: int) -> None:
-        for line in range(1, count + 1):
+    def part(self, name: str) -> Locator:
+        """The part of the scene whose name begins like this."""
+        self.person.wait_for_present()
+        return self.person.page.locator(f'#scene a[aria-label^="{name}"]')
+
+    def split(self, customer: str) -> None:
+        """Only a page without scripts shows a menu first."""
+        self.press(self.part(f"Split before {customer}"))
+        if self.person.page.evaluate("matchMedia('(scripting: none)').matches"):
+            self.press(self.person.page.get_by_role("button", name=f"Split before {customer}"))
+
+    def move(self, first_customer: str, shard: str) -> None:
+        self.press(self.part(f"Chunk from {first_customer}"))
+        self.press(self.person.page.get_by_role("button", name=f"Move it to {shard}"))
+
+    def run_lines(self, *lines: int) -> None:
+        for line in lines:
             self.press(self.reach(self.person.button(f"Run line {line}")))
 
     def run(self, command: str) -> str:
