@@ -14,7 +14,7 @@ package struct PageFile: Sendable {
         "site.css": [
             "base", "header", "layout", "prose", "images", "step", "cards", "tasks", "tries", "written", "shell",
             "charts", "stage", "exercises", "sandbox", "catalogue", "account", "grade", "help", "phone", "board",
-            "review",
+            "review", "tiles", "growing",
         ],
         "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions"],
         "handout.css": ["base", "prose", "images", "charts", "handout", "summary", "handout-print"],
@@ -49,20 +49,24 @@ package struct PageFile: Sendable {
         if let parts = Self.styleSheets[name] {
             let theme = parts.first == "base" ? "\(Theme.colours)\n\(Theme.scenes)\n\(PageStyle.drawings)\n" : ""
             type = "text/css; charset=utf-8"
-            text = theme + parts.compactMap { Self.read("styles/\($0).css") }.joined()
+            text = theme + Self.compact(parts.compactMap { Self.read("styles/\($0).css") }.joined())
         } else {
             let isImage = name.hasSuffix(".svg")
             guard !name.utf8.contains(UInt8(ascii: "/")), let source = Self.read(isImage ? name : "scripts/" + name)
             else { return nil }
             type = isImage ? "image/svg+xml" : "text/javascript; charset=utf-8"
-            text = isImage ? source : Self.withoutComments(source)
+            text = isImage ? source : Self.compact(source)
         }
     }
 
-    /// Empties the lines that are only a comment, which saves several kilobytes of a first page.
-    private static func withoutComments(_ script: String) -> String {
-        script.components(separatedBy: "\n")
-            .map { $0.utf8.drop { $0 == UInt8(ascii: " ") }.starts(with: "// ".utf8) ? "" : $0 }.joined(separator: "\n")
+    /// Removes indentation, and empties the lines that are only a comment. This saves several kilobytes of a first page.
+    private static func compact(_ source: String) -> String {
+        source.components(separatedBy: "\n").map { line in
+            let text = line.drop { $0 == " " }
+            let isComment =
+                text.hasPrefix("// ") || text.hasPrefix("/*") && text.range(of: "*/")?.upperBound == text.endIndex
+            return isComment ? "" : String(text)
+        }.joined(separator: "\n")
     }
 
     private static func read(_ path: String) -> String? {

@@ -69,7 +69,7 @@ package struct Playable: Sendable {
         let runs = (seconds >= minSeconds ? [Run(fork: nil, seconds: seconds)] : []) + forks
         // A refused input may have run and been undone. Playing it would give away the result of a prediction.
         guard input.runsCode, !runs.isEmpty, session.journal.lines.last?.record.refused != true,
-            before.step.showsScene
+            before.step.showsScene, session.sceneReplacement == nil
         else {
             return (effects, nil)
         }

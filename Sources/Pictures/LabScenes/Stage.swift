@@ -1,4 +1,5 @@
 package import LabEngine
+import LabFormat
 import LabSandbox
 package import Scenes
 import SimKernel
@@ -12,6 +13,8 @@ package struct Stage: Sendable {
     let inputCount: Int
 
     private let hiddenMethods: [String]
+    private let hasTries: Bool
+    private let hidesTasks: Bool
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.
     package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
@@ -26,6 +29,8 @@ package struct Stage: Sendable {
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
         inputCount = session.journal.lines.count
         hiddenMethods = session.hiddenMethods
+        hasTries = session.step.controls != nil
+        hidesTasks = session.step.reveals(.tasks)
     }
 
     /// The scene at a try's deciding moment. The goals stay those of its end, as in the list of tries.
@@ -51,6 +56,8 @@ package struct Stage: Sendable {
     private func completing(_ options: RenderOptions, goals: [SceneGoal]) -> RenderOptions {
         var options = options
         options.goals = goals
+        // On a phone, the tasks and the tries are out of view.
+        options.showsGoalFigures = !options.isInteractive || !(hidesTasks || hasTries && options.layout == .wide)
         options.hiddenMethods = hiddenMethods
         return options
     }

@@ -136,7 +136,7 @@ struct LabTextTests {
         for part in [
             "<strong>Grund</strong> *a*", "<strong>Hinweis</strong> *a*", "<strong>Begriff</strong>",
             "<code>Code</code>", "<li>Liste</li>", "<h1 lang=\"de\">", "<p class=\"alert-title\" lang=\"en\">",
-            "<legend><span lang=\"de\"><strong>Frage</strong> mit ",
+            "<legend><span class=\"ask\"><span lang=\"de\"><strong>Frage</strong> mit ",
         ] {
             #expect(page.contains(part), "\(part)")
         }

@@ -66,7 +66,7 @@ SAMPLES = [
         """
         { id: look, minutes: 5, points: 0, enhancement: scale-out.concepts, modes: [lab], needs: [read], help: words,
           scene: shards, parts: [north], showGoal: true, data: [DATA], allow: [scaler], fixed: [traffic.scale],
-          dashboard: read }
+          dashboard: read, wait: 10s, reveal: [tasks] }
         """,
     ),
     ("step", "{ minutes: 5, points: 0, playback: incident }"),

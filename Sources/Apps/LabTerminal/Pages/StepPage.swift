@@ -132,8 +132,9 @@ struct StepPage {
 
     /// The methods that the solution uses. How to use them is left to the learner.
     func words() -> [String] {
-        guard !step.words.isEmpty else { return [] }
-        return [surface.paint("You will need:", .bold)]
+        let wait = step.waitCommand.map { surface.sentence("A change takes time to show. Run \($0) after it.") } ?? []
+        guard !step.words.isEmpty else { return wait }
+        return wait + [surface.paint("You will need:", .bold)]
             + step.words.flatMap { word in
                 TextWrapping.wrap(
                     TerminalText.clean("\(word.call): \(word.summary)"), width: min(surface.width, 92), first: "  ",

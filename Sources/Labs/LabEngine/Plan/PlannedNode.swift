@@ -41,8 +41,8 @@ extension StepPlan {
     /// The chart or table that the page shows in place of the scene.
     package var sceneReplacement: ViewBlock? { pictures.first(where: \.replacesScene) }
 
-    /// False if a picture or a dashboard takes the scene's place.
-    package var showsScene: Bool { sceneReplacement == nil && dashboard == nil }
+    /// False if a picture or a dashboard takes the scene's place for the whole step.
+    package var showsScene: Bool { (sceneReplacement == nil || reveals(.scene)) && dashboard == nil }
 
     package var controls: ControlsBlock? {
         for case .controls(let block) in nodes { return block }

@@ -26,6 +26,10 @@ package struct StepPlan: Sendable {
     package let showsGoal: Bool
     /// Whether the step opens with the playback of the lab's setups.
     package let playsIncident: Bool
+    /// How long an action in the scene takes to show, such as `10s`.
+    package let wait: String?
+    /// What stays hidden until it is introduced.
+    package let revealed: [String]
     /// The source of the step's set-up, commands, solutions and checks, in all cases.
     package let code: String
     /// See `Session.hiddenMethods`.

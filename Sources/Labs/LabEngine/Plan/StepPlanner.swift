@@ -56,7 +56,7 @@ struct StepPlanner {
             points: step.points,
             enhancement: step.enhancement?.name, line: step.line, scene: step.scene?.name ?? scene,
             parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, playsIncident: step.playsIncident,
-            code: code,
+            wait: step.wait, revealed: step.revealed.map { words.text($0.name) }, code: code,
             hiddenMethods: HiddenMethods.find(in: references, shownIn: nodes, listed: shownWords),
             allowed: entries(step.allowed), fixed: entries(step.fixed),
             setup: SetupAction.plan(step.setup, step.data, words: words),

@@ -15,9 +15,12 @@ extension Session {
         return [.undone(inputs: earlier.inputs)]
     }
 
+    package var canUndo: Bool { undoHistory.count > 0 }
+    package var canRestart: Bool { undoHistory.lastInput.map { $0 != Input.restart.line() } ?? false }
+
     /// Returns to the step's starting state, as one more input to undo.
     mutating func restart() -> [Effect] {
-        guard let last = undoHistory.lastInput, last != Input.restart.line() else {
+        guard canRestart else {
             return [.refused("This step is already at its start.", nil)]
         }
         let before: SessionState = state

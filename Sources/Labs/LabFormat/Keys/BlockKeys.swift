@@ -53,6 +53,12 @@ extension KeySet {
             YAMLKey("help", .cases(of: StepHelp.self), "`words` lists the methods that the first solution uses."),
             YAMLKey("scene", .registered(.scene), "The scene to show; by default the lab's."),
             YAMLKey("parts", .list(.text), "The subjects that the scene shows, such as services or replica sets."),
+            YAMLKey(
+                "wait", .pattern("^[1-9][0-9]{0,2}[smh]$"),
+                "The time that passes after each action in the scene, such as `10s`."),
+            YAMLKey(
+                "reveal", .list(.text),
+                "What stays hidden until it is introduced: parts of the scene, `tasks`, `clock`, `scene`."),
             YAMLKey("dashboard", .text, "The id of an earlier step whose dashboard is shown again."),
             YAMLKey(
                 "playback", .choice(["incident"]),

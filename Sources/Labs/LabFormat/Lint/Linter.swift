@@ -28,7 +28,7 @@ package struct Linter: Sendable {
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlanksInProse.self, Images.self,
-        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SceneNames.self,
+        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SceneNames.self, RevealedParts.self,
         IncidentPlayback.self,
         PictureSettings.self, DataContents.self, ScenarioEntries.self, Cases.self, WaitingQuestions.self,
     ]

@@ -32,6 +32,10 @@ package struct Step: Sendable, Hashable {
     package internal(set) var parts: [LabReference] = []
     /// Whether learners can have the solution's scene outlined in their own.
     package internal(set) var showsGoal = false
+    /// How long an action in the scene takes to show, such as `10s`.
+    package internal(set) var wait: String?
+    /// What stays hidden until it is introduced: parts of the scene, and cases of `Reveal`.
+    package internal(set) var revealed: [LabReference] = []
     /// The earlier step whose dashboard this one shows again.
     package internal(set) var dashboard: LabReference?
     /// The `alert` block.

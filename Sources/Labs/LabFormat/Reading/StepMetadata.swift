@@ -31,5 +31,20 @@ extension Step {
             incidentPosition = fields.entry("playback").map { findings.position(of: $0.value.offset) }
         }
         showsGoal = fields.flag("showGoal") ?? false
+        revealed = fields.texts("reveal")?.map(findings.reference) ?? []
+        wait = Self.wait(in: fields)
+    }
+
+    private static func wait(in fields: Fields) -> String? {
+        guard let span = fields.text("wait") else { return nil }
+        if let number = Int(span.text.dropLast()), (1...999).contains(number),
+            "smh".contains(where: { span.text == "\(number)\($0)" })
+        {
+            return span.text
+        }
+        fields.findings.report(
+            .value, at: span.offset, "`\(span.text)` is not a valid time to wait",
+            "Use a number from 1 to 999 and `s`, `m` or `h`, as in `10s`")
+        return nil
     }
 }

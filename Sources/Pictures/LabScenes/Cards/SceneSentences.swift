@@ -9,9 +9,25 @@ extension [ProseBlock] {
             return kept.plainText.allSatisfy(\.isWhitespace) && kept.count < texts.count ? nil : .paragraph(kept)
         }
     }
+
+    fileprivate var sceneNames: [String] {
+        flatMap { block -> [String] in
+            switch block {
+            case .paragraph(let texts), .heading(_, let texts): texts.sceneLinks.flatMap(\.self)
+            case .quote(let inner), .alert(_, let inner), .details(_, _, let inner): inner.sceneNames
+            case .list(_, _, let items): items.flatMap(\.sceneNames)
+            case .code, .table, .footnotes, .rule: []
+            }
+        }
+    }
 }
 
 extension Card {
+    /// The parts of the scene that its text links to.
+    var sceneNames: [String] {
+        pieces.flatMap { piece -> [String] in if case .prose(let blocks) = piece { blocks.sceneNames } else { [] } }
+    }
+
     /// Whether its text tells the reader to watch what happens.
     package var saysToWatch: Bool {
         for case .prose(let blocks) in pieces {
@@ -32,7 +48,7 @@ extension [ProseText] {
     }
 
     /// The parts that each `scene:` link names.
-    private var sceneLinks: [[String]] {
+    fileprivate var sceneLinks: [[String]] {
         flatMap { text -> [[String]] in
             switch text {
             case .link(_, let target): if case .scene(let parts) = LinkTarget(target, in: "") { [parts] } else { [] }

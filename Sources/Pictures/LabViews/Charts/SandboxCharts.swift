@@ -45,13 +45,17 @@ package final class SandboxCharts {
 
     /// A position in the order of colours for each shard, and for each other series that shares a chart.
     ///
-    /// - Parameter groups: The metrics that are shown together. Series that never are may have the same colour.
+    /// - Parameter groups: The metrics that are shown together. Series that never are may have the same colour,
+    ///   but not that of a shard that is shown.
     package func colours(ofSeries groups: [[String]]) -> [String: Int] {
         var colours: [String: Int] = [:]
         for shard in sandbox.cluster.shards where shard.order > 0 { colours[shard.name] = shard.order - 1 }
-        for selectors in groups {
-            let labels: [[String]] = selectors.map { call("metrics.last", [.string($0)])?.document?.map(\.key) ?? [] }
-            var last: Int = labels.joined().compactMap { colours[$0] }.max() ?? -1
+        let all: [[[String]]] = groups.map {
+            $0.map { call("metrics.last", [.string($0)])?.document?.map(\.key) ?? [] }
+        }
+        let shards = all.joined().joined().compactMap { colours[$0] }
+        for labels in all {
+            var last: Int = (shards + labels.joined().compactMap { colours[$0] }).max() ?? -1
             for label in labels.filter({ $0.count > 1 }).joined() where colours[label] == nil {
                 last += 1
                 colours[label] = last

@@ -62,7 +62,8 @@ struct ServerBox {
                 labels(title, detail, isBad ? .failure : .dim, box, width: box.width - 24)
             }
         case .planned(let name):
-            let create = SceneCommand("Create this service", "traffic.service(\(name), { servers: 1, time: \"20ms\" })")
+            let create = SceneCommand(
+                "Create this service", "traffic.service(\(name), { servers: 1, time: \"20ms\" })", needsValue: true)
             canvas.part("planned-" + name, name: name, label: "\(name), not created yet", commands: [create]) {
                 canvas.frame(box, .planned)
                 labels(name, "not created yet", .dim, box, width: box.width - 24)

@@ -45,8 +45,8 @@ enum TrafficMenus {
         let connect: ShellCode = check.isRequest ? "false" : "true"
         let change = SceneCommand(
             settings.check == nil ? "Add a health check" : "Edit the health check",
-            "traffic.configure(\(name), { check: { \(times), fall: \(check.fall), rise: \(check.rise), connect: \(connect) } })"
-        )
+            "traffic.configure(\(name), { check: { \(times), fall: \(check.fall), rise: \(check.rise), connect: \(connect) } })",
+            needsValue: true)
         return algorithms + [change]
     }
 

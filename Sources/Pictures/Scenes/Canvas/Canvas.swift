@@ -10,6 +10,8 @@ package final class Canvas {
     private(set) var texts: [DrawnText] = []
     /// Everything that a `scene:` link can name.
     private(set) var names: Set<String> = []
+    /// Set by a drawing that chooses its own height. It gets no headlines.
+    var ownBounds: Rect?
 
     let options: RenderOptions
     private var ids: ElementIDs
@@ -27,7 +29,7 @@ package final class Canvas {
     }
 
     var layout: SceneLayout { options.layout }
-    var bounds: Rect { layout.bounds }
+    var bounds: Rect { ownBounds ?? layout.bounds }
     var isNarrow: Bool { layout == .narrow }
 
     func pick<Value>(_ wide: Value, narrow: Value) -> Value { layout.pick(wide, narrow: narrow) }
@@ -74,10 +76,35 @@ package final class Canvas {
         markup += "</g>"
     }
 
+    /// The id of the group that is being drawn.
+    var groupID: String { ids.current }
+
+    /// A document, which the page follows from one group to another by its key. A new one arrives `via` these ids.
+    func tile(_ key: String, isLit: Bool, via: [String], _ body: () -> Void) {
+        let route: Markup = via.isEmpty ? "" : " data-via=\"\(via.joined(separator: " "))\""
+        markup += "<g id=\"\(ids.make(key))\" class=\"tile\(isLit ? " lit" : "")\" data-tile=\"\(key)\"\(route)>"
+        body()
+        markup += "</g>"
+    }
+
+    /// A place where a click splits something. The page shows `preview` while it has the pointer or the focus.
+    func split(_ key: String, _ command: SceneCommand, area: Rect, _ mark: () -> Void, preview: () -> Void) {
+        guard options.isInteractive, options.offers(command) else { return }
+        let visibleTexts = texts
+        part(key, name: command.title, label: command.title, commands: [command], style: "part split") {
+            markup += "<rect fill=\"transparent\" \(Self.geometry(of: area))/>"
+            mark()
+            markup += #"<g class="preview" opacity="0" pointer-events="none">"#
+            preview()
+            markup += "</g>"
+        }
+        texts = visibleTexts
+    }
+
     /// A group that opens a menu of commands. Parts cannot be nested; an inner one becomes a plain group.
     package func part(
         _ key: String, name: String? = nil, label: String, ink: Ink? = nil, commands: [SceneCommand],
-        drops: [String: SceneCommand] = [:], _ body: () -> Void
+        drops: [String: SceneCommand] = [:], style: String = "part", _ body: () -> Void
     ) {
         let id = ids.push(key)
         let offered = isInsidePart ? [] : commands.filter(options.offers)
@@ -85,7 +112,7 @@ package final class Canvas {
         parts.append(Part(id: id, name: name ?? key, label: label, ink: ink, commands: offered, drops: drops))
         let isLink = options.isInteractive && !offered.isEmpty
         named([name ?? key]) {
-            let link: Markup = "\(if: isLink, " class=\"part\" href=\"#menu-\(id)\" aria-label=\"\(label)\"")"
+            let link: Markup = "\(if: isLink, " class=\"\(style)\" href=\"#menu-\(id)\" aria-label=\"\(label)\"")"
             markup += "<\(isLink ? "a" : "g") id=\"\(id)\"\(link)\(nameAttribute)>"
         }
         let wasInsidePart = isInsidePart
@@ -99,10 +126,11 @@ package final class Canvas {
     // MARK: Shapes
 
     package func rect(_ rect: Rect, _ fill: Fill, _ ink: Ink, radius: Double = 4, key: String? = nil) {
-        let geometry: Markup = """
-            x="\(px: rect.x)" y="\(px: rect.y)" width="\(px: rect.width)" height="\(px: rect.height)" rx="\(px: radius)"
-            """
-        shape("rect", geometry, fill, ink, key)
+        shape("rect", "\(Self.geometry(of: rect)) rx=\"\(px: radius)\"", fill, ink, key)
+    }
+
+    private static func geometry(of rect: Rect) -> Markup {
+        #"x="\#(px: rect.x)" y="\#(px: rect.y)" width="\#(px: rect.width)" height="\#(px: rect.height)""#
     }
 
     package func circle(_ centre: Point, radius: Double, _ fill: Fill, _ ink: Ink, key: String? = nil) {
@@ -218,8 +246,10 @@ struct ElementIDs {
 
     init(prefix: String) { scopes = [prefix] }
 
+    var current: String { scopes[scopes.count - 1] }
+
     mutating func make(_ key: String) -> String {
-        let id = scopes[scopes.count - 1] + "-" + Self.sanitised(key)
+        let id = current + "-" + Self.sanitised(key)
         guard let earlier = uses.updateValue(1, forKey: id) else { return id }
         uses[id] = earlier + 1
         return "\(id)_\(earlier)"

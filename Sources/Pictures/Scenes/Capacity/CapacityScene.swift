@@ -22,7 +22,10 @@ package struct CapacityScene: Scene {
     package init(_ sandbox: Sandbox, focus: Focus) {
         data = sandbox.platform.capacitySnapshot(sandbox.cluster)
         load = sandbox.platform.loadTargets.last.flatMap { sandbox.platform.insertLoadSnapshot(of: $0.namespace) }
-        utilisation = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
+        let hasQueries = !sandbox.platform.queryNames.isEmpty
+        utilisation =
+            hasQueries
+            ? ShardWork(sandbox)?.cpu ?? [:] : load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
     }
 
     package var extents: [Scale: Double] { [.throughput: throughput ?? 0] }

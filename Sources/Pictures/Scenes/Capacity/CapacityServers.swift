@@ -21,7 +21,7 @@ struct CapacityServers {
             canvas.stroke(link, .rule, clients > 0 ? .solid : .dashed, key: "link")
             if clients > 0 { canvas.flow(link, spacing: clients > 1 ? 12 : 30, key: "batches") }
         }
-        let title = clients > 0 ? counted(clients, "program") : "No load"
+        let title = clients > 0 ? counted(clients, "program") : scene.utilisation.isEmpty ? "No load" : "Queries"
         let commands = [SceneCommand("Show the loads", "load.status()")]
         canvas.part("programs", label: title, commands: commands) {
             let box: Rect = canvas.pick(Self.programs, narrow: Rect(240, -2, 112, 20))

@@ -9,7 +9,7 @@ extension CloudScene {
                 return [
                     SceneCommand(
                         "Create a security group",
-                        "ec2.createSecurityGroup({ name: \(hostName), region: \"\", inbound: [] })")
+                        "ec2.createSecurityGroup({ name: \(hostName), region: \"\", inbound: [] })", needsValue: true)
                 ]
             }
             let removals: [SceneCommand] = group.rules.prefix(4).map { rule in
@@ -18,7 +18,9 @@ extension CloudScene {
                     "ec2.revokeIngress(\(group.name), { port: \(rule.port), source: \(rule.sourceText) })")
             }
             return [
-                SceneCommand("Allow an address", "ec2.authorizeIngress(\(group.name), { port: 22, source: \"\" })")
+                SceneCommand(
+                    "Allow an address", "ec2.authorizeIngress(\(group.name), { port: 22, source: \"\" })",
+                    needsValue: true)
             ] + removals
         case .host: return hostCommands
         case .accessList:
@@ -28,13 +30,16 @@ extension CloudScene {
                 return SceneCommand("Remove \(entry)", "atlas.deleteAccessListEntry(\(projectName), \(entry))")
             }
             return [
-                SceneCommand("Add an address", "atlas.addAccessListEntry({ project: \(projectName), ipAddress: \"\" })")
+                SceneCommand(
+                    "Add an address", "atlas.addAccessListEntry({ project: \(projectName), ipAddress: \"\" })",
+                    needsValue: true)
             ] + removals
         case .login:
             guard snapshot.project != nil else { return [createProject] }
             let user: ShellCode = "username: \"\", password: \"\", roles: [{ role: \"\", db: \"admin\" }]"
             return [
-                SceneCommand("Add a user", "atlas.createDatabaseUser({ project: \(projectName), \(user) })"),
+                SceneCommand(
+                    "Add a user", "atlas.createDatabaseUser({ project: \(projectName), \(user) })", needsValue: true),
                 SceneCommand("List the users", "atlas.databaseUsers(\(projectName))"),
             ]
         case .cluster:
@@ -43,7 +48,11 @@ extension CloudScene {
                 return [SceneCommand("Show the cluster", "atlas.cluster(\(projectName), \(clusterName))")]
             }
             let options: ShellCode = "name: \(clusterName), clusterType: \"\", instanceSize: \"\", region: \"\""
-            return [SceneCommand("Create a cluster", "atlas.createCluster({ project: \(projectName), \(options) })")]
+            return [
+                SceneCommand(
+                    "Create a cluster", "atlas.createCluster({ project: \(projectName), \(options) })", needsValue: true
+                )
+            ]
         }
     }
 
@@ -55,7 +64,11 @@ extension CloudScene {
         guard snapshot.host != nil else {
             let place: ShellCode =
                 "region: \(snapshot.firewall?.region ?? ""), securityGroup: \(snapshot.firewall?.name ?? "")"
-            return [SceneCommand("Launch it", "ec2.runInstance({ name: \(hostName), instanceType: \"\", \(place) })")]
+            return [
+                SceneCommand(
+                    "Launch it", "ec2.runInstance({ name: \(hostName), instanceType: \"\", \(place) })",
+                    needsValue: true)
+            ]
         }
         let log: [SceneCommand] =
             snapshot.script.map {
@@ -63,9 +76,9 @@ extension CloudScene {
             } ?? []
         return log + [
             SceneCommand("Show the host", "ec2.instance(\(hostName))"),
-            SceneCommand("Copy a file to it", "files.copy(\"\", \(hostName))"),
-            SceneCommand("Run a command on it", "ec2.exec(\(hostName), \"ls\")"),
-            SceneCommand("Add a tag", "ec2.createTags(\(hostName), { purpose: \"test\" })"),
+            SceneCommand("Copy a file to it", "files.copy(\"\", \(hostName))", needsValue: true),
+            SceneCommand("Run a command on it", "ec2.exec(\(hostName), \"ls\")", needsValue: true),
+            SceneCommand("Add a tag", "ec2.createTags(\(hostName), { purpose: \"test\" })", needsValue: true),
         ]
     }
 }

@@ -131,7 +131,7 @@ package struct HashingScene: Scene {
         }
         if let points = scheme.virtualNodes {
             let code: ShellCode = "rebalancer.compare({ \(options), virtualNodes: \(min(points * 2, 1_000)) })"
-            commands.append(SceneCommand("Try more points on the ring", code))
+            commands.append(SceneCommand("Try more points on the ring", code, needsValue: true))
         }
         return commands
     }

@@ -16,10 +16,16 @@ package struct Part: Sendable, Hashable {
 package struct SceneCommand: Sendable, Hashable {
     package let title: String
     package let code: String
+    /// Whether the code has a placeholder or an example value, which the learner edits before running it.
+    package let needsValue: Bool
+    /// Another method with the same effect. If a step hides that, it hides this command too.
+    let equivalent: String?
 
-    package init(_ title: String, _ code: ShellCode) {
+    package init(_ title: String, _ code: ShellCode, needsValue: Bool = false, equivalent: String? = nil) {
         self.title = title
         self.code = code.text
+        self.needsValue = needsValue
+        self.equivalent = equivalent
     }
 }
 

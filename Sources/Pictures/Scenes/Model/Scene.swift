@@ -1,4 +1,5 @@
 package import LabSandbox
+package import LabViews
 
 /// A typed snapshot of one aspect of a sandbox, and how to show it.
 ///
@@ -23,10 +24,13 @@ package protocol Scene: Sendable, Equatable {
 
     /// One sentence about the current state.
     var caption: String { get }
+    var captionIsFailure: Bool { get }
     /// Large figures beside the drawing. The step's goals come first, and at most three are shown in all.
     var headlines: [Headline] { get }
     /// The same information as the drawing, for screen readers and the terminal.
     var tables: [SceneTable] { get }
+    /// What a terminal shows instead of the headlines and tables, if the drawing can be made of characters.
+    func textDrawing(on surface: Surface) -> [String]?
     /// The value that the time chart plots.
     var level: Level? { get }
     /// The maximum value that each of the scene's scales must fit.
@@ -57,6 +61,9 @@ extension Scene {
     package var extents: [Scale: Double] { [:] }
     package var extraParts: [String] { [] }
     package var plannedParts: [String] { [] }
+    package var captionIsFailure: Bool { false }
+
+    package func textDrawing(on surface: Surface) -> [String]? { nil }
 
     package func events(sinceAny earlier: any Scene) -> [SceneEvent] { (earlier as? Self).map(events) ?? [] }
 

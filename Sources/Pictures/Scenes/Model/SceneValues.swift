@@ -9,12 +9,17 @@ package struct Headline: Sendable, Hashable {
     package var isFailure: Bool
     /// A goal with the same measure replaces this headline.
     package var measure: String?
+    /// False if the drawing already tells as much, so that only the text has the figure.
+    package var isDrawn: Bool
 
-    package init(_ figure: String, _ label: String, isFailure: Bool = false, measure: String? = nil) {
+    package init(
+        _ figure: String, _ label: String, isFailure: Bool = false, measure: String? = nil, isDrawn: Bool = true
+    ) {
         self.figure = figure
         self.label = label
         self.isFailure = isFailure
         self.measure = measure
+        self.isDrawn = isDrawn
     }
 
     /// "Failed requests: 212"

@@ -13,6 +13,8 @@ package struct RenderOptions: Sendable {
     /// The scale extents of the playback, if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
+    /// False if the page has the figures of the goals in its table of tries, or introduces them later.
+    package var showsGoalFigures = true
     /// The scene after the step's solution.
     package var target: (any Scene)?
     /// Menus leave out commands that call one of these methods, such as "sh.addShard".
@@ -21,7 +23,7 @@ package struct RenderOptions: Sendable {
     package init(layout: SceneLayout = .wide) { self.layout = layout }
 
     func offers(_ command: SceneCommand) -> Bool {
-        hasMenus && !hiddenMethods.contains { command.code.firstRange(of: $0 + "(") != nil }
+        hasMenus && !hiddenMethods.contains { $0 == command.equivalent || command.code.firstRange(of: $0 + "(") != nil }
     }
 }
 
@@ -36,12 +38,14 @@ package struct RenderedScene: Sendable {
     private let label: String
     private let options: RenderOptions
     private let content: Markup
+    private let ownBounds: Rect?
 
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
         let canvas = Canvas(options)
         scene.draw(on: canvas, anyTarget: options.target)
-        let entries = HeadlineEntry.all(scene.headlines, goals: options.goals)
-        if !options.isThumbnail {
+        let entries = HeadlineEntry.all(scene.headlines, goals: options.goals, showsGoals: options.showsGoalFigures)
+        ownBounds = canvas.ownBounds
+        if !options.isThumbnail, ownBounds == nil {
             switch options.layout {
             case .wide: HeadlineColumn(entries).draw(on: canvas)
             case .narrow: HeadlineRow(entries).draw(on: canvas)
@@ -49,7 +53,7 @@ package struct RenderedScene: Sendable {
         }
         parts = canvas.parts
         texts = canvas.texts
-        content = "\(canvas.markup)\(Self.footer(entries, options))"
+        content = "\(canvas.markup)\(canvas.ownBounds == nil ? Self.footer(entries, options) : "")"
         names = canvas.names
         kind = scene.kind
         // A thumbnail shows a solved step, so its caption could give an answer away.
@@ -83,11 +87,15 @@ package struct RenderedScene: Sendable {
         return element(style: style).source + "\n"
     }
 
+    private var viewBox: Rect {
+        (ownBounds ?? (options.isThumbnail ? options.layout.bounds : nil))?.inset(-4, -4) ?? options.layout.viewBox
+    }
+
     private func element(style: Markup) -> Markup {
-        let box = options.isThumbnail ? options.layout.bounds.inset(-4, -4) : options.layout.viewBox
+        let classes = "scene" + options.layout.pick("", narrow: " narrow") + (ownBounds == nil ? "" : " tall")
         return """
-            <svg xmlns="http://www.w3.org/2000/svg" class="scene\(options.layout.pick("", narrow: " narrow"))" data-scene="\(kind)"
-              viewBox="\(Self.numbers(of: box))"
+            <svg xmlns="http://www.w3.org/2000/svg" class="\(classes)" data-scene="\(kind)"
+              viewBox="\(Self.numbers(of: viewBox))"
               role="\(options.isInteractive ? "group" : "img")" aria-label="\(label)">
               \(style)
               <defs>
@@ -102,7 +110,7 @@ package struct RenderedScene: Sendable {
     /// Texts that overlap each other or leave the picture.
     package var layoutProblems: [String] {
         texts.enumerated().flatMap { index, one in
-            (options.layout.viewBox.contains(one.box) ? [] : ["\"\(one.text)\" is clipped"])
+            (viewBox.contains(one.box) ? [] : ["\"\(one.text)\" is clipped"])
                 + texts[..<index].filter { $0.box.intersects(one.box) }.map {
                     "\"\(one.text)\" overlaps \"\($0.text)\""
                 }

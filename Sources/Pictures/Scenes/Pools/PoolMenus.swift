@@ -12,7 +12,7 @@ enum PoolMenus {
         return [
             SceneCommand(
                 "Create it again with another size",
-                "pools.close(\(name)); pools.create(\(name), \(code(.document(options))))"),
+                "pools.close(\(name)); pools.create(\(name), \(code(.document(options))))", needsValue: true),
             SceneCommand(
                 "Start a load", "pools.run({ pool: \(name), clients: 20, thinkTime: \"200ms\", duration: \"10s\" })"),
             SceneCommand("Show its latest events", "pools.log(\(name), { last: \"1s\" })"),

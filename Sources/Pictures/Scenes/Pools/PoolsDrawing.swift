@@ -90,7 +90,8 @@ struct PoolsDrawing {
         let wanted = target?.pools.clients.first { $0.name == name }
         let detail = wanted.map { "goal: \(counted($0.maxPoolSize, "connection"))" } ?? "does not exist"
         let set: ShellCode = scene.pools.replicaSet.map { "replicaSet: \($0), " } ?? ""
-        let create = SceneCommand("Create this pool", "pools.create(\(name), { \(set)maxPoolSize: 10 })")
+        let create = SceneCommand(
+            "Create this pool", "pools.create(\(name), { \(set)maxPoolSize: 10 })", needsValue: true)
         if let primary = servers.first(where: { $0.server.role == .primary }) {
             canvas.stroke(.lane(box.right.moved(0, PoolCard.laneOffset), primary.box.left), .rule, .dashed, width: 2)
         }

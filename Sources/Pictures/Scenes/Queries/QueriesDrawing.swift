@@ -12,6 +12,8 @@ struct QueriesDrawing {
     /// The positions of the queries and the shards that are drawn.
     private let queries: [Int]
     private let shards: [Int]
+    /// One for each row.
+    private var inks: [Ink] = []
     private let rowHeight: Double
     private let barHeight: Double
     /// The left edges of the columns. In the narrow layout, the plan is below the name.
@@ -25,7 +27,7 @@ struct QueriesDrawing {
         self.scene = scene
         self.canvas = canvas
         let heaviest = scene.focused.sorted { scene.queries[$0].workShare > scene.queries[$1].workShare }
-        // By name, so that a query keeps its row and colour when its load is restarted.
+        // By name, so that a query keeps its row when its load is restarted.
         queries = heaviest.prefix(Ink.queryCount).sorted { scene.queries[$0].name < scene.queries[$1].name }
         let room = canvas.bounds.height - Self.headingHeight - Self.titleHeight
         let rows = Double(queries.count)
@@ -37,6 +39,14 @@ struct QueriesDrawing {
         rowHeight = min(max((room - 26 * bars) / rows, range.lowerBound), range.upperBound)
         barHeight = min(30, (room - rowHeight * rows) / bars)
         columns = canvas.pick((188, 284, 474, 660), narrow: (130, 178, 178, 296))
+        let ranks = queries.map { scene.history.firstIndex(of: scene.queries[$0].name) ?? 0 }
+        var colours: [Int: Int] = [:]
+        for rank in ranks.sorted() {
+            colours[rank] = (rank..<rank + Ink.queryCount).map { $0 % Ink.queryCount }.first {
+                !colours.values.contains($0)
+            }
+        }
+        inks = ranks.map { .query(colours[$0] ?? 0) }
     }
 
     private var hasTwoLines: Bool { rowHeight > Canvas.twoLineHeight }
@@ -49,7 +59,7 @@ struct QueriesDrawing {
         for (row, index) in queries.enumerated() {
             let box = Rect(0, top + Self.headingHeight + rowHeight * Double(row), width, rowHeight)
             canvas.stroke(.line(Point(0, box.y), Point(width, box.y)), .rule, width: 1)
-            canvas.named(["queries"]) { draw(scene.queries[index], in: box, ink: .query(row)) }
+            canvas.named(["queries"]) { draw(scene.queries[index], in: box, ink: inks[row]) }
         }
         canvas.named(["shards"]) { drawShards(from: top + table + Self.titleHeight) }
     }
@@ -153,7 +163,7 @@ struct QueriesDrawing {
 
     private func draw(_ shard: QueriesSnapshot.Shard, in track: Rect) {
         var pieces: [(name: String, share: Double, ink: Ink)] = queries.enumerated().map { row, index in
-            (scene.queries[index].name, shard.queries[index], .query(row))
+            (scene.queries[index].name, shard.queries[index], inks[row])
         }
         let others = shard.queries.indices.filter { !queries.contains($0) }.reduce(0) { $0 + shard.queries[$1] }
         pieces += [

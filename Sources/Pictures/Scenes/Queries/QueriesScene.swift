@@ -16,6 +16,8 @@ package struct QueriesScene: Scene {
     let shards: [QueriesSnapshot.Shard]
     /// The positions of the queries in focus.
     let focused: [Int]
+    /// A query takes its colour from its position here, so it keeps it when others start or stop.
+    let history: [String]
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.queryNames }
 
@@ -23,6 +25,7 @@ package struct QueriesScene: Scene {
         let snapshot = sandbox.platform.queriesSnapshot(in: sandbox.cluster)
         queries = snapshot.queries
         shards = snapshot.shards
+        history = sandbox.platform.queryHistory
         focused = focus.select(Array(snapshot.queries.indices)) { snapshot.queries[$0].name }
     }
 
@@ -53,7 +56,7 @@ package struct QueriesScene: Scene {
         guard !queries.isEmpty else { return [] }
         let slowest = focused.compactMap { queries[$0].p95 }.max()
         return [
-            Headline(Figure.percent(busiest), "Busiest shard", measure: "cpu"),
+            Headline(Figure.percent(busiest), "Busiest shard", measure: "cpu", isDrawn: false),
             Headline(Query.text(throughput), "Queries per second", isFailure: isFallingBehind, measure: "throughput"),
             slowest.map { Headline(Query.text(seconds: $0), "Highest p95", measure: "p95") },
         ].compactMap(\.self)

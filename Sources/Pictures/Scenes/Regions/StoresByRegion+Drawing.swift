@@ -145,7 +145,7 @@ extension StoresByRegion {
             case .set: "regions.add(\(place), \"element\")"
             }
         return [
-            SceneCommand("Read here", "regions.get(\(place))"), SceneCommand("Write here", write),
+            SceneCommand("Read here", "regions.get(\(place))"), SceneCommand("Write here", write, needsValue: true),
             SceneCommand("List all writes", "regions.history(\(store.name))"),
         ]
     }

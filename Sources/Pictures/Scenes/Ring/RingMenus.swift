@@ -38,7 +38,7 @@ struct RingMenus {
 
     var ring: [SceneCommand] {
         [
-            SceneCommand("Find the node of a key", "rebalancer.locate(\"ada\")"),
+            SceneCommand("Find the node of a key", "rebalancer.locate(\"ada\")", needsValue: true),
             SceneCommand("Show the rebalancer's settings", "rebalancer.settings()"),
             SceneCommand("List the rebalances", "rebalancer.history()"),
         ] + (store.lastRun?.isInProgress == true ? [SceneCommand("Stop the rebalance", "rebalancer.stop()")] : [])

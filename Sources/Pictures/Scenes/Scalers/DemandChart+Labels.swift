@@ -55,7 +55,8 @@ extension DemandChart {
             }
         }
         let failures = marked.suffix(Self.maxActionMarks).filter { $0.action.failure != nil }
-        labels.place("scale-out fails", at: failures.map { $0.place.moved(-7, 17) }, .small, .failure, anchor: .start)
+        let text = failures.allSatisfy { $0.action.to > $0.action.from } ? "scale-out fails" : "scaling fails"
+        labels.place(text, at: failures.map { $0.place.moved(-7, 17) }, .small, .failure, anchor: .start)
     }
 
     /// The number of instances on each stair, the longest stairs first.

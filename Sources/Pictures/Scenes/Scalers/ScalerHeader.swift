@@ -51,7 +51,8 @@ struct ScalerHeader {
             SceneCommand("List its decisions", "scaler.history(\(name))"),
             SceneCommand("Show its status", "scaler.status(\(name))"),
             SceneCommand(
-                "Change its limits", "scaler.configure(\(name), { min: \(scaler.minimum), max: \(scaler.maximum) })"),
+                "Change its limits", "scaler.configure(\(name), { min: \(scaler.minimum), max: \(scaler.maximum) })",
+                needsValue: true),
             scaler.isSuspended
                 ? SceneCommand("Resume it", "scaler.resume(\(name))")
                 : SceneCommand("Suspend it", "scaler.suspend(\(name))"),
@@ -83,7 +84,7 @@ struct ScalerHeader {
         let create: ShellCode = """
             scaler.create(\(name ?? target.subject), { target: \(target.text), policy: "MANUAL", count: \(count), max: \(max(count, 10)) })
             """
-        var commands = [SceneCommand("Create a scaler", create)]
+        var commands = [SceneCommand("Create a scaler", create, needsValue: true)]
         if lane.state.run != nil { commands.append(SceneCommand("Show the report", "elastic.report()")) }
         let detail =
             name == nil

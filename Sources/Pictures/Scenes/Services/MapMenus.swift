@@ -4,13 +4,14 @@ import TrafficModel
 extension TrafficMenus {
     static func caller(_ caller: ServiceMapSnapshot.Caller) -> [SceneCommand] {
         let name = caller.name
-        func change(_ title: String, _ options: ShellCode) -> SceneCommand {
-            SceneCommand(title, "traffic.configure(\(name), { \(options) })")
+        func change(_ title: String, _ options: ShellCode, needsValue: Bool = false) -> SceneCommand {
+            SceneCommand(title, "traffic.configure(\(name), { \(options) })", needsValue: needsValue)
         }
         let figures = SceneCommand("Figures of the last minute", "traffic.figures(\(name), { last: \"1m\" })")
         guard caller.isRunning, !caller.isAsync else { return [figures] }
         var commands = [
-            figures, change("Set the timeout", "timeout: \"500ms\""), change("Do not retry", "retries: 0"),
+            figures, change("Set the timeout", "timeout: \"500ms\"", needsValue: true),
+            change("Do not retry", "retries: 0"),
             change("Retry within a budget", "retries: { attempts: 3, budget: 0.1 }"),
             caller.breaker == nil
                 ? change("Add a circuit breaker", "breaker: true")
@@ -19,7 +20,8 @@ extension TrafficMenus {
         if caller.service == nil {
             commands.append(SceneCommand("Stop sending", "traffic.stop(\(name))"))
         } else if caller.cache == nil {
-            commands.append(SceneCommand("Add a cache", "traffic.cache(\(name), { size: 1000, ttl: \"1m\" })"))
+            commands.append(
+                SceneCommand("Add a cache", "traffic.cache(\(name), { size: 1000, ttl: \"1m\" })", needsValue: true))
         }
         return commands
     }
@@ -28,7 +30,7 @@ extension TrafficMenus {
         [
             SceneCommand("Empty it", "traffic.flush(\(call))"),
             SceneCommand("Double its size", "traffic.cache(\(call), { size: \(max(2 * cache.size, 100)) })"),
-            SceneCommand("Set the TTL", "traffic.cache(\(call), { ttl: \"1m\", jitter: 0.2 })"),
+            SceneCommand("Set the TTL", "traffic.cache(\(call), { ttl: \"1m\", jitter: 0.2 })", needsValue: true),
             SceneCommand("Coalesce misses", "traffic.cache(\(call), { coalesce: true })"),
         ]
     }

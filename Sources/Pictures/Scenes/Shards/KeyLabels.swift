@@ -32,6 +32,15 @@ struct KeyLabels {
         values.prefix(2).map(ShardKeyText.plain).joined(separator: Self.separator)
     }
 
+    /// "before Gus", "Gus until Ivy", "from Ivy"
+    func words(for range: ShardKeyRange) -> String {
+        if range == pattern.keySpace { return "all keys" }
+        if pattern.fields[0].hashed { return labels(of: range)[0][0] }
+        if range.min == pattern.globalMin { return "before " + text(of: range.max) }
+        return range.max == pattern.globalMax
+            ? "from " + text(of: range.min) : "\(text(of: range.min)) until \(text(of: range.max))"
+    }
+
     /// A chunk whose documents share a value is labelled with that value instead of its bounds.
     func labels(of segment: KeyAxis.Segment) -> [[String]] {
         guard let first = segment.commonValues.first else { return labels(of: segment.range) }

@@ -50,6 +50,7 @@ struct RangesDrawing {
     }
 
     func draw() {
+        canvas.named(scene.gap == nil ? [] : ["gap"]) { scene.gap?.draw(across: rows, scale: scale, on: canvas) }
         drawLimit()
         var slots: [Slot] = []
         for row in rows {

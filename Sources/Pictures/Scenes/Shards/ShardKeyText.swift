@@ -5,6 +5,7 @@ import ShardCluster
 enum ShardKeyText {
     private static let maxValueLength = 24
     private static let maxFields = 4
+    private static let maxBoundBytes = 1_024
 
     /// `{ customer: { $gte: 100 } }`
     static func document(_ document: BSONDocument, depth: Int = 0) -> String {
@@ -21,13 +22,16 @@ enum ShardKeyText {
     }
 
     /// An id derived from the upper bound, which is unchanged when the balancer splits off the lower part of a chunk.
-    static func id(of segment: KeyAxis.Segment) -> String {
-        let hash = segment.range.max.key.bytes.reduce(2_166_136_261 as UInt32) { ($0 ^ UInt32($1)) &* 16_777_619 }
+    static func id(of segment: KeyAxis.Segment) -> String { id(of: segment.range.max) }
+
+    static func id(of bound: KeyBound) -> String {
+        let hash = bound.key.bytes.reduce(2_166_136_261 as UInt32) { ($0 ^ UInt32($1)) &* 16_777_619 }
         return "r" + String(hash, radix: 36)
     }
 
-    /// A bound as shell code; nil if a value is too long or has no simple literal.
+    /// A bound as shell code; nil if it is too long for a menu.
     static func code(_ bound: BSONDocument) -> ShellCode? {
+        guard bound.bytes.count <= maxBoundBytes else { return nil }
         var fields: ShellCode?
         for (name, value) in bound {
             let literal: ShellCode
@@ -36,8 +40,13 @@ enum ShardKeyText {
             case .maxKey: literal = "MaxKey()"
             case .int32(let number): literal = "\(number)"
             case .int64(let number): literal = "NumberLong(\(String(number)))"
-            case .string(let text) where text.utf8.count <= 100: literal = "\(text)"
-            default: return nil
+            case .string(let text): literal = "\(text)"
+            case .null: literal = "null"
+            case .bool(let flag): literal = flag ? "true" : "false"
+            case .double(let number) where number.isFinite: literal = ShellCode(stringLiteral: String(number))
+            case .objectID(let id): literal = "ObjectId(\(id.hex))"
+            case .date(let ms): literal = isoDate(value).map { "ISODate(\($0))" } ?? "new Date(\(ms))"
+            default: literal = "EJSON.parse(\(ExtendedJSON.canonical(value)), { relaxed: false })"
             }
             let isWord = !name.isEmpty && name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "_") }
             let key: ShellCode = isWord ? ShellCode(stringLiteral: name) : "\(name)"
@@ -59,11 +68,16 @@ enum ShardKeyText {
         }
     }
 
-    /// "2026-03-01 14:30:00", from Extended JSON's `{"$date": "2026-03-01T14:30:00Z"}`.
-    private static func date(_ value: BSONValue) -> String {
+    /// The text in Extended JSON's `{"$date": "2026-03-01T14:30:00Z"}`; nil for the years that it gives as a number.
+    private static func isoDate(_ value: BSONValue) -> String? {
         let parts: [Substring] = ExtendedJSON.relaxed(value).split(separator: "\"")
-        guard parts.count == 5 else { return shortened(parts.joined()) }
-        return String(parts[3].prefix(19).map { $0 == "T" ? " " : $0 }).replacing(" 00:00:00", with: "")
+        return parts.count == 5 ? String(parts[3]) : nil
+    }
+
+    /// "2026-03-01 14:30:00"
+    private static func date(_ value: BSONValue) -> String {
+        guard let text = isoDate(value) else { return shortened(ExtendedJSON.relaxed(value).filter { $0 != "\"" }) }
+        return String(text.prefix(19).map { $0 == "T" ? " " : $0 }).replacing(" 00:00:00", with: "")
     }
 
     private static func shortened(_ text: String) -> String {

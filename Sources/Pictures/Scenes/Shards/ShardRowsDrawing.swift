@@ -91,7 +91,7 @@ struct ShardRowsDrawing {
             shard.name, label: label.joined(separator: ", "), ink: scene.ink(ofShard: index),
             commands: scene.commands(forShard: shard.name)
         ) {
-            let isSlow = state?.ink == .warning && missesLatencyGoal == true
+            let isSlow = state?.ink == .warning && (missesLatencyGoal == true || canvas.misses("cpu"))
             if shard.hasPrimary, isSlow || scene.isQueried(row) {
                 canvas.rect(row.box, .tinted, isSlow ? .warning : .accent, radius: cornerRadius(of: row), key: "box")
             } else {
@@ -140,6 +140,11 @@ struct ShardRowsDrawing {
         let shard = scene.data.shards[index]
         if !shard.hasPrimary { return ("no primary", .failure) }
         if shard.isDraining { return ("draining", .warning) }
+        if let cpu = scene.work?.cpu[shard.name] {
+            return (
+                "\(Figure.percent(cpu)) CPU", cpu >= Self.busy || canvas.exceeds("cpu", 100 * cpu) ? .warning : .dim
+            )
+        }
         guard let share = scene.utilisation[shard.name], share >= Self.busy || scene.options.contains(.batchTime) else {
             return nil
         }

@@ -1,3 +1,4 @@
+import BSON
 import CloudPlatform
 import ShardCluster
 
@@ -26,7 +27,36 @@ extension ShardsScene {
         let list = SceneCommand("List all chunks", "cluster.chunks(\(namespace))")
         let moves = moves(of: segment)
         let emptiest = data.shards.filter { !$0.isDraining }.sorted { $0.documents < $1.documents }
-        return Array(emptiest.compactMap { moves[$0.name] }.prefix(Self.maxDestinations)) + [list]
+        return Array(emptiest.compactMap { moves[$0.name] }.prefix(Self.maxDestinations))
+            + [split(segment), list].compactMap(\.self)
+    }
+
+    func split(at bound: KeyBound, titled title: String) -> SceneCommand? {
+        guard let namespace = data.namespace?.text, let middle = ShardKeyText.code(bound.document) else { return nil }
+        return SceneCommand(title, "sh.splitAt(\(namespace), \(middle))")
+    }
+
+    /// Nil if the chunk's documents have fewer than two keys.
+    private func split(_ segment: KeyAxis.Segment) -> SceneCommand? {
+        if let tiles {
+            let places = tiles.values.indices.filter(tiles.canSplit).map { tiles.values[$0] }.filter {
+                tiles.groups[$0.group].segment == segment
+            }
+            return places.dropFirst(places.count / 2).first.flatMap {
+                split(at: $0.bound, titled: "Split it before " + $0.label)
+            }
+        }
+        guard let namespace = data.namespace?.text, let pattern = data.axis?.pattern, data.moves.isEmpty,
+            segment.documents > 1, segment.commonValues.count < pattern.fields.count,
+            let low = ShardKeyText.code(segment.range.min.document),
+            let high = ShardKeyText.code(segment.range.max.document)
+        else { return nil }
+        // sh.splitFind would hash a bound that is a hash already.
+        let code: ShellCode =
+            pattern.isHashed
+            ? "db.adminCommand({ split: \(namespace), bounds: [\(low), \(high)] })"
+            : "sh.splitFind(\(namespace), \(low))"
+        return SceneCommand("Split it in the middle", code, equivalent: "sh.splitAt")
     }
 
     /// The commands that move a chunk, by the name of each other shard.
@@ -48,7 +78,9 @@ extension ShardsScene {
         let count = SceneCommand("Count the documents on each shard", "cluster.where(\(namespace))")
         guard data.axis != nil else {
             return [
-                SceneCommand("Shard it by a field of your choice", "sh.shardCollection(\(namespace), { key: 1 })"),
+                SceneCommand(
+                    "Shard it by a field of your choice", "sh.shardCollection(\(namespace), { key: 1 })",
+                    needsValue: true),
                 count,
             ]
         }

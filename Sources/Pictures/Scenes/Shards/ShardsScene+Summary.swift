@@ -1,5 +1,5 @@
 import CloudPlatform
-import LabViews
+package import LabViews
 import ShardCluster
 import Wording
 
@@ -10,8 +10,15 @@ extension ShardsScene {
             return atlas == nil
                 ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
         }
-        return trouble ?? request ?? workload ?? movement ?? rest
+        if let news = trouble ?? request ?? work?.overload { return news }
+        return workload ?? movement ?? tileText?.distribution ?? rest
     }
+
+    package var captionIsFailure: Bool { work?.overload.map { $0 == caption } ?? false }
+
+    private var tileText: TileText? { tiles.map { TileText(scene: self, tiles: $0) } }
+
+    package func textDrawing(on surface: Surface) -> [String]? { tileText?.lines(on: surface) }
 
     private var workload: String? {
         guard options.contains(.batchTime), let load, load.isRunning else { return nil }
@@ -34,6 +41,7 @@ extension ShardsScene {
 
     /// Describes the shell's latest insert or query.
     var request: String? {
+        if let tileText { return tileText.request }
         var sentences: [String] = []
         if let inserted = data.axis?.inserted, let hottest {
             let (total, shards) = (inserted.reduce(0, +), inserted.count { $0 > 0 })
@@ -68,7 +76,7 @@ extension ShardsScene {
         }
         if data.moves.count > 1 { return "\(data.moves.count) chunks are moving between different pairs of shards." }
         if let move = data.moves.first { return sentence(for: move) }
-        if data.hasJustMoved, let move = data.lastMove, move.error == nil {
+        if data.hasJustMoved, tiles == nil, let move = data.lastMove, move.error == nil {
             return "A chunk has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }
         if let name = atlas?.pending.first { return "Atlas is starting the servers of \(name)." }
@@ -103,7 +111,9 @@ extension ShardsScene {
         let start = "A chunk moves to \(to.name)"
         switch move.reason {
         case .chunksImbalance where from.bytes > to.bytes:
-            return "\(start), because \(from.name) holds \(Figure.bytes(from.bytes - to.bytes)) more."
+            let excess = from.bytes - to.bytes
+            return
+                "\(start), because \(from.name) holds \(gap == nil ? Figure.bytes(excess) : BalancerGap.text(excess)) more."
         case .zoneViolation: return "\(start), because \(from.name) is not in the chunk's zone."
         case .draining: return "\(start), because \(from.name) is being removed."
         case .chunksImbalance, nil: return "A chunk moves from \(from.name) to \(to.name)."
@@ -124,7 +134,9 @@ extension ShardsScene {
             headlines.append(Headline("\(asked) of \(data.shards.count)", "Shards asked", measure: "asked"))
         }
         if headlines.isEmpty, data.documents > 0, let name = data.namespace?.collection {
-            headlines.append(Headline(ShardRowsDrawing.count(data.documents), "Documents in \(name)", measure: "total"))
+            headlines.append(
+                Headline(
+                    ShardRowsDrawing.count(data.documents), "Documents in \(name)", measure: "total", isDrawn: false))
         }
         return headlines
     }
@@ -135,8 +147,8 @@ extension ShardsScene {
             let share = Double(data.shards.map(\.documents).min() ?? 0) / Double(max(data.documents, 1))
             return Level("Share of the emptiest shard", 100 * share, unit: "%", measure: "share")
         }
+        if let work, !options.contains(.batchTime) { return work.level }
         guard let load else {
-            if let change = data.resharding { return Level("Progress of resharding", 100 * change.progress, unit: "%") }
             if let documentsToDrain { return Level("All documents left to drain", Double(documentsToDrain)) }
             guard data.documents > 0, let name = data.namespace?.collection else { return nil }
             return Level("Documents of \(name) on the fullest shard", maxDocuments, measure: "documents")
@@ -157,8 +169,9 @@ extension ShardsScene {
         let rows = data.shards.indices.map(tableRow) + future.map { [$0.0, $0.1, "0", "0", "0 B", "0"] }
         let title = data.namespace.map { "Shards of \($0.text)" } ?? "Shards"
         let shards = SceneTable(title, columns: ["shard", "state", "chunks", "documents", "size", "new"], rows: rows)
+        if let tileText { return [shards, tileText.table] }
         guard let axis = data.axis else { return [shards] }
-        var tables: [SceneTable] = [shards]
+        var tables: [SceneTable] = [shards] + (gap.map { [$0.table] } ?? [])
         if let query = axis.query {
             let words = QueryText(query: query, pattern: axis.pattern)
             let keys: String =

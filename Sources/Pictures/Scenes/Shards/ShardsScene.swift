@@ -7,7 +7,7 @@ import SimKernel
 package struct ShardsScene: Scene {
     /// The names in `parts` that change what is shown.
     enum Option: String, Sendable {
-        case databases, jumbo, batchTime, share
+        case databases, jumbo, batchTime, share, cpu, gap
         /// Learners have to find out for themselves why the balancer skips a chunk.
         case noFlags = "no-flags"
     }
@@ -35,6 +35,12 @@ package struct ShardsScene: Scene {
     let options: [Option]
     /// The documents of all collections on draining shards; nil if no shard is draining.
     let documentsToDrain: Int?
+    /// The entry of `parts` that asks for tiles: `tiles` or `tiles/FIELD`.
+    private let tilesPart: String?
+    let tiles: Tiles?
+    /// Nil unless the step asks for `cpu` or for tiles.
+    let work: ShardWork?
+    let gap: BalancerGap?
 
     private static let maxCollections = 32
     /// A shard is not called hot because of fewer new documents than this.
@@ -48,7 +54,11 @@ package struct ShardsScene: Scene {
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         let families = HostPlan.families(of: sandbox.cluster.servers.hosts)
-        let names = focus.names.filter { !families.contains($0) && Option(rawValue: $0) == nil }
+        let tileParts = focus.names.filter { $0 == "tiles" || $0.hasPrefix("tiles/") }
+        tilesPart = tileParts.first
+        let names = focus.names.filter {
+            !families.contains($0) && !tileParts.contains($0) && Option(rawValue: $0) == nil
+        }
         options = focus.names.compactMap(Option.init)
         let wanted = names.filter { $0.contains(".") }.compactMap { try? Namespace(parsing: $0) }
         let draining = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
@@ -67,12 +77,21 @@ package struct ShardsScene: Scene {
             }
         }
         self.data = data
-        utilisation = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
+        work = !tileParts.isEmpty || focus.names.contains(Option.cpu.rawValue) ? ShardWork(sandbox) : nil
+        gap = options.contains(.gap) ? BalancerGap(of: data, in: sandbox.cluster) : nil
+        let insertWork = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
+        utilisation = work?.cpu ?? insertWork
         let present = data.shards.map(\.name)
         atlas = sandbox.platform.requestedCluster(present: present)
         let known = Set(present + (atlas?.pending ?? []))
         planned = names.filter { !$0.contains(".") && !known.contains($0) }
         hosts = families.isEmpty || !wanted.isEmpty ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
+        let path = tilesPart?.dropFirst("tiles/".count).split(separator: ".").map(String.init)
+        if let path, hosts == nil, known.count == present.count, present.count + planned.count <= Tiles.maxShards {
+            tiles = Tiles(of: data, in: sandbox.cluster, field: path.isEmpty ? nil : path)
+        } else {
+            tiles = nil
+        }
         var otherData: [String: OtherData] = [:]
         for (id, shard) in zip(sandbox.cluster.activeShards, data.shards)
         where options.contains(.databases) || shard.isDraining && shard.chunks == 0 {
@@ -81,7 +100,7 @@ package struct ShardsScene: Scene {
         self.otherData = otherData
     }
 
-    package var extraParts: [String] { options.map(\.rawValue) }
+    package var extraParts: [String] { options.map(\.rawValue) + (tilesPart.map { [$0] } ?? []) }
 
     private static func stalledShard(in data: ShardingSnapshot) -> Int? {
         guard data.moves.isEmpty, let segments = data.axis?.segments else { return nil }
@@ -121,6 +140,9 @@ package struct ShardsScene: Scene {
 
     package func draw(on canvas: Canvas, target: ShardsScene?) {
         if let hosts { return HostPlanDrawing(plan: hosts, data: data, canvas: canvas).draw() }
+        // A step's text may point at what only a try or a playback shows.
+        canvas.named(["new", "hot", "query", "queried", "moves"]) {}
+        if let tiles, target == nil { return TilesDrawing(scene: self, tiles: tiles, canvas: canvas).draw() }
         if canvas.options.isThumbnail, let axis = data.axis {
             let source = data.shards.firstIndex(where: \.isDraining)
             if let source { return drawDrain(from: source, of: axis, on: canvas) }
@@ -128,8 +150,6 @@ package struct ShardsScene: Scene {
         }
         let rows = ShardRow.all(of: self, target: target, layout: canvas.layout)
         guard !rows.isEmpty else { return canvas.placeholder("There is no cluster yet.") }
-        // A step's text may point at what only a try or a playback shows.
-        canvas.named(["new", "hot", "query", "queried", "moves"]) {}
         ShardRequestsDrawing(scene: self, rows: rows, canvas: canvas).draw()
         canvas.named(["shards"]) {
             ShardRowsDrawing(scene: self, rows: rows, canvas: canvas).draw()
@@ -165,8 +185,8 @@ package struct ShardsScene: Scene {
 
     /// The shard that gets more than one and a half times its fair share of the new documents, and at least 30 %.
     var hotShard: Int? {
-        // With `batchTime`, each row shows how busy its shard is instead.
-        guard data.axis != nil, !options.contains(.batchTime) else { return nil }
+        // With `batchTime` or `cpu`, each row shows how busy its shard is instead.
+        guard data.axis != nil, !options.contains(.batchTime), work == nil else { return nil }
         guard let arrivals, let most = arrivals.max(), most >= Self.minHotDocuments else { return nil }
         let limit: Double = max(1.5 / Double(arrivals.count), 0.3) * Double(arrivals.reduce(0, +))
         return Double(most) > limit ? arrivals.firstIndex(of: most) : nil

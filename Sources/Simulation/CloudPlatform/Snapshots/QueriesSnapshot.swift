@@ -56,6 +56,12 @@ package struct QueriesSnapshot: Sendable, Equatable {
 extension Platform {
     package var queryNames: [String] { loads.liveQueries.map(\.name) }
 
+    /// The names of all queries that have ever run, by the load that first had them, and then alphabetically.
+    package var queryHistory: [String] {
+        var seen: Set<String> = []
+        return loads.loads.flatMap { $0.queries.map(\.name).sorted() }.filter { seen.insert($0).inserted }
+    }
+
     package func queriesSnapshot(in cluster: Cluster) -> QueriesSnapshot {
         let live = loads.liveQueries
         let cores = live.reduce(0) { $0 + $1.cores }

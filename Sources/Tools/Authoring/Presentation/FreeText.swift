@@ -33,7 +33,7 @@ extension StepWalk.View {
         }
         // A dashboard is where learners are meant to find their answers.
         guard session.step.dashboard == nil else { return texts }
-        return texts + (session.step.sceneReplacement.map(replacementTexts) ?? sceneTexts)
+        return texts + (session.sceneReplacement.map(replacementTexts) ?? sceneTexts)
     }
 
     private func replacementTexts(_ block: ViewBlock) -> [FreeText] {

@@ -48,7 +48,7 @@ extension StepWalk {
 
     private var spotlights: [ProofResult] {
         let plan: LabPlan = entry.session.plan
-        let links = plan.lab.spotlights(ofStep: step.id, withIntro: step.number == 1, values: plan.values)
+        let links = plan.lab.spotlights(ofStep: step.id, withIntro: step.number == 1) { plan.values.text($0) }
         guard !links.isEmpty else { return [] }
         var names: Set<String> = Set(views.flatMap { $0.stage.rendered().names })
         // Some parts exist only while time passes, or on a copy.

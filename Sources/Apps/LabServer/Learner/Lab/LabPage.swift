@@ -160,6 +160,10 @@ final class LabPage {
         return options
     }
 
+    private(set) lazy var hiddenParts: HiddenParts? =
+        isReadOnly || isOnCopy || earlierStep != nil
+        ? nil : HiddenParts(in: live.session, cards: preparedStep.cards, verdicts: shownVerdicts, stage: stage)
+
     private(set) lazy var links = PageLinks(self)
 
     private(set) lazy var preparedStep: PreparedStep = {

@@ -14,8 +14,8 @@ struct QuestionBox {
     func markup(_ quiz: QuizPlan, state: QuizRecord.State) -> Markup {
         let (lead, body) = page.prose.question(quiz.text.markdown)
         let fieldset: Markup = """
-            <fieldset class="question" id="question-\(quiz.number)">
-              <legend>\(if: quiz.predict, "<span class=\"tag on\">Predict</span> ")\(lead)</legend>
+            <fieldset class="question" id="question-\(quiz.number)"\(if: quiz.predict, " data-predict")>
+              <legend>\(if: quiz.predict, "<span class=\"tag on\">Predict</span> ")<span class="ask">\(lead)</span></legend>
               \(body)
               \(state == .open && isCurrent ? controls(quiz) : result(quiz, state))
             </fieldset>
@@ -68,15 +68,15 @@ struct QuestionBox {
             let rows: [Markup] = options.map { "<p class=\"option other\">\(page.prose.inline($0.text))</p>" }
             return "\(rows)"
         case (_, .right):
-            let text = lastAnswer(to: quiz.number).map { "Correct: \($0)" } ?? "Correct."
-            return "<p class=\"option right\">\(Markup.tick)\(text)</p>"
+            let text = lastAnswer(to: quiz.number).map { "Correct: \($0)" }
+            return "<p class=\"option right\"\(if: text != nil, " data-answer")>\(Markup.tick)\(text ?? "Correct.")</p>"
         case (_, .open): return ""
         }
     }
 
     private func prediction(_ markdown: String?) -> Markup {
-        guard let markdown else { return #"<p class="predicted">You skipped this prediction.</p>"# }
-        return "<p class=\"predicted\">Your prediction: \(page.prose.inline(markdown))</p>"
+        guard let markdown else { return #"<p class="predicted" data-answer>You skipped this prediction.</p>"# }
+        return "<p class=\"predicted\" data-answer>Your prediction: \(page.prose.inline(markdown))</p>"
     }
 
     /// Nil in an earlier step, and if the solution has answered the question.
@@ -93,7 +93,7 @@ struct QuestionBox {
     private func marked(_ option: QuizOption) -> Markup {
         let text: Markup = "<span>\(page.prose.inline(option.text))</span>"
         return option.right
-            ? "<p class=\"option right\">\(Markup.tick)<span class=\"visually-hidden\">Correct: </span>\(text)</p>"
+            ? "<p class=\"option right\" data-answer>\(Markup.tick)<span class=\"visually-hidden\">Correct: </span>\(text)</p>"
             : "<p class=\"option other\">\(text)</p>"
     }
 

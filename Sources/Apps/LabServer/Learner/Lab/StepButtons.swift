@@ -27,8 +27,8 @@ struct StepButtons {
         let nextButton = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
         return """
             \(if: !session.step.isReading && page.limits.allowsHints && !session.hasGivenUp(step: session.stepNumber), hint)
-            <button name="do" value="undo">Undo</button>
-            \(restart)
+            \(if: page.live.shown.session.canUndo, #"<button name="do" value="undo">Undo</button>"#)
+            \(if: page.live.shown.session.canRestart, restart)
             \(if: hasEnded || !isCheckDue, nextButton)
             \(if: isCheckDue, button("Check", .check, isMain: true))
             """

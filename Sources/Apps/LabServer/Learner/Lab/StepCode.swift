@@ -44,19 +44,31 @@ struct StepCode {
         let edit: Markup = """
             <a class="button small edit" href="\(url: editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
             """
+        let run: Markup = """
+            <button name="do" value="play" class="small\(if: isNext && !page.isReadOnly, " next")"
+              aria-label="Run line \(number)">Run</button>
+            """
         let form = page.form(
             number: number, style: hasRun ? "line ran" : "line",
             """
             <code translate="no">\(pieces)</code>
-            <span class="buttons">
-              <button name="do" value="play" class="small\(if: isNext && !page.isReadOnly, " next")"
-                aria-label="Run line \(number)"\(if: hasRun, " title=\"This line has run. Press to run it again.\"")>
-                \(if: hasRun, .tick)Run</button>
+            <div class="buttons">
+              \(hasRun ? repeatButton(number) : run)
               \(if: !page.isReadOnly, edit)
-            </span>
+            </div>
             """)
         let refusals: [Markup] = command.blanks.compactMap { FieldRefusal(of: .blank($0), on: page)?.markup }
         return "<li id=\"line-\(number)\">\(form)\(refusals)\(ReplyBox(page: page, line: number).markup())</li>"
+    }
+
+    /// Takes two presses, because a second run may double a load. Its id changes with each run, which closes it.
+    private func repeatButton(_ number: Int) -> Markup {
+        """
+        <details class="again" id="again-\(number)-\(page.live.shown.session.reply(toLine: number)?.input ?? 0)">
+          <summary class="button small" aria-label="Done: line \(number)">\(Markup.tick)Done</summary>
+          <button name="do" value="play" class="small" aria-label="Run again: line \(number)">Run again</button>
+        </details>
+        """
     }
 
     /// The page with a line in its command field.

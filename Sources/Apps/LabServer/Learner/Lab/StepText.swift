@@ -34,6 +34,7 @@ struct StepText {
             page.address.isSandbox ? "Starting point" : "Step \(number) of \(plan.steps.count)\(minutes)"
         let showsCards: Bool = help != nil && !page.isReadOnly
         let hasEnded: Bool = page.live.session.hasEnded(step: number)
+        let hidden = page.hiddenParts?.names.joined(separator: " ") ?? ""
         let marks: Markup = " data-cards=\"\(String(page.address.path().dropFirst()))\"\(if: hasEnded, " data-ended")"
         return """
             <article id="text" tabindex="0" aria-labelledby="step"\(if: showsCards, marks)>
@@ -45,7 +46,7 @@ struct StepText {
               </h2>
               \(if: number == 1, "\(author)")
               \(alert)
-              <div id="cards">\(cards(prose))</div>
+              <div id="cards"\(if: !hidden.isEmpty, " data-hidden=\"\(hidden)\"")>\(cards(prose))</div>
               \(prose.footnotes)
               \(help.map { page.part($0.markup()) })
               \(isCurrent ? nil : StepHelp(page: page).debrief(ofStep: number))

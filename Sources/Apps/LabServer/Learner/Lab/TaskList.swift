@@ -32,9 +32,21 @@ struct TaskList {
               </header>
               \(notice)
               <ul id="task-list" role="list" aria-labelledby="tasks-head" tabindex="0"\(if: tasks.isEmpty, " hidden")>\(tasks)</ul>
-              \(buttons)
+              \(dueWait)\(buttons)
             </section>
             """
+    }
+
+    private var dueWait: Markup? {
+        guard let span = session.step.wait, let command = session.step.waitCommand, !page.isReadOnly,
+            verdicts.contains(where: { $0.part == .check && !$0.holds }), page.live.shown.session.isWaitDue
+        else { return nil }
+        return page.form(
+            style: "due",
+            """
+            \(Markup.hidden("do", "line"))<span class="dim">Your change takes time to show.</span>
+            <button name="line" value="\(command)" class="small">Wait \(span)</button>
+            """)
     }
 
     private var count: Markup {
@@ -92,7 +104,8 @@ struct TaskList {
 
     private func quantity(_ quantity: Quantity, of verdict: Verdict, showsAdvice: Bool) -> Markup {
         let isDone = verdict.holds
-        let meter = quantity.progress.map { progress -> Markup in
+        // A bar cannot show how far a value is above a maximum.
+        let meter = (quantity.isMinimum ? quantity.progress : nil).map { progress -> Markup in
             """
             <progress class="meter" max="100" value="\(Int(progress * 100))"
               aria-hidden="true"></progress>

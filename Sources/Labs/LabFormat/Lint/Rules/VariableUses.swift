@@ -49,7 +49,7 @@ struct VariableUses {
 
     private mutating func read(_ step: Step) {
         nodes(step.nodes)
-        for line in Set(step.parts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
+        for line in Set((step.parts + step.revealed).map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.given { plain(linted.source.line(block.line)) }
         for block in step.given { setup(block) }
         hidden { $0.hiddenParts(of: step) }

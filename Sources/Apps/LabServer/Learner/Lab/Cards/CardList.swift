@@ -37,9 +37,11 @@ struct CardList {
             verdicts: isCurrent ? page.shownVerdicts : [])
         let reply: Int? =
             isCurrent ? input(toReadIn: card, hasResult: hasResult) ?? (progress.awaitsGoal ? 0 : nil) : nil
+        let revealed = page.hiddenParts?.names(on: card).joined(separator: " ") ?? ""
         let marks: [Markup] = [
             "\(if: progress.isDone, " data-done")\(if: progress.isStarted || progress.awaitsGoal, " data-started")",
             "\(if: progress.hasFailed, " data-failed")\(reply.map { " data-reply=\"\($0)\"" })",
+            "\(if: !revealed.isEmpty, " data-reveals=\"\(revealed)\"")",
         ]
         return frame(
             id: "card-\(index + 1)", kind: progress.kind.rawValue, marks: "\(marks)",

@@ -22,6 +22,7 @@ struct StageView {
         let caption: String
         let picture: Markup
         let tools: Markup
+        var isFailure = false
         var table: Markup = ""
         var menus: Markup = ""
     }
@@ -38,7 +39,7 @@ struct StageView {
               <div class="stage-bar">
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
-                <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(content.caption)</p>
+                <p id="caption"\(class: content.isFailure ? "failure" : "")>\(content.caption)</p>
                 <div id="stage-tools">\(page.part(content.tools))\(page.part(content.table))</div>
               </div>
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="\(name)">\(page.part(content.picture))</div>
@@ -54,7 +55,9 @@ struct StageView {
         return Content(
             caption: page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption,
             picture: rendered.markup, tools: "\(chooser)\(if: isEditable, "\(goalLink)\(copyButton)")",
-            table: table(of: scene), menus: "\(page.isReadOnly ? [] : rendered.parts.map(menu))")
+            isFailure: page.goal == nil && frame?.event?.isFailure ?? scene.captionIsFailure,
+            table: table(of: scene),
+            menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
     }
 
     private var replacement: Content? {
@@ -63,7 +66,7 @@ struct StageView {
             let view = DashboardView(page: page, dashboard: dashboard)
             return Content(caption: view.caption, picture: view.markup(), tools: tools)
         }
-        guard let block = session.step.sceneReplacement, let picture = StepPicture(block, in: session) else {
+        guard let block = session.sceneReplacement, let picture = StepPicture(block, in: session) else {
             return nil
         }
         let figure: Markup = ChartFigure.markup(picture, id: "scene-chart", height: Self.chartHeight)
@@ -148,31 +151,6 @@ struct StageView {
               </div>
             </details>
             """
-    }
-
-    /// Without a script, a part links to its menu, and an entry loads the page with the command field filled in.
-    private func menu(_ part: Part) -> Markup {
-        guard !part.commands.isEmpty else { return "" }
-        let entries = part.commands.map { command -> Markup in
-            let link = page.address.path("", [("line", command.code)])
-            return
-                #"<li><a href="\#(url: link)#command">\#(command.title)<code translate="no">\#(command.code)</code></a></li>"#
-        }
-        return """
-            <div id="menu-\(part.id)" class="part-menu popup" role="group" aria-label="\(part.label)" tabindex="-1">
-              <ul role="list">\(entries)</ul>
-              <a class="close" href="#\(part.id)">Close</a>\(drops(of: part))
-            </div>
-            """
-    }
-
-    /// The commands for dragging.js, each with the id of its target. Only the present can be changed.
-    private func drops(of part: Part) -> [Markup] {
-        guard !part.drops.isEmpty, page.moment == nil, page.still == nil else { return [] }
-        return page.renderedScene.parts.compactMap { target -> Markup? in
-            guard let command = part.drops[target.name] else { return nil }
-            return "<data value=\"\(target.id)\" hidden>\(command.code)</data>"
-        }
     }
 
     private var waitButtons: Markup? {

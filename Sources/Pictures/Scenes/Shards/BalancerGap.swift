@@ -1,0 +1,56 @@
+import ShardCluster
+import Wording
+
+/// The difference between the fullest and the emptiest shard, and the one below which the balancer stops.
+struct BalancerGap: Equatable {
+    let bytes: Int64
+    let limitBytes: Int64
+    /// The numbers of documents that count as balanced, from that of the emptiest shard.
+    let documents: ClosedRange<Double>
+    private let mostDocuments: Double
+
+    /// Nil unless the sizes of the shards alone decide what the balancer does.
+    init?(of data: ShardingSnapshot, in cluster: Cluster) {
+        guard data.axis?.zones.isEmpty == true, data.shards.count > 1, !data.shards.contains(where: \.isDraining),
+            let entry = data.namespace.flatMap({ cluster.catalog.collections[$0] }),
+            let emptiest = data.shards.min(by: { $0.bytes < $1.bytes }),
+            let fullest = data.shards.max(by: { $0.bytes < $1.bytes }), fullest.bytes > 0
+        else { return nil }
+        bytes = fullest.bytes - emptiest.bytes
+        limitBytes = BalancerPolicy.imbalanceRanges * cluster.catalog.rangeSizeBytes(entry)
+        mostDocuments = Double(fullest.documents)
+        let start = Double(emptiest.documents)
+        documents = start...start + Double(limitBytes) * Double(fullest.documents) / Double(fullest.bytes)
+    }
+
+    /// In the unit of the chunk size, so that three chunks of 64 MB make 192 MB.
+    static func text(_ bytes: Int64) -> String {
+        Figure.decimal(Double(bytes) / 0x1p20, places: bytes < 10 << 20 ? 1 : 0) + " MB"
+    }
+
+    var table: SceneTable {
+        SceneTable(
+            "Gap between the fullest and the emptiest shard", columns: ["now", "the balancer stops below"],
+            rows: [[bytes, limitBytes].map(Self.text)])
+    }
+
+    /// A band in which all rows must end, and a bracket for the gap. `scale` documents fill a row.
+    func draw(across rows: [ShardRow], scale: Double, on canvas: Canvas) {
+        guard let last = rows.last else { return }
+        let ink: Ink = bytes < limitBytes ? .good : .warning
+        let left = last.track.x + last.track.width * documents.lowerBound / scale
+        let right = min(last.track.x + last.track.width * documents.upperBound / scale, last.track.maxX)
+        for row in rows where !row.shards.isEmpty {
+            let band = Rect(left, row.track.y - 3, max(right - left, 2), row.track.height + 6)
+            canvas.rect(band, .tinted, .good, radius: 0, key: "band-" + row.name)
+        }
+        let end = last.track.x + last.track.width * mostDocuments / scale
+        let (top, foot) = (last.isStacked ? last.track.y : rows[0].box.y, last.box.maxY + 2)
+        let sides = Path.line(Point(left, top), Point(left, foot), Point(end, foot), Point(end, top))
+        canvas.stroke(sides, ink, key: "band")
+        let text = "gap: \(Self.text(bytes)); the balancer stops below \(Self.text(limitBytes))"
+        let half = TextStyle.small.width(of: text) / 2 + 1
+        let middle = min(max((left + end) / 2, half), canvas.bounds.maxX - half)
+        canvas.textIfFree(text, at: Point(middle, foot + 8), .small, ink, anchor: .middle, key: "band-text")
+    }
+}

@@ -1,0 +1,39 @@
+import CloudPlatform
+import LabSandbox
+import ShardCluster
+import Wording
+
+/// The work that all loads cause on the shards.
+struct ShardWork: Equatable {
+    /// From 0 to 1, by the name of the shard.
+    let cpu: [String: Double]
+    /// Queries per second.
+    let offered: Double
+    let answered: Double
+
+    /// Nil without a load.
+    init?(_ sandbox: Sandbox) {
+        let snapshot = sandbox.platform.queriesSnapshot(in: sandbox.cluster)
+        cpu = Dictionary(snapshot.shards.map { ($0.name, min($0.utilisation, 1)) }, uniquingKeysWith: max)
+        offered = snapshot.queries.reduce(0) { $0 + $1.offeredRate }
+        answered = snapshot.queries.reduce(0) { $0 + $1.throughput }
+        if offered == 0, busiest == 0 { return nil }
+    }
+
+    var busiest: Double { cpu.values.max() ?? 0 }
+
+    /// The shards at which queries are piling up.
+    var overloaded: [String] { answered < 0.99 * offered ? cpu.filter { $0.value > 0.99 }.keys.sorted() : [] }
+
+    var overload: String? {
+        guard !overloaded.isEmpty else { return nil }
+        let rates = [answered, offered].map { Figure.whole(Int($0.rounded())) }
+        return "\(listed(overloaded)) cannot keep up: only \(rates[0]) of \(rates[1]) queries per second are answered."
+    }
+
+    var level: Level {
+        Level(
+            "CPU of the busiest shard", (100 * busiest).rounded(), unit: "%", isFailing: !overloaded.isEmpty,
+            measure: "cpu")
+    }
+}

@@ -1,0 +1,87 @@
+import LabViews
+import ShardCluster
+import Wording
+
+/// The drawing with tiles as captions, as a table and as lines for a terminal.
+struct TileText {
+    let scene: ShardsScene
+    let tiles: Tiles
+
+    private var shards: [ShardingSnapshot.Holder] { scene.data.shards }
+
+    /// Where the router has sent the last request, and why.
+    var request: String? {
+        let groups = tiles.groups.filter(\.isLit)
+        guard let axis = scene.data.axis, let first = groups.first else { return nil }
+        let used = shards.indices.filter(tiles.isLit).map { shards[$0].name }
+        let chunks =
+            tiles.groups.count == 1
+            ? "the only chunk"
+            : groups.count == 1 ? "the chunk \u{201C}\(first.keys)\u{201D}" : "\(groups.count) chunks"
+        guard tiles.request == .query, let query = axis.query else {
+            let count = groups.flatMap(\.tiles).count(where: \.isLit)
+            let subject = count == 1 ? "The new document belongs" : "\(count) new documents belong"
+            return "\(subject) in \(chunks), so the router sent \(count == 1 ? "it" : "them") to \(listed(used))."
+        }
+        let asked = (used.count == 1 ? "only " : "") + listed(used)
+        let words = QueryText(query: query, pattern: axis.pattern)
+        guard query.spans == nil else { return "Matches can only be in \(chunks), so the router asked \(asked)." }
+        return
+            "The query can match in any chunk\(words.obstacle.map { ", because " + $0 } ?? ""). The router asked \(listed(used))."
+    }
+
+    var distribution: String {
+        let held = shards.filter { $0.documents > 0 }
+        guard held.count > 1 else { return "\(held[0].name) holds all of \(scene.data.namespace?.text ?? "")." }
+        let others = held.dropFirst().map { "\($0.name) holds \($0.documents)" }
+        return listed(["\(held[0].name) holds \(counted(held[0].documents, "document"))"] + others) + "."
+    }
+
+    var table: SceneTable {
+        let rows = tiles.groups.map {
+            [$0.segment == nil ? "not sharded" : $0.keys, shards[$0.shard].name, labels(of: $0)]
+        }
+        return SceneTable(
+            "Documents" + (legend.map { " (\($0))" } ?? ""), columns: ["chunk", "shard", "documents"], rows: rows)
+    }
+
+    private var legend: String? { tiles.request.map { $0 == .insert ? "* new" : "* matches the query" } }
+
+    private func labels(of group: Tiles.Group) -> String {
+        group.tiles.isEmpty ? "empty" : group.tiles.map { "[\($0.label)\($0.isLit ? "*" : "")]" }.joined(separator: " ")
+    }
+
+    func lines(on surface: Surface) -> [String] {
+        let width = tiles.groups.map { TextWidth.of($0.keys) }.max() ?? 0
+        var lines: [String] = []
+        for index in shards.indices {
+            lines.append(heading(ofShard: index, on: surface))
+            let groups = tiles.groups.filter { $0.shard == index }
+            if groups.isEmpty {
+                lines.append("  nothing of " + TerminalText.cleanLine(scene.data.namespace?.text ?? ""))
+            }
+            for group in groups {
+                let padding = String(repeating: " ", count: width - TextWidth.of(group.keys))
+                let start = group.segment == nil ? "  " : "  chunk \(group.keys): \(padding)"
+                let indent = String(repeating: " ", count: min(TextWidth.of(start), surface.width / 3))
+                lines += TextWrapping.wrap(labels(of: group), width: surface.width, first: start, rest: indent)
+            }
+        }
+        return lines + scene.planned.map { TerminalText.cleanLine($0) + "  not added yet" }
+            + (legend.map { [$0] } ?? [])
+    }
+
+    private func heading(ofShard index: Int, on surface: Surface) -> String {
+        let shard = shards[index]
+        var parts = [surface.paint(TerminalText.cleanLine(shard.name), .bold)]
+        if let cpu = scene.work?.cpu[shard.name] {
+            let (full, empty) = surface.glyphs == .unicode ? ("\u{2588}", "\u{2591}") : ("#", ".")
+            if !surface.isPlain { parts.append((0..<20).map { Double($0) + 0.5 <= 20 * cpu ? full : empty }.joined()) }
+            parts.append(Figure.percent(cpu) + " CPU")
+        }
+        if scene.work?.overloaded.contains(shard.name) == true { parts.append(surface.paint("overloaded", .red)) }
+        if !shard.hasPrimary || shard.isDraining { parts.append(shard.hasPrimary ? "draining" : "no primary") }
+        if tiles.request == .query, tiles.isLit(shard: index) { parts.append("asked") }
+        return parts.joined(separator: "  ")
+    }
+}

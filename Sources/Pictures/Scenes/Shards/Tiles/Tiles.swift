@@ -1,0 +1,98 @@
+import BSON
+import LabViews
+import ShardCluster
+
+/// The documents of a small collection, in key order and grouped by chunk.
+struct Tiles: Equatable {
+    struct Tile: Equatable {
+        /// Stays the same when the document moves.
+        let id: String
+        let label: String
+        let isLit: Bool
+    }
+
+    /// A chunk, or all documents of an unsharded collection.
+    struct Group: Equatable {
+        let segment: KeyAxis.Segment?
+        let shard: Int
+        /// "before Gus"
+        var keys = ""
+        var tiles: [Tile] = []
+        /// Whether the last request was routed through it.
+        var isLit = false
+    }
+
+    /// A value of the shard key that at least one document has.
+    struct Value: Equatable {
+        let bound: KeyBound
+        let label: String
+        /// An index into `groups`.
+        let group: Int
+        var count = 0
+    }
+
+    private(set) var groups: [Group]
+    private(set) var values: [Value] = []
+    let request: DocumentsSnapshot.Request?
+
+    private static let maxDocuments = 48
+    private static let maxChunks = 16
+    static let maxShards = 4
+
+    /// Nil if there is nothing to draw, or too much.
+    ///
+    /// - Parameter field: The path of the field that labels the tiles, instead of the shard key.
+    init?(of data: ShardingSnapshot, in cluster: Cluster, field: [String]?) {
+        guard data.axis?.segments.count ?? 0 <= Self.maxChunks,
+            let snapshot = cluster.documentsSnapshot(of: data, limit: Self.maxDocuments)
+        else { return nil }
+        request = snapshot.request
+        groups =
+            data.axis.map { Self.groups(of: $0, isQueried: snapshot.request == .query) }
+            ?? [Group(segment: nil, shard: snapshot.items[0].shard)]
+        let keyed = snapshot.items.map { item in
+            let named = item.document.value(at: field ?? ["_id"]) ?? .null
+            let value = data.axis.map { Self.value(of: item, in: $0.pattern) }
+            return (
+                item: item, value: value, id: KeyBound(["_id": item.document["_id"] ?? .null]),
+                order: value?.bound ?? KeyBound(["label": named]),
+                label: (field == nil ? value?.label : nil) ?? ShardKeyText.plain(named)
+            )
+        }
+        for entry in keyed.sorted(by: { ($0.order, $0.id) < ($1.order, $1.id) }) {
+            let (group, label) = (entry.item.segment ?? 0, TerminalText.cleanLine(entry.label))
+            groups[group].tiles.append(Tile(id: ShardKeyText.id(of: entry.id), label: label, isLit: entry.item.isUsed))
+            if entry.item.isUsed { groups[group].isLit = true }
+            guard let value = entry.value else { continue }
+            if values.last?.bound != value.bound { values.append(value) }
+            values[values.count - 1].count += 1
+        }
+    }
+
+    private static func value(of item: DocumentsSnapshot.Item, in pattern: ShardKeyPattern) -> Value {
+        let plain = pattern.fields.map { item.document.value(at: $0.path) ?? .null }
+        let routed = plain.indices.map { (pattern.fields[$0].name, pattern.routed(plain[$0], at: $0)) }
+        let label = TerminalText.cleanLine(KeyLabels(pattern: pattern).text(of: plain))
+        return Value(bound: KeyBound(BSONDocument(routed)), label: label, group: item.segment ?? 0)
+    }
+
+    private static func groups(of axis: KeyAxis, isQueried: Bool) -> [Group] {
+        axis.segments.enumerated().map { index, segment in
+            let isSearched = axis.query?.spans?.contains { $0.from.segment <= index && index <= $0.to.segment } ?? true
+            return Group(
+                segment: segment, shard: segment.shard,
+                keys: TerminalText.cleanLine(KeyLabels(pattern: axis.pattern).words(for: segment.range)),
+                isLit: isQueried && isSearched && axis.query?.shards.contains(segment.shard) == true)
+        }
+    }
+
+    /// Whether a value has a predecessor in its own chunk.
+    func canSplit(before index: Int) -> Bool {
+        index > 0 && values[index - 1].group == values[index].group && groups[values[index].group].segment?.move == nil
+    }
+
+    func isLit(shard: Int) -> Bool { groups.contains { $0.shard == shard && $0.isLit } }
+
+    /// The spotlight names of what the last request has used.
+    func names(isLit: Bool) -> [String] { !isLit ? [] : request == .insert ? ["new"] : ["query", "queried"] }
+}
