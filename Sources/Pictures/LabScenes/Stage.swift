@@ -1,5 +1,4 @@
 package import LabEngine
-import LabFormat
 import LabSandbox
 package import Scenes
 import SimKernel
@@ -14,7 +13,6 @@ package struct Stage: Sendable {
 
     private let hiddenMethods: [String]
     private let hasTries: Bool
-    private let hidesTasks: Bool
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.
     package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
@@ -30,7 +28,6 @@ package struct Stage: Sendable {
         inputCount = session.journal.lines.count
         hiddenMethods = session.hiddenMethods
         hasTries = session.step.controls != nil
-        hidesTasks = session.step.reveals(.tasks)
     }
 
     /// The scene at a try's deciding moment. The goals stay those of its end, as in the list of tries.
@@ -57,7 +54,7 @@ package struct Stage: Sendable {
         var options = options
         options.goals = goals
         // On a phone, the tasks and the tries are out of view.
-        options.showsGoalFigures = !options.isInteractive || !(hidesTasks || hasTries && options.layout == .wide)
+        options.showsGoalFigures = !(hasTries && options.isInteractive && options.layout == .wide)
         options.hiddenMethods = hiddenMethods
         return options
     }

@@ -13,7 +13,7 @@ package struct RenderOptions: Sendable {
     /// The scale extents of the playback, if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
-    /// False if the page has the figures of the goals in its table of tries, or introduces them later.
+    /// False if the page has the figures of the goals in its table of tries.
     package var showsGoalFigures = true
     /// The scene after the step's solution.
     package var target: (any Scene)?
