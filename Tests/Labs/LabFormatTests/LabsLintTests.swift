@@ -16,7 +16,7 @@ struct LabsLintTests {
     @Test func theScaleOutLabsHaveTheirStepsMinutesAndPoints() throws {
         let library = try Library.load(root: Self.root)
         let expected: [(name: String, minutes: [Int], points: [Int])] = [
-            ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [15, 15, 15], [10, 15, 15]),
+            ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [8, 12, 10], [10, 15, 15]),
             ("execute", [45, 20, 25], [15, 10, 20]),
         ]
         for (name, minutes, points) in expected {

@@ -76,7 +76,7 @@ SCENES = {
     "scalers": Moment("elastic/manager", 2),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
-    "cloud": Moment("scale-out/setup", 3),
+    "cloud": Moment("scale-out/setup", 2),
 }
 
 
