@@ -17,7 +17,7 @@ struct LabsLintTests {
         let library = try Library.load(root: Self.root)
         let expected: [(name: String, minutes: [Int], points: [Int])] = [
             ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [8, 12, 10], [10, 15, 15]),
-            ("execute", [45, 20, 25], [15, 10, 20]),
+            ("execute", [15, 10, 15], [15, 10, 20]),
         ]
         for (name, minutes, points) in expected {
             let found = library.labs.compactMap(\.lab).first { $0.id == "scale-out/\(name)" }
