@@ -73,7 +73,7 @@ SCENES = {
     ),
     "pools": Moment("mongodb/connection-pools", 1, playback=0.4),
     "ring": Moment("elastic/rebalancing", 2),
-    "scalers": Moment("elastic/manager", 2),
+    "scalers": Moment("elastic/resource-scaling", 2),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
     "cloud": Moment("scale-out/setup", 2),
