@@ -9,7 +9,7 @@ import SystemIO
 
 extension Benchmark {
     /// Verifies a class, and then looks for signs of copying as the Verify page does.
-    static let copying = Benchmark(name: "copying") { (library: LabSearchPath) in
+    static let copying = Benchmark.onReleasedLabs(name: "copying") { (library: LabSearchPath) in
         let (count, lab, learnersPerCopy) = (1_000, "scale-out/overview", 50)
         let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
         defer { try? FileManager.default.removeItem(at: folder) }

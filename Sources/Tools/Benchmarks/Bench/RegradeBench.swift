@@ -9,7 +9,7 @@ import SystemIO
 
 extension Benchmark {
     /// A class's attempts in an earlier edition of a lab are regraded, and then verified for comparison.
-    static let regrade = Benchmark(name: "regrade") { (library: LabSearchPath) in
+    static let regrade = Benchmark.onReleasedLabs(name: "regrade") { (library: LabSearchPath) in
         let (count, lab) = (1_000, "scale-out/overview")
         let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
         defer { try? FileManager.default.removeItem(at: folder) }

@@ -10,7 +10,7 @@ extension Benchmark {
 
     /// Replays a solved lab's journal, as `verify` does.
     private static func replay(_ name: String, _ lab: String, wanted: Double) -> Benchmark {
-        Benchmark(name: name) { (library: LabSearchPath) in
+        Benchmark.onReleasedLabs(name: name) { (library: LabSearchPath) in
             let edition = try PlayableLab.edition(try library.texts(of: lab))
             let identity = SessionIdentity(lab: edition.lab.id, learner: "bench")
             var session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity, mode: .lab)
