@@ -124,146 +124,150 @@ static const unsigned char file_29[] = {
 };
 
 static const unsigned char file_30[] = {
-#embed "../../../labs/on-call/checkout.md"
+#embed "../../../labs/mongodb/unique-values.md"
 };
 
 static const unsigned char file_31[] = {
-#embed "../../../labs/on-call/full-disk.md"
+#embed "../../../labs/on-call/checkout.md"
 };
 
 static const unsigned char file_32[] = {
-#embed "../../../labs/on-call/slow-queries.md"
+#embed "../../../labs/on-call/full-disk.md"
 };
 
 static const unsigned char file_33[] = {
-#embed "../../../labs/on-call/slow-writes.md"
+#embed "../../../labs/on-call/slow-queries.md"
 };
 
 static const unsigned char file_34[] = {
-#embed "../../../labs/patterns/architecture.md"
+#embed "../../../labs/on-call/slow-writes.md"
 };
 
 static const unsigned char file_35[] = {
-#embed "../../../labs/patterns/caching.md"
+#embed "../../../labs/patterns/architecture.md"
 };
 
 static const unsigned char file_36[] = {
-#embed "../../../labs/patterns/cap.md"
+#embed "../../../labs/patterns/caching.md"
 };
 
 static const unsigned char file_37[] = {
-#embed "../../../labs/patterns/enhancements.md"
+#embed "../../../labs/patterns/cap.md"
 };
 
 static const unsigned char file_38[] = {
-#embed "../../../labs/patterns/images/sale-load.svg"
+#embed "../../../labs/patterns/enhancements.md"
 };
 
 static const unsigned char file_39[] = {
-#embed "../../../labs/patterns/load-balancing.md"
+#embed "../../../labs/patterns/images/sale-load.svg"
 };
 
 static const unsigned char file_40[] = {
-#embed "../../../labs/patterns/partitioning.md"
+#embed "../../../labs/patterns/load-balancing.md"
 };
 
 static const unsigned char file_41[] = {
-#embed "../../../labs/patterns/resilience.md"
+#embed "../../../labs/patterns/partitioning.md"
 };
 
 static const unsigned char file_42[] = {
-#embed "../../../labs/patterns/scaling.md"
+#embed "../../../labs/patterns/resilience.md"
 };
 
 static const unsigned char file_43[] = {
-#embed "../../../labs/patterns/statelessness.md"
+#embed "../../../labs/patterns/scaling.md"
 };
 
 static const unsigned char file_44[] = {
-#embed "../../../labs/platform/database-scaling.md"
+#embed "../../../labs/patterns/statelessness.md"
 };
 
 static const unsigned char file_45[] = {
-#embed "../../../labs/platform/enhancements.md"
+#embed "../../../labs/platform/database-scaling.md"
 };
 
 static const unsigned char file_46[] = {
-#embed "../../../labs/platform/images/synchronous.svg"
+#embed "../../../labs/platform/enhancements.md"
 };
 
 static const unsigned char file_47[] = {
-#embed "../../../labs/platform/stress-test.md"
+#embed "../../../labs/platform/images/synchronous.svg"
 };
 
 static const unsigned char file_48[] = {
-#embed "../../../labs/scale-out/enhancements.md"
+#embed "../../../labs/platform/stress-test.md"
 };
 
 static const unsigned char file_49[] = {
-#embed "../../../labs/scale-out/execute.md"
+#embed "../../../labs/scale-out/enhancements.md"
 };
 
 static const unsigned char file_50[] = {
-#embed "../../../labs/scale-out/images/migration.svg"
+#embed "../../../labs/scale-out/execute.md"
 };
 
 static const unsigned char file_51[] = {
-#embed "../../../labs/scale-out/overview.md"
+#embed "../../../labs/scale-out/images/migration.svg"
 };
 
 static const unsigned char file_52[] = {
-#embed "../../../labs/scale-out/setup.md"
+#embed "../../../labs/scale-out/overview.md"
 };
 
 static const unsigned char file_53[] = {
-#embed "../../../labs/scale-up/enhancements.md"
+#embed "../../../labs/scale-out/setup.md"
 };
 
 static const unsigned char file_54[] = {
-#embed "../../../labs/scale-up/execute.md"
+#embed "../../../labs/scale-up/enhancements.md"
 };
 
 static const unsigned char file_55[] = {
-#embed "../../../labs/scale-up/images/duplicate-write.svg"
+#embed "../../../labs/scale-up/execute.md"
 };
 
 static const unsigned char file_56[] = {
-#embed "../../../labs/scale-up/overview.md"
+#embed "../../../labs/scale-up/images/duplicate-write.svg"
 };
 
 static const unsigned char file_57[] = {
-#embed "../../../labs/scale-up/setup.md"
+#embed "../../../labs/scale-up/overview.md"
 };
 
 static const unsigned char file_58[] = {
-#embed "released/0.1.0+202612230745.tar.gz"
+#embed "../../../labs/scale-up/setup.md"
 };
 
 static const unsigned char file_59[] = {
-#embed "released/0.1.0.tar.gz"
+#embed "released/0.1.0+202612230745.tar.gz"
 };
 
 static const unsigned char file_60[] = {
-#embed "released/0.2.0.tar.gz"
+#embed "released/0.1.0.tar.gz"
 };
 
 static const unsigned char file_61[] = {
-#embed "released/0.3.0.tar.gz"
+#embed "released/0.2.0.tar.gz"
 };
 
 static const unsigned char file_62[] = {
-#embed "released/0.4.0.tar.gz"
+#embed "released/0.3.0.tar.gz"
 };
 
 static const unsigned char file_63[] = {
-#embed "released/0.5.0.tar.gz"
+#embed "released/0.4.0.tar.gz"
 };
 
 static const unsigned char file_64[] = {
-#embed "released/0.6.0.tar.gz"
+#embed "released/0.5.0.tar.gz"
 };
 
 static const unsigned char file_65[] = {
+#embed "released/0.6.0.tar.gz"
+};
+
+static const unsigned char file_66[] = {
 #embed "released/0.7.0.tar.gz"
 };
 
@@ -298,42 +302,43 @@ static const struct bundled_file files[] = {
     {"labs/mongodb/safe-writes.md", file_27, sizeof file_27},
     {"labs/mongodb/shard-keys.md", file_28, sizeof file_28},
     {"labs/mongodb/sharded-cluster.md", file_29, sizeof file_29},
-    {"labs/on-call/checkout.md", file_30, sizeof file_30},
-    {"labs/on-call/full-disk.md", file_31, sizeof file_31},
-    {"labs/on-call/slow-queries.md", file_32, sizeof file_32},
-    {"labs/on-call/slow-writes.md", file_33, sizeof file_33},
-    {"labs/patterns/architecture.md", file_34, sizeof file_34},
-    {"labs/patterns/caching.md", file_35, sizeof file_35},
-    {"labs/patterns/cap.md", file_36, sizeof file_36},
-    {"labs/patterns/enhancements.md", file_37, sizeof file_37},
-    {"labs/patterns/images/sale-load.svg", file_38, sizeof file_38},
-    {"labs/patterns/load-balancing.md", file_39, sizeof file_39},
-    {"labs/patterns/partitioning.md", file_40, sizeof file_40},
-    {"labs/patterns/resilience.md", file_41, sizeof file_41},
-    {"labs/patterns/scaling.md", file_42, sizeof file_42},
-    {"labs/patterns/statelessness.md", file_43, sizeof file_43},
-    {"labs/platform/database-scaling.md", file_44, sizeof file_44},
-    {"labs/platform/enhancements.md", file_45, sizeof file_45},
-    {"labs/platform/images/synchronous.svg", file_46, sizeof file_46},
-    {"labs/platform/stress-test.md", file_47, sizeof file_47},
-    {"labs/scale-out/enhancements.md", file_48, sizeof file_48},
-    {"labs/scale-out/execute.md", file_49, sizeof file_49},
-    {"labs/scale-out/images/migration.svg", file_50, sizeof file_50},
-    {"labs/scale-out/overview.md", file_51, sizeof file_51},
-    {"labs/scale-out/setup.md", file_52, sizeof file_52},
-    {"labs/scale-up/enhancements.md", file_53, sizeof file_53},
-    {"labs/scale-up/execute.md", file_54, sizeof file_54},
-    {"labs/scale-up/images/duplicate-write.svg", file_55, sizeof file_55},
-    {"labs/scale-up/overview.md", file_56, sizeof file_56},
-    {"labs/scale-up/setup.md", file_57, sizeof file_57},
-    {"released/0.1.0+202612230745.tar.gz", file_58, sizeof file_58},
-    {"released/0.1.0.tar.gz", file_59, sizeof file_59},
-    {"released/0.2.0.tar.gz", file_60, sizeof file_60},
-    {"released/0.3.0.tar.gz", file_61, sizeof file_61},
-    {"released/0.4.0.tar.gz", file_62, sizeof file_62},
-    {"released/0.5.0.tar.gz", file_63, sizeof file_63},
-    {"released/0.6.0.tar.gz", file_64, sizeof file_64},
-    {"released/0.7.0.tar.gz", file_65, sizeof file_65},
+    {"labs/mongodb/unique-values.md", file_30, sizeof file_30},
+    {"labs/on-call/checkout.md", file_31, sizeof file_31},
+    {"labs/on-call/full-disk.md", file_32, sizeof file_32},
+    {"labs/on-call/slow-queries.md", file_33, sizeof file_33},
+    {"labs/on-call/slow-writes.md", file_34, sizeof file_34},
+    {"labs/patterns/architecture.md", file_35, sizeof file_35},
+    {"labs/patterns/caching.md", file_36, sizeof file_36},
+    {"labs/patterns/cap.md", file_37, sizeof file_37},
+    {"labs/patterns/enhancements.md", file_38, sizeof file_38},
+    {"labs/patterns/images/sale-load.svg", file_39, sizeof file_39},
+    {"labs/patterns/load-balancing.md", file_40, sizeof file_40},
+    {"labs/patterns/partitioning.md", file_41, sizeof file_41},
+    {"labs/patterns/resilience.md", file_42, sizeof file_42},
+    {"labs/patterns/scaling.md", file_43, sizeof file_43},
+    {"labs/patterns/statelessness.md", file_44, sizeof file_44},
+    {"labs/platform/database-scaling.md", file_45, sizeof file_45},
+    {"labs/platform/enhancements.md", file_46, sizeof file_46},
+    {"labs/platform/images/synchronous.svg", file_47, sizeof file_47},
+    {"labs/platform/stress-test.md", file_48, sizeof file_48},
+    {"labs/scale-out/enhancements.md", file_49, sizeof file_49},
+    {"labs/scale-out/execute.md", file_50, sizeof file_50},
+    {"labs/scale-out/images/migration.svg", file_51, sizeof file_51},
+    {"labs/scale-out/overview.md", file_52, sizeof file_52},
+    {"labs/scale-out/setup.md", file_53, sizeof file_53},
+    {"labs/scale-up/enhancements.md", file_54, sizeof file_54},
+    {"labs/scale-up/execute.md", file_55, sizeof file_55},
+    {"labs/scale-up/images/duplicate-write.svg", file_56, sizeof file_56},
+    {"labs/scale-up/overview.md", file_57, sizeof file_57},
+    {"labs/scale-up/setup.md", file_58, sizeof file_58},
+    {"released/0.1.0+202612230745.tar.gz", file_59, sizeof file_59},
+    {"released/0.1.0.tar.gz", file_60, sizeof file_60},
+    {"released/0.2.0.tar.gz", file_61, sizeof file_61},
+    {"released/0.3.0.tar.gz", file_62, sizeof file_62},
+    {"released/0.4.0.tar.gz", file_63, sizeof file_63},
+    {"released/0.5.0.tar.gz", file_64, sizeof file_64},
+    {"released/0.6.0.tar.gz", file_65, sizeof file_65},
+    {"released/0.7.0.tar.gz", file_66, sizeof file_66},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
