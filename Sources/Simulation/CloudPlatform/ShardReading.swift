@@ -1,4 +1,5 @@
 import ShardCluster
+import ShardStorage
 
 /// The statistics of a shard that latencies, disk usage and metrics are computed from.
 struct ShardReading {

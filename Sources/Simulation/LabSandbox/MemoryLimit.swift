@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 
 /// What counts towards a sandbox's memory limit, in bytes.
 struct MemoryUse: Sendable {

@@ -2,6 +2,7 @@ import BSON
 import LabViews
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import Wording
 
 /// The first documents of a collection that a replica set holds, each with its first numeric field.

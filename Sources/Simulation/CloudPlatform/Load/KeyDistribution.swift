@@ -1,6 +1,6 @@
 import BSON
-package import ShardCluster
-import ShardStorage
+import ShardCluster
+package import ShardStorage
 import SimKernel
 
 /// The distribution of a load's shard keys. A batch is generated as a few `BulkBatch`es, never key by key.

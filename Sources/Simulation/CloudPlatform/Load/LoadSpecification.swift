@@ -2,6 +2,7 @@ import BSON
 import PlatformCore
 import QueryLanguage
 package import ShardCluster
+import ShardStorage
 import Signatures
 package import SimKernel
 

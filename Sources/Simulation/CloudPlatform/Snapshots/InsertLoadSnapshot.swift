@@ -1,6 +1,7 @@
 package import BSON
 import PlatformCore
 package import ShardCluster
+import ShardStorage
 package import SimKernel
 
 /// The loads that insert into a collection.

@@ -1,5 +1,6 @@
 package import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
 /// Every document of a small collection, without orphans.

@@ -4,6 +4,7 @@ import LabLibrary
 import LabSandbox
 import LabShell
 import ShardCluster
+import ShardStorage
 import SystemIO
 
 extension Benchmark {
