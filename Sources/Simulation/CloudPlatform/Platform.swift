@@ -78,11 +78,11 @@ package struct Platform: Sendable {
             trace.combine(now)
             trace.combine(event.traceWord)
             handle(event, cluster: &cluster)
-            observeChanges(cluster)
+            observeChanges(&cluster)
         }
         now = max(now, time)
         advanceTraffic(to: now)
-        observeChanges(cluster)
+        observeChanges(&cluster)
     }
 
     /// A seed for a separate generator, derived without advancing this one.

@@ -42,8 +42,9 @@ package struct OperationTable: Sendable {
     }
 
     private var next: UInt32 = 1
-    /// Ascending by `id`.
-    private var entries: [(id: OperationID, state: State)] = []
+    /// The IDs in ascending order, and the state of each.
+    private var numbers: [UInt32] = []
+    package private(set) var all: [State] = []
 
     mutating func reserve() -> OperationID {
         defer { next &+= 1 }
@@ -56,41 +57,46 @@ package struct OperationTable: Sendable {
         return id
     }
 
-    mutating func open(_ state: State, as id: OperationID) { entries.insert((id, state), at: place(notBefore: id)) }
+    mutating func open(_ state: State, as id: OperationID) {
+        let place = numbers.insertionIndex(of: id.number)
+        numbers.insert(id.number, at: place)
+        all.insert(state, at: place)
+    }
 
     subscript(id: OperationID) -> State? {
-        get { place(of: id).map { entries[$0].state } }
+        get {
+            guard let place = place(of: id) else { return nil }
+            return all[place]
+        }
         set {
             guard let place = place(of: id) else { return }
-            if let newValue { entries[place].state = newValue } else { entries.remove(at: place) }
+            if let newValue {
+                all[place] = newValue
+            } else {
+                numbers.remove(at: place)
+                all.remove(at: place)
+            }
         }
     }
 
-    package var all: [State] { entries.map(\.state) }
-    package var ids: [OperationID] { entries.map(\.id) }
+    package var ids: [OperationID] { numbers.map(OperationID.init) }
 
-    private func place(of id: OperationID) -> Int? {
-        let place = place(notBefore: id)
-        return place < entries.count && entries[place].id == id ? place : nil
-    }
-
-    /// The first index whose ID is not less than `id`. Checks the end first, where most new operations belong.
-    private func place(notBefore id: OperationID) -> Int {
-        guard let last = entries.last, id <= last.id else { return entries.count }
-        return entries.indices.partitioningIndex { entries[$0].id >= id }
-    }
-}
-
-extension Cluster {
-    /// Whether `poll` would return a reply.
-    package func hasAnswered(_ operation: OperationID) -> Bool {
-        switch operations[operation] {
+    /// Whether `Cluster.poll` would return a reply.
+    package func hasAnswered(_ id: OperationID) -> Bool {
+        switch self[id] {
         case .answered: true
         case .following(let other): hasAnswered(other)
         default: false
         }
     }
 
+    private func place(of id: OperationID) -> Int? {
+        let place = numbers.insertionIndex(of: id.number)
+        return place < numbers.count && numbers[place] == id.number ? place : nil
+    }
+}
+
+extension Cluster {
     /// The reply to a command that had to wait; nil while it is still waiting. A reply is returned only once.
     package mutating func poll(_ operation: OperationID) -> (reply: BSONDocument, latency: Micros)? {
         if case .following(let other) = operations[operation] {

@@ -10,7 +10,9 @@ extension Platform {
     }
 
     /// Updates a stale ledger, so that resources that start or stop between samples are billed for the exact time.
-    mutating func observeChanges(_ cluster: Cluster) {
+    ///
+    /// - Parameter cluster: `inout` only because unoptimised code would otherwise copy it for every event.
+    mutating func observeChanges(_ cluster: inout Cluster) {
         if rentals.isStale { observeRentals(cluster) }
     }
 

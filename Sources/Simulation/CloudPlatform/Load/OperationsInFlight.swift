@@ -1,4 +1,5 @@
 package import BSON
+import PlatformCore
 package import ShardCluster
 import ShardStorage
 import SimKernel

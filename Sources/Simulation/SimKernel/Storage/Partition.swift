@@ -21,3 +21,9 @@ extension Range<Int> {
         return low
     }
 }
+
+extension [UInt32] {
+    /// The first index of a sorted array whose element is not less than `value`.
+    @inlinable
+    package func insertionIndex(of value: UInt32) -> Int { indices.partitioningIndex { self[$0] >= value } }
+}

@@ -7,20 +7,6 @@ import SimKernel
 
 /// One of the queries that a load runs.
 struct LoadQuery: Sendable {
-    /// The query's rates and latencies until the next update.
-    struct Flow: Sendable {
-        /// Executions per second.
-        var offered = 0.0
-        var answered = 0.0
-        var failed = 0.0
-        var error: CommandError?
-        /// Seconds.
-        var mean = 0.0
-        var p95 = 0.0
-        /// Executions per second, by shard slot.
-        var rates: [Double] = []
-    }
-
     let name: String
     let template: QueryTemplate
     var rate: Double
@@ -28,7 +14,7 @@ struct LoadQuery: Sendable {
     /// Empty if the query cannot run, for the reason in `error`.
     var profile = QueryProfile()
     var error: CommandError?
-    var flow = Flow()
+    var flow = QueryFlow()
     var answered: Int64 = 0
     var failed: Int64 = 0
     var interval = QueryInterval()

@@ -39,7 +39,7 @@ extension Platform {
         for index in loads.loads.indices where loads.loads[index].hasQueries {
             if loads.loads[index].isLive { loads.loads[index].renewPrices(in: cluster, reroutesNewest: reroutesNewest) }
             for query in loads.loads[index].queries.indices {
-                loads.loads[index].queries[query].flow = LoadQuery.Flow()
+                loads.loads[index].queries[query].flow = QueryFlow()
                 guard !hasCluster else { continue }
                 loads.loads[index].priced = nil
                 loads.loads[index].queries[query].profile = QueryProfile()
@@ -72,15 +72,18 @@ extension Platform {
         var stations = Array(repeating: QueryStation(), count: cluster.shards.count)
         for (shard, reading) in zip(cluster.presentShards.map(\.id), cluster.shardReadings) {
             let index = loads.queueIndex(reading.name)
-            stations[shard.slot] = QueryStation(
-                name: reading.name, cores: reading.tier.vCPUs,
-                slowdown: reading.migrating ? ServiceModel.migrationSlowdown : 1,
-                backlog: loads.queues[index].queue.backlog(at: now).inSeconds, batches: loads.queues[index].batchShare,
-                resharding: reading.resharding ? ServiceModel.reshardingShare : 0)
+            var station = QueryStation()
+            station.name = reading.name
+            station.cores = reading.tier.vCPUs
+            station.slowdown = reading.migrating ? ServiceModel.migrationSlowdown : 1
+            station.backlog = loads.queues[index].queue.backlog(at: now).inSeconds
+            station.batches = loads.queues[index].batchShare
+            station.resharding = reading.resharding ? ServiceModel.reshardingShare : 0
             switch cluster.loadRoundTrip(to: shard) {
-            case .success(let time): stations[shard.slot].roundTrip = time.inSeconds
-            case .failure(let error): stations[shard.slot].error = error
+            case .success(let time): station.roundTrip = time.inSeconds
+            case .failure(let error): station.error = error
             }
+            stations[shard.slot] = station
         }
         return stations
     }

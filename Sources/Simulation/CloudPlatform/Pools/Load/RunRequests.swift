@@ -87,7 +87,7 @@ extension Platform {
         let client = pools.clients[pools.requests[request].client]
         let server = client.servers[client.pools[pools.requests[request].pool].server]
         guard canCommunicate(client.specification, server, cluster) else {
-            guard hasCluster, cluster.isResponsive(server.node) || !isGone(server, cluster) else {
+            guard hasCluster, cluster.isResponsive(server.node) || !Self.isGone(server, cluster) else {
                 return broken(request, server)
             }
             pools.requests[request].phase = .unheard
@@ -117,7 +117,7 @@ extension Platform {
         work(request, at: member, cluster)
     }
 
-    private func isGone(_ server: ServerView, _ cluster: Cluster) -> Bool {
+    private static func isGone(_ server: ServerView, _ cluster: Cluster) -> Bool {
         guard case .member(let set, let member) = server.node else { return !cluster.isResponsive(server.node) }
         return cluster[set].members[member].isDown
     }
@@ -193,7 +193,7 @@ extension Platform {
         let server = pools.clients[index].servers[pools.clients[index].pools[pools.requests[request].pool].server]
         if let operation = pools.requests[request].operation {
             guard let (reply, latency) = cluster.poll(operation) else {
-                guard canCommunicate(client, server, cluster) || !isGone(server, cluster) else {
+                guard !Self.isGone(server, cluster) || canCommunicate(client, server, cluster) else {
                     return broken(request, server)
                 }
                 pools.requests[request].phase = .waiting
@@ -204,7 +204,7 @@ extension Platform {
             pools.requests[request].ready = now + max(0, latency - cluster.pathDelay(from: .client, to: server.node))
         }
         guard canCommunicate(client, server, cluster) else {
-            guard !isGone(server, cluster) else { return broken(request, server) }
+            guard !Self.isGone(server, cluster) else { return broken(request, server) }
             pools.requests[request].phase = .unheard
             return
         }

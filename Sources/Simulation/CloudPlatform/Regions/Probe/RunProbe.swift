@@ -88,7 +88,7 @@ extension Platform {
         let entry = regions.probes[index].operations[operation]
         // Most calls are polls. They read single fields, because a method call would copy the probe.
         if case .waiting(let command) = entry.state, now - entry.started < regions.probes[index].specification.timeout,
-            !cluster.hasAnswered(command)
+            !cluster.operations.hasAnswered(command)
         {
             return queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.replyPollInterval)
         }

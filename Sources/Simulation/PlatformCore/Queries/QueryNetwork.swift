@@ -1,90 +1,89 @@
-import QueryLanguage
-import ShardCluster
-import SimKernel
+package import QueryLanguage
+package import SimKernel
 
 /// A shard's capacity and other work at the start of a step.
-struct QueryStation: Sendable {
-    var name = ""
-    var cores = 1
-    var slowdown = 1.0
+package struct QueryStation: Sendable {
+    package var name = ""
+    package var cores = 1
+    package var slowdown = 1.0
     /// Seconds.
-    var roundTrip = 0.0
-    var backlog = 0.0
+    package var roundTrip = 0.0
+    package var backlog = 0.0
     /// Shares of its capacity.
-    var batches = 0.0
-    var resharding = 0.0
+    package var batches = 0.0
+    package var resharding = 0.0
     /// Set while the shard is unreachable.
-    var error: CommandError?
+    package var error: CommandError?
 
-    func service(_ work: QueryProfile.Work) -> Double { work.seconds * slowdown }
+    package init() {}
 }
 
 /// A shard under given rates of queries.
-struct QueryPressure: Sendable {
+package struct QueryPressure: Sendable {
     /// The share of its capacity that queries take.
-    var share = 0.0
+    package var share = 0.0
     /// The probability that all cores are busy, and the mean wait for one in that case.
-    var waitChance = 0.0
-    var waitIfBusy = 0.0
+    package var waitChance = 0.0
+    package var waitIfBusy = 0.0
     /// The backlog that is expected after one step.
-    var backlog = 0.0
+    package var backlog = 0.0
 
-    var coreWait: Double { waitChance * waitIfBusy }
-    var wait: Double { coreWait + backlog }
+    package var coreWait: Double { waitChance * waitIfBusy }
+    package var wait: Double { coreWait + backlog }
+}
+
+/// A query's rates and latencies until the next update.
+package struct QueryFlow: Sendable {
+    /// Executions per second.
+    package var offered = 0.0
+    package var answered = 0.0
+    package var failed = 0.0
+    package var error: CommandError?
+    /// Seconds.
+    package var mean = 0.0
+    package var p95 = 0.0
+    /// Executions per second, by shard slot.
+    package var rates: [Double] = []
+
+    package init() {}
 }
 
 /// Finds how many of their queries the loads can send in the next step, and how long these take.
 ///
 /// A load sends the same fraction of each of its queries: the largest for which, by Little's law, no more are in flight
 /// than it has clients. Using the backlog at the end of the step keeps the rates from oscillating.
-struct QueryNetwork {
-    static let step: Micros = .seconds(1)
+package struct QueryNetwork {
+    package static let step: Micros = .seconds(1)
     /// The formula for the wait has a pole at 1. Beyond this utilisation, only the backlog grows.
     private static let maxUtilisation = 0.95
 
     /// The executions of a query that ask the same shards.
-    private struct Stream {
-        let load: Int
-        let query: Int
-        let rate: Double
-        let visits: [(slot: Int, service: Double)]
-        let error: CommandError?
-    }
+    package typealias Stream = (
+        load: Int, query: Int, rate: Double, visits: [(slot: Int, service: Double)], error: CommandError?
+    )
 
     private let stations: [QueryStation]
     private let clients: [Double]
-    private var streams: [Stream] = []
+    private let streams: [Stream]
+    private let minLatency: Double
     private var fractions: [Double]
-    private(set) var pressures: [QueryPressure] = []
+    package private(set) var pressures: [QueryPressure] = []
 
-    /// - Parameter stations: By shard slot.
-    init(_ loads: [Load], on stations: [QueryStation]) {
+    /// `clients` are by load, and `stations` by shard slot.
+    package init(_ streams: [Stream], clients: [Double], on stations: [QueryStation], minLatency: Double) {
+        self.streams = streams
+        self.clients = clients
         self.stations = stations
-        clients = loads.map { Double($0.specification.clients) }
-        fractions = loads.map { _ in 1 }
-        for (load, entry) in loads.enumerated() {
-            for (index, query) in entry.queries.enumerated() where query.offeredRate > 0 {
-                if let error = query.error {
-                    streams.append(Stream(load: load, query: index, rate: query.rate, visits: [], error: error))
-                }
-                for route in query.profile.routes {
-                    let error = route.shards.compactMap { stations[$0.slot].error }.first
-                    let visits = route.shards.map { ($0.slot, stations[$0.slot].service(query.profile.work[$0.slot])) }
-                    streams.append(
-                        Stream(
-                            load: load, query: index, rate: query.rate * route.share,
-                            visits: error == nil ? visits : [], error: error))
-                }
-            }
-        }
+        self.minLatency = minLatency
+        fractions = clients.map { _ in 1 }
         guard !fits(fractions) else { return }
         // Loads that share a shard slow down together, each according to its clients. Then each takes what is left.
-        for _ in 0..<(loads.count > 1 ? 3 : 0) {
+        for _ in 0..<(clients.count > 1 ? 3 : 0) {
             let weights = zip(clients, demand).map { $0 / max($1, 1e-3) }
             let smallest = weights.min() ?? 1
             maximise { scale in weights.map { min(1, scale * $0 / smallest) } }
         }
-        for load in loads.indices {
+        for load in clients.indices {
             var trial = fractions
             maximise { fraction in
                 trial[load] = fraction
@@ -93,8 +92,9 @@ struct QueryNetwork {
         }
     }
 
-    func flow(ofQuery query: Int, load: Int) -> LoadQuery.Flow {
-        var flow = LoadQuery.Flow(rates: stations.map { _ in 0 })
+    package func flow(ofQuery query: Int, load: Int) -> QueryFlow {
+        var flow = QueryFlow()
+        flow.rates = stations.map { _ in 0 }
         var tails: [(seconds: Double, rate: Double)] = []
         for stream in streams where stream.load == load && stream.query == query {
             let rate = stream.rate * fractions[load]
@@ -122,7 +122,7 @@ struct QueryNetwork {
     }
 
     private func latency(of stream: Stream, wait: (QueryPressure) -> Double) -> Double {
-        stream.visits.reduce(CommandCosts.roundTrip.inSeconds) {
+        stream.visits.reduce(minLatency) {
             max($0, stations[$1.slot].roundTrip + $1.service + wait(pressures[$1.slot]))
         }
     }
