@@ -9,7 +9,7 @@ extension LabSite {
     /// Stores what an earlier release did not: which editions are the server's own, and the classes' maximum points.
     /// Call it before the first request, because work in a newer edition of a lab could change the maximums.
     package func backfill() throws {
-        // Building the catalogue also publishes the labs that the server has gained.
+        // This publishes newly added labs, and saves the first learner from waiting for the catalogue.
         _ = labs.catalogue()
         // It is repeated in the background, so a full disk need not stop the server.
         try? editionAudit.run()

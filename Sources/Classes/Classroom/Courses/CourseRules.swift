@@ -73,11 +73,11 @@ package final class CourseRules: Sendable {
     package func playedLab(_ header: JournalHeader) throws(StoreError) -> Lab? { try edition(header).lab }
 
     /// The lab as it is now, or its last version if its pack has been removed.
-    package func latestLab(_ id: String) -> Lab? { known.editions(of: id).first?.edition.lab }
+    package func latestLab(_ id: String) -> Lab? { known.edition(of: id)?.edition.lab }
 
     /// An edition that the library has now or had earlier.
     package func knownLab(_ id: String, logic: String) -> Lab? {
-        known.editions(of: id).first { $0.logic == logic }?.edition.lab
+        known.edition(of: id, logic: logic)?.edition.lab
     }
 
     /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.

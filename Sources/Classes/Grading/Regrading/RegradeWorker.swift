@@ -14,7 +14,7 @@ package enum RegradeWorker {
         let logic: String
 
         func reply(in editions: GradingEditions, _ store: DataStore) -> Reply {
-            guard let target = editions.editions(of: lab).first(where: { $0.logic == logic }) else {
+            guard let target = editions.edition(of: lab, logic: logic) else {
                 return Reply(problem: "The lab changed again during the regrade.")
             }
             do {

@@ -65,23 +65,27 @@ package final class GradingEditions: Sendable {
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
     /// matters. Older editions than its own are parsed only if the caller iterates that far.
     package func editions(_ header: JournalHeader) -> some Sequence<GradingEdition> {
-        let own: () -> [GradingEdition] = {
-            self.editions(of: header.lab, upTo: header.logic).filter { $0.logic == header.logic }
-        }
+        let own: () -> [GradingEdition] = { self.edition(of: header.lab, logic: header.logic).map { [$0] } ?? [] }
         let others: () -> [GradingEdition] = { self.editions(of: header.lab).filter { $0.logic != header.logic } }
         return [own, others].lazy.flatMap { $0() }
     }
 
     /// The known editions of a lab, the current one first. Each is listed once, even if several folders have it.
-    package func editions(of lab: String) -> [GradingEdition] { editions(of: lab, upTo: nil) }
+    package func editions(of lab: String) -> [GradingEdition] { editions(of: lab) { _ in false } }
 
-    /// Reads further sources until one has the edition with this hash.
-    private func editions(of lab: String, upTo logic: String?) -> [GradingEdition] {
+    /// The edition with this hash, or without one the latest. Older editions are not read.
+    package func edition(of lab: String, logic: String? = nil) -> GradingEdition? {
+        let isWanted = { (edition: GradingEdition) in logic == nil || edition.logic == logic }
+        return editions(of: lab, until: isWanted).first(where: isWanted)
+    }
+
+    /// Reads further sources until one has the wanted edition.
+    private func editions(of lab: String, until isWanted: (GradingEdition) -> Bool) -> [GradingEdition] {
         // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.
         var search: Search =
             searches.withLock { $0[lab] }
             ?? Search(unread: (sources + library.earlierVersions(lab).map(Self.replaced))[...])
-        while !search.editions.contains(where: { $0.logic == logic }), let source = search.unread.popFirst() {
+        while !search.editions.contains(where: isWanted), let source = search.unread.popFirst() {
             guard let found = read(lab, from: source) else { continue }
             if !search.editions.contains(where: { $0.logic == found.logic }) { search.editions.append(found) }
         }
