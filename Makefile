@@ -138,6 +138,8 @@ screenshots: setup-integration build
 format:
 	@.ci/toolchain
 	swift format --in-place --recursive --parallel Package.swift Sources Tests
+	@.ci/setup test
+	PATH=.build/tools/biome/bin:$$PATH biome format --write
 
 clean:
 	rm -rf .build shardlab_*.deb shardlab-*.tar.gz shardlab-*.whl

@@ -240,6 +240,7 @@ struct JSONOutput: Sendable {
         "version --json", of: ["version"], "An object.",
         [
             "version, commit": "the release, and the commit that it was built from",
+            "build": "`release`, `quick` or `debug`",
             "behaviour": "the version of the simulation and scoring rules",
             "labFormat, submission, pack, progressDatabase": "the versions of the file formats",
         ])
