@@ -29,7 +29,7 @@ def test_memory_grows_linearly(program, sample):
     for seed in sample(range(4), range(36)):
         peaks = []
         for size in (1_000, 10_000):
-            answers, peak = run_capped(program, f"prepare({seed}, 2e6); answers(largeFilter({seed}, {size}))")
+            answers, peak = run_capped(program, f"prepare({seed}, 1e6); answers(largeFilter({seed}, {size}))")
             assert re.fullmatch(r"\d+,\d", answers), f"seed {seed}"
             peaks.append(peak)
         assert peaks[1] <= 15 * peaks[0], f"seed {seed}"

@@ -46,6 +46,7 @@ struct PlanEnumerator {
             let outer: [MatchNode] =
                 pairs > Self.maxPairs ? [.always] : Array(conditions[..<place] + conditions[(place + 1)...])
             plans += try self.plans(of: branches, beside: outer)
+            if pairs > Self.maxPairs, !plans.isEmpty { break }
         }
         plans += simple.map { plan([$0]) }
         plans += try wholeIndexPlans(besides: plans)
