@@ -3,16 +3,26 @@ import zlib
 
 import pytest
 from support import accessibility
+from support.first_lab import LAB_ID
 from support.program import Program
 from support.visitor import Visitor
 
-from .samples import SHARED, serve
+from .samples import SHARED, serve, write_released_lab
 
 
 @pytest.fixture(scope="package")
 def learner_site(program_path, tmp_path_factory):
     """The server of `learner`. A module overrides this fixture to serve its own labs."""
     with serve(Program(program_path, tmp_path_factory.mktemp("site"))) as server:
+        yield server
+
+
+@pytest.fixture(scope="package")
+def released_site(program_path, tmp_path_factory):
+    """A `learner_site` with a released edition of the first lab, for tests that need its lines to stay the same."""
+    folder = tmp_path_factory.mktemp("site")
+    write_released_lab(folder, LAB_ID)
+    with serve(Program(program_path, folder)) as server:
         yield server
 
 

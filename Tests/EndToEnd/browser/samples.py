@@ -1,6 +1,7 @@
 """Servers, labs and images for tests and scripts."""
 
 import struct
+import tarfile
 import zlib
 from pathlib import Path
 
@@ -65,6 +66,16 @@ def write_lab(folder: Path, text: str) -> Path:
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(text)
     return file
+
+
+def write_released_lab(folder: Path, lab: str) -> None:
+    """Saves a lab and its topic's images as they were in 0.7.0. In this folder, they hide the bundled edition."""
+    with tarfile.open(ROOT / "Sources/Labs/CEmbeddedLabs/released/0.7.0.tar.gz") as archive:
+        for entry in archive:
+            if entry.isfile() and entry.name.startswith((f"{lab}.md", f"{Path(lab).parent}/images/")):
+                file = folder / "labs" / entry.name
+                file.parent.mkdir(parents=True, exist_ok=True)
+                file.write_bytes(archive.extractfile(entry).read())
 
 
 def png(width: int, height: int) -> bytes:

@@ -33,7 +33,7 @@ def test_every_page(browser, site, assert_accessible):
     assert_accessible(person, "A failed check", PHONE)
     person.type(":solution run")
     assert_accessible(person, "A lab after a wait", PHONE)
-    person.type("db.test_coll.fnid()")
+    person.type("db.orders.fnid()")
     assert_accessible(person, "An error in the shell", PHONE)
     person.press("Try on a copy")
     assert_accessible(person, "A copy of the sandbox", PHONE)

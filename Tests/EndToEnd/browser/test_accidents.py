@@ -5,6 +5,11 @@ from support.browser import Person
 from support.first_lab import PATH
 
 
+@pytest.fixture
+def learner_site(released_site):
+    return released_site
+
+
 def double_click(person: Person, name: str):
     """The second click comes after the response to the first."""
     person.button(name).hover()

@@ -1,5 +1,6 @@
 """The command field: completion, history, drafts and editing."""
 
+import pytest
 from support.first_lab import PATH
 
 OPEN_MARKS = {
@@ -19,6 +20,11 @@ OPEN_MARKS = {
     "f([)": None,
     ":fill 1 {": None,
 }
+
+
+@pytest.fixture
+def learner_site(released_site):
+    return released_site
 
 
 def test_typing(learner):

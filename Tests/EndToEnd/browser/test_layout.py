@@ -1,5 +1,6 @@
 """What is in view, in windows of different sizes."""
 
+import pytest
 from support.browser import LEARNER
 from support.first_lab import PATH
 
@@ -20,6 +21,11 @@ label: are in the shop
 atLeast: {0}
 ```
 """
+
+
+@pytest.fixture
+def learner_site(released_site):
+    return released_site
 
 
 def test_many_tasks(browser, program, tmp_path):
@@ -43,7 +49,7 @@ def test_scene_fills_its_panel(learner):
     """A learner can see a drawing that uses its panel, with each headline once, in small and large windows."""
     person = learner()
     person.open(PATH)
-    person.type("db.test_coll.insertOne({}).acknowledged")
+    person.type('sh.shardCollection("shard_test.test_coll", { key: 1 }); db.test_coll.insertOne({}).acknowledged')
     scene = person.page.locator("#scene > svg")
     for width, height, has_footer in ((1366, 768, True), (1366, 560, False), (1920, 1080, True)):
         person.page.set_viewport_size({"width": width, "height": height})
@@ -53,7 +59,7 @@ def test_scene_fills_its_panel(learner):
             return width * height * svg.getScreenCTM().a ** 2 / (svg.clientWidth * svg.clientHeight)
         }""")
         assert share > 0.8, f"The scene fills {share:.0%} of its panel at {width} x {height}."
-        assert scene.locator("text:visible", has_text="Documents in").count() == 1
+        assert scene.locator("text:visible", has_text="New documents").count() == 1
         assert scene.evaluate(TEXT_PROBLEMS) == []
 
 
@@ -72,10 +78,26 @@ def test_short_windows(learner):
         )
 
 
+def test_a_long_reply_enlarges_the_shell(learner):
+    """The space goes to the shell for a long reply, and back to the scene when the learner turns to it."""
+    person = learner(width=1366, height=768)
+    person.open(PATH)
+
+    def larger_pane() -> str:
+        return max("#shell", "#sandbox", key=lambda pane: person.page.locator(pane).bounding_box()["height"])
+
+    person.type("for (let n = 0; n < 20; n++) print(n)")
+    assert larger_pane() == "#shell"
+    assert not out_of_view(person)
+    person.page.locator("#caption").click()
+    assert larger_pane() == "#sandbox"
+
+
 def test_resizing(learner):
     """A learner can resize the panes with the mouse and the keyboard, and keep their sizes."""
     person = learner(width=1366, height=768)
     person.open(PATH)
+    person.type("1 + 1")
     page = person.page
 
     def sizes() -> tuple[int, int]:

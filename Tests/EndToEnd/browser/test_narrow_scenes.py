@@ -15,6 +15,11 @@ SMALLEST_TEXT = """scene => Math.min(...[...scene.querySelectorAll('text')]
     .map(text => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a))"""
 
 
+@pytest.fixture
+def learner_site(released_site):
+    return released_site
+
+
 def assert_readable(person: Person, when: str) -> None:
     scene = person.page.locator(NARROW)
     size = scene.evaluate(SMALLEST_TEXT)

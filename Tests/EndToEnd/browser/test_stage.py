@@ -1,7 +1,13 @@
 """The scene, its menus and its playback."""
 
+import pytest
 from support.first_lab import PATH
 from support.waiting import eventually
+
+
+@pytest.fixture
+def learner_site(released_site):
+    return released_site
 
 
 def run_first_step(person):
@@ -71,15 +77,16 @@ def test_fork(learner):
 
 
 def test_menu(learner):
-    """A learner can choose a command from the menu of a part with the keyboard."""
+    """A learner can run a command from the menu of a part with the keyboard."""
     person = learner()
     person.open(PATH)
     person.page.locator("#scene .part").first.focus()
     person.page.keyboard.press("Enter")
     code = person.page.locator(".part-menu.open code").first.inner_text()
     person.page.keyboard.press("Enter")
-    assert person.field("Command").input_value() == code, "The command is not in the command field."
-    assert person.answers == [], "The command has run without being confirmed."
+    person.wait()
+    assert person.answers[-1].startswith(code), "The command has not run."
+    assert person.page.locator("#scene .part:focus").count(), "The focus has not returned to the part."
     assert not person.faults
 
 
@@ -93,8 +100,8 @@ def test_without_scripts(learner):
     assert "0:00:00" <= person.page.locator("#clock").inner_text() < "0:15:00", "The page shows no frame."
     person.page.get_by_role("link", name="Now", exact=True).click()
     person.page.locator("#scene .part").first.press("Enter")
-    entry = person.page.locator(".part-menu:target li a").first
+    entry = person.page.locator(".part-menu:target li button").first
     code = entry.locator("code").inner_text()
     entry.click()
     person.page.wait_for_load_state()
-    assert person.field("Command").input_value() == code, "The command is not in the command field."
+    assert person.answers[-1].startswith(code), "The command has not run."

@@ -23,7 +23,6 @@ def test_inputs_work_through_plain_forms(learner):
     assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The result of a check is out of view."
 
 
-@pytest.mark.full
 def test_whole_lab(learner):
     """A learner can finish a lab without JavaScript."""
     person = learner(java_script_enabled=False)

@@ -14,9 +14,11 @@ import Testing
 @Suite("Evidence of stored and submitted work")
 final class WorkEvidenceTests {
     private static let lab = "scale-out/overview"
+    private static let library = LabSearchPath(
+        folders: LabsFolder.released.filter { $0.version == "0.7.0" }.map { $0.labs })
 
     private let folder: String
-    private let editions = GradingEditions(library: .bundled)
+    private let editions = GradingEditions(library: WorkEvidenceTests.library)
     private let store: DataStore
 
     init() throws {
@@ -28,7 +30,7 @@ final class WorkEvidenceTests {
     private func play(_ learner: String, _ inputs: [Input], mode: Mode = .lab, seed: UInt64? = nil) throws
         -> LearnerWork
     {
-        let texts = try LabSearchPath.bundled.texts(of: Self.lab)
+        let texts = try Self.library.texts(of: Self.lab)
         let edition = try PlayableLab.edition(texts)
         var session = try Session(
             edition.lab, enhancements: edition.enhancements,
@@ -39,7 +41,7 @@ final class WorkEvidenceTests {
             _ = session.handle(input, clock: 2)
             try store.append(#require(session.journal.lines.last), after: previous, to: saved)
         }
-        return try LearnerWork(of: learner, store: store, library: .bundled)
+        return try LearnerWork(of: learner, store: store, library: Self.library)
     }
 
     /// The evidence of the work's submission file, and whether it needed a replay that the grader had not accepted.
@@ -103,7 +105,7 @@ final class WorkEvidenceTests {
 
     @Test("Missing work and a foreign page are errors of this library")
     func errors() throws {
-        let work = try LearnerWork(of: "Ada", store: store, library: .bundled)
+        let work = try LearnerWork(of: "Ada", store: store, library: Self.library)
         #expect(throws: PlainError.self) { try WorkEvidence(lab: Self.lab, of: work, editions: self.editions) }
         try "<html>".write(toFile: folder + "/report.html", atomically: false, encoding: .utf8)
         #expect(throws: PlainError.self) { try ReportFolder(self.folder) }
