@@ -1,4 +1,4 @@
-"""Records Docs/images/shard-keys.gif, the animation in the README.
+"""Records Docs/images/first-lab.gif, the animation in the README.
 
 The page's clock is stopped, and advanced for each frame, so the result does not depend on the machine's speed.
 """
@@ -9,23 +9,20 @@ import sys
 from pathlib import Path
 
 from PIL import Image
+from playwright.sync_api import Locator
 from support.browser import LEARNER, Person
-from support.first_lab import Player
+from support.first_lab import PATH, Player
 
 from ..samples import serve
-from .session import IMAGES, session, solve_steps
+from .session import IMAGES, session
 
-LAB = "mongodb/shard-keys"
-# The first key has a hot shard, the second spreads the inserts, and the third also targets the query.
-FIELDS = ["number", "customer", "zip"]
 # This is about the width of a README on GitHub. The image has more pixels, for dense screens.
-WIDTH, HEIGHT, SCALE = 840, 580, 1.3
+WIDTH, HEIGHT, SCALE = 840, 550, 1.15
 FRAME_MS = 50
-# The three keys take 12 s. That is a multiple of the period of the moving dots, so the loop has no jump.
-MOVE_MS, HOVER_MS, RESULT_MS = 600, 200, 3200
+MOVE_MS, HOVER_MS, RESULT_MS = 600, 300, 1800
 MAX_BYTES = 1_000_000
 
-# Beside the step's text, the scene would be too small to read. This puts the controls above it and hides the text.
+# Beside the step's text, the scene would be too small to read. This hides the text.
 LAYOUT = Path(__file__).with_suffix(".css")
 PREPARE = """css => {
     const sheet = new CSSStyleSheet()
@@ -52,7 +49,7 @@ class Recorder:
     def __init__(self, person: Person):
         self.person, self.page = person, person.page
         self.frames: list[bytes] = []
-        self.pointer = (0.0, 0.0)
+        self.pointer = (WIDTH * 0.2, HEIGHT * 0.65)
         self.page.evaluate(PREPARE, LAYOUT.read_text())
         self.page.clock.pause_at(self.page.evaluate("Date.now()") / 1000 + 60)
 
@@ -63,33 +60,27 @@ class Recorder:
             self.page.evaluate(ADVANCE, [FRAME_MS, *self.pointer])
             self.frames.append(self.page.screenshot())
 
-    def click(self, option: str) -> None:
-        box = self.page.get_by_label(option, exact=True).bounding_box()
-        (x, y), target = self.pointer, (box["x"] + box["width"] * 0.8, box["y"] + box["height"] * 0.6)
+    def point_at(self, part: Locator) -> None:
+        box = part.bounding_box()
+        (x, y), target = self.pointer, (box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
         for elapsed in range(FRAME_MS, MOVE_MS + 1, FRAME_MS):
             share = (1 - math.cos(math.pi * elapsed / MOVE_MS)) / 2
             self.pointer = (x + (target[0] - x) * share, y + (target[1] - y) * share)
+            self.page.mouse.move(*self.pointer)
             self.hold(FRAME_MS)
-        self.page.mouse.move(*target)
         self.hold(HOVER_MS)
-        self.page.mouse.click(*target)
 
+    def click(self, part: Locator) -> None:
+        self.point_at(part)
+        self.page.mouse.click(*self.pointer)
+        self.hold(MOVE_MS)
 
-def try_keys(person: Person) -> None:
-    """Fills the table of tries beforehand, so that the animation ends as it begins."""
-    person.page.clock.install()
-    person.context.request.get(f"/labs/{LAB}?seed=1")
-    solve_steps(person, LAB, 1)
-    person.open(f"/labs/{LAB}")
-    player = Player(person)
-    player.run_lines(1)
-    player.predict(1, "All three shards")
-    player.reach(person.page.locator("#controls"))
-    for number, option in enumerate(["range", *FIELDS[1:]], start=1):
-        person.page.get_by_label(option, exact=True).check()
-        person.page.locator(f"#try-{number}").wait_for()
-        person.wait()
-    person.wait_for_present()
+    def drag(self, part: Locator, target: Locator) -> None:
+        self.point_at(part)
+        self.page.mouse.down()
+        self.point_at(target)
+        self.page.mouse.up()
+        self.hold(RESULT_MS)
 
 
 def decode(png: bytes) -> Image.Image:
@@ -110,7 +101,7 @@ def choose_palette(samples: list[Image.Image]) -> Image.Image:
 
 def write_gif(frames: list[bytes], path: Path) -> None:
     # With one palette for all frames, only the pixels that change are stored.
-    palette = choose_palette([decode(png) for png in frames[:: len(frames) // len(FIELDS)]])
+    palette = choose_palette([decode(png) for png in frames[:: len(frames) // 6]])
     first, *rest = (decode(png).quantize(palette=palette, dither=Image.Dither.NONE) for png in frames)
     first.save(path, save_all=True, append_images=rest, duration=FRAME_MS, loop=0, optimize=True)
 
@@ -120,17 +111,21 @@ def main() -> None:
         person = browser.person(
             site.address, LEARNER, WIDTH, HEIGHT, cards=True, reduced_motion="no-preference", device_scale_factor=SCALE
         )
-        try_keys(person)
+        person.page.clock.install()
+        person.open(PATH)
+        player = Player(person)
+        player.run_lines(1)
         recorder = Recorder(person)
-        # Viewers that do not play animations show the first frame, so it has the hot shard.
-        recorder.click(FIELDS[0])
-        recorder.hold(RESULT_MS // 4)
+        # The scene has to settle in its new layout first.
+        recorder.hold(RESULT_MS // 2)
         recorder.frames.clear()
-        for field in FIELDS[1:] + FIELDS[:1]:
-            recorder.hold(RESULT_MS * 3 // 4)
-            recorder.click(field)
-            recorder.hold(RESULT_MS // 4)
-    path = IMAGES / "shard-keys.gif"
+        recorder.hold(RESULT_MS // 2)
+        # The first move takes too many orders, and the second returns some.
+        for customer, chunk, shard in (("Gus", "from Gus", "shard-02"), ("Ivy", "Gus until Ivy", "shard-01")):
+            recorder.click(player.part(f"Split before {customer}"))
+            recorder.drag(player.part(f"Chunk {chunk}"), person.page.locator(f"#s-{shard}"))
+        recorder.hold(RESULT_MS)
+    path = IMAGES / "first-lab.gif"
     write_gif(recorder.frames, path)
     print(f"Wrote {path}: {path.stat().st_size:,} bytes.")
     if path.stat().st_size > MAX_BYTES:
