@@ -25,7 +25,7 @@ try {
 // `open` is the card whose action is due, and `current` may be a result that is shown before it.
 let step = { text: null }
 
-// Whether the learner's last action was in the cards. Safari does not focus a button that is tapped.
+// Whether the learner's last action was in the cards or the scene. Safari does not focus a button that is tapped.
 let isPressed = false
 
 const resizing = new ResizeObserver(() => step.current && !showsAll && enter(step.current, false, true))
@@ -264,7 +264,8 @@ document.addEventListener('page:before-update', () => {
   const card = step.current
   onScreen = card && (isResult(card) || 'reply' in card.dataset) ? { card, reply: card.dataset.reply } : null
 })
-document.addEventListener('page:update', () => {
+document.addEventListener('page:update', ({ detail }) => {
+  isPressed ||= detail.isSceneAction
   const { card, reply } = onScreen ?? {}
   if (card?.isConnected && card.dataset.reply === reply && awaitsContinue(card) && progress() > step.progress) leave(card)
   step.progress = progress()

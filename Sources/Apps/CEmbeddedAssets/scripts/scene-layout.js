@@ -27,6 +27,7 @@ export function keepFitted(panel) {
     svg.toggleAttribute('data-footer', hasFooter)
     if (svg.getAttribute('viewBox') !== box) svg.setAttribute('viewBox', box)
   }
+  document.addEventListener('stage:change', fit)
   new ResizeObserver(fit).observe(panel)
   new MutationObserver(fit).observe(panel, { subtree: true, childList: true, attributeFilter: ['viewBox'] })
 }

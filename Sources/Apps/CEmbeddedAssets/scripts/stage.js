@@ -143,6 +143,10 @@ function update(section, isSceneAction = false) {
   const controls = section.querySelector('#player')
   // Tiles show the result of an action at once, and its playback is only offered.
   if (isSceneAction && hasTiles(present.svg)) controls.removeAttribute('data-new')
+  // On a phone, the shell may be out of view when it has the only result of an action.
+  if (isSceneAction && (present.svg.isEqualNode(earlier.svg) || document.querySelector('#entries > :last-child .error'))) {
+    byId('shell').scrollIntoView({ block: 'nearest' })
+  }
   const [input, earlierInput] = [controls.dataset.input, byId('player').dataset.input]
   // A command that is too short for a playback has changed the scene, so the time chart no longer ends at the present.
   const isOutdated = player && !byId('scene-note').hasChildNodes() && !isFork() && !isIncident() && present.clock !== earlier.clock && !present.svg.isEqualNode(earlier.svg)
