@@ -238,8 +238,9 @@ def test_the_shell_only_grows_for_a_reply_that_no_card_shows(start):
     def has_more():
         return person.card.locator(".line-reply[data-more]").count()
 
+    person.press("Run line 1")
     usual = height()
-    for name in ("Run line 1", "Run line 2", "Continue", "Run line 3"):
+    for name in ("Run line 2", "Continue", "Run line 3"):
         person.press(name)
     assert height() == usual and has_more()
     person.card.locator(".line-reply").evaluate("reply => reply.scrollTop = reply.scrollHeight")
@@ -329,7 +330,7 @@ def test_a_phone_scrolls_after_every_press(start, screenshot):
     for name in ("Run line 1", "Run line 2", "Continue", "Run line 3"):
         person.button(name).evaluate("button => button.click()")
         person.wait()
-        assert person.sees(person.card.locator(".line button, [data-card=continue]").last)
+        assert person.sees(person.card.locator(".line :is(button, summary):visible, [data-card=continue]").last)
     assert person.sees(person.card.get_by_role("group", name="Reply to line 3"))
     screenshot(person, "phone")
 

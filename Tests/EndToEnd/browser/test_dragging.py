@@ -4,6 +4,7 @@ import pytest
 from support.accessibility import findings
 from support.program import Program
 
+from .pointer import drag, drag_with_finger, hold_over
 from .samples import MOMENTS_LAB, SHARED, serve, write_lab
 
 PATH = "/labs/shop/first"
@@ -30,24 +31,6 @@ def shard(number: int) -> str:
     return f"#s-shard-0{number}"
 
 
-def centre(person, selector: str) -> dict[str, float]:
-    box = person.page.locator(selector).bounding_box()
-    return {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}
-
-
-def hold_over(person, target: str, chunk: str = CHUNK) -> None:
-    person.page.mouse.move(**centre(person, chunk))
-    person.page.mouse.down()
-    person.page.mouse.move(**centre(person, target), steps=3)
-
-
-def drag(person, target: str, chunk: str = CHUNK) -> None:
-    hold_over(person, target, chunk)
-    person.page.mouse.up()
-    person.wait()
-    person.wait_for_scene()
-
-
 def owner(person) -> str:
     return person.page.locator(CHUNK).get_attribute("aria-label").split(" on ")[1].split(",")[0]
 
@@ -55,7 +38,7 @@ def owner(person) -> str:
 def test_with_a_mouse(person, screenshot):
     person.field("Command").fill("db.it")
     # The menu lists only the first three of the other shards.
-    hold_over(person, shard(5))
+    hold_over(person, CHUNK, shard(5))
     screenshot(person, "dragging")
     assert not findings(person)
     person.page.mouse.up()
@@ -75,10 +58,7 @@ def test_with_a_finger(learner, width):
     person.open(PATH)
     page.locator(".scene.narrow" if width < 760 else ".scene:not(.narrow)").wait_for()
     page.locator("#scene").evaluate("scene => scene.scrollIntoView({ block: 'center' })")
-    start, end = centre(person, CHUNK), centre(person, shard(3))
-    devtools = person.context.new_cdp_session(page)
-    for kind, points in [("Start", [start]), ("Move", [{**start, "y": end["y"]}]), ("Move", [end]), ("End", [])]:
-        devtools.send("Input.dispatchTouchEvent", {"type": f"touch{kind}", "touchPoints": points})
+    drag_with_finger(person, CHUNK, shard(3))
     page.locator(f"{CHUNK}[aria-label*='on shard-03']").tap()
     page.locator(".part-menu.open").wait_for()
     assert not findings(person) + person.faults
@@ -86,8 +66,8 @@ def test_with_a_finger(learner, width):
 
 def test_other_drops_do_nothing(person):
     for target in (shard(1), "#s-router", "#text"):
-        drag(person, target)
-    hold_over(person, shard(2))
+        drag(person, CHUNK, target)
+    hold_over(person, CHUNK, shard(2))
     person.page.keyboard.press("Escape")
     person.page.mouse.up()
     person.wait()
@@ -99,7 +79,7 @@ def test_other_drops_do_nothing(person):
 
 def test_a_refused_move_shows_its_error(person):
     person.type('for (const member of ["a", "b", "c"]) faults.kill("shard-02-" + member)')
-    drag(person, shard(2))
+    drag(person, CHUNK, shard(2))
     assert "sh.moveRange" in person.answers[-1]
     assert person.sees(person.page.locator("#entries > :last-child .error"))
     assert owner(person) == "shard-01"
@@ -108,15 +88,15 @@ def test_a_refused_move_shows_its_error(person):
 def test_only_the_present_can_be_changed(person):
     chunk = "#" + person.page.locator(CHUNK).get_attribute("id")
     person.type(":try count=7")
-    drag(person, shard(2), chunk)
+    drag(person, chunk, shard(2))
     person.type('wait("1m")')
     person.wait_for_scene()
     person.press("Previous event")
-    drag(person, shard(2), chunk)
+    drag(person, chunk, shard(2))
     assert "moveRange" not in "".join(person.answers)
     person.type(":next")
     person.open(f"{PATH}?step=1")
-    drag(person, shard(2), chunk)
+    drag(person, chunk, shard(2))
     assert not person.answers
 
 
@@ -128,7 +108,7 @@ def test_staff_cannot_drag_in_a_review(program, browser):
         person.type("1")
         staff.open(server.instructor_link)
         staff.page.get_by_role("link", name="Learner 1").first.click()
-        drag(staff, shard(2), "#" + person.page.locator(CHUNK).get_attribute("id"))
+        drag(staff, "#" + person.page.locator(CHUNK).get_attribute("id"), shard(2))
         person.page.reload()
         assert owner(person) == "shard-01"
         assert len(staff.answers) == 1

@@ -15,8 +15,8 @@ def test_a_changed_asset_needs_only_a_reload(program, tmp_path):
             files = server.address + re.search(r"(/files/\w+/)site\.css", page.read().decode())[1]
         for source, name in [("styles/cards.css", "site.css"), ("scripts/lab.js", "lab.js")]:
             (tmp_path / source).parent.mkdir()
-            for comment in ["/* first */", "/* second */"]:
-                (tmp_path / source).write_text(comment)
+            for text in ["first_version", "second_version"]:
+                (tmp_path / source).write_text(text)
                 with urlopen(files + name) as response:
-                    assert comment in response.read().decode()
+                    assert text in response.read().decode()
                     assert response.headers["Cache-Control"] == "no-cache"
