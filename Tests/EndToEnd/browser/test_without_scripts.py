@@ -1,6 +1,5 @@
 """The pages in a browser that runs no scripts."""
 
-import pytest
 from support.first_lab import PATH, Player
 
 
