@@ -49,7 +49,7 @@ def test_scene_fills_its_panel(learner):
     """A learner can see a drawing that uses its panel, with each headline once, in small and large windows."""
     person = learner()
     person.open(PATH)
-    person.type('sh.shardCollection("shard_test.test_coll", { key: 1 }); db.test_coll.insertOne({}).acknowledged')
+    person.type('sh.shardCollection("shard_test.test_coll", { _id: 1 }); db.test_coll.insertOne({}).acknowledged')
     scene = person.page.locator("#scene > svg")
     for width, height, has_footer in ((1366, 768, True), (1366, 560, False), (1920, 1080, True)):
         person.page.set_viewport_size({"width": width, "height": height})

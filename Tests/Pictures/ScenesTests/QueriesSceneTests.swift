@@ -71,4 +71,17 @@ import Testing
             #expect(layoutProblems(of: scene, options: options) == [])
         }
     }
+
+    @Test func aQueryKeepsItsColourWhenAnotherStarts() throws {
+        var playground = Playground()
+        try playground.run("db.orders.insertOne({})")
+        var inks: [[Ink?]] = []
+        for name in ["Track", "Pack"] {
+            try playground.run(
+                #"load.start({ namespace: "shop.orders", queries: [{ name: "\#(name)", rate: 1, filter: {} }] })"#)
+            let parts = RenderedScene(playground.scene(QueriesScene.self)).parts
+            inks.append(parts.filter { $0.name != "shard-01" }.map(\.ink))
+        }
+        #expect(inks == [[.query(0)], [.query(1), .query(0)]])
+    }
 }

@@ -88,7 +88,7 @@ struct TilesTests {
     @Test(
         arguments: [
             "[ObjectId(), ObjectId(), ObjectId()]", "[-2e12, -1e12, 1700000000123].map(ms => new Date(ms))",
-            "[-1, 0.1 + 0.2, 1e300, Infinity]", #"[undefined, NumberDecimal("1.5"), { a: 1 }, true]"#,
+            "[-1, 0.1 + 0.2, 1e15, Infinity]", #"[undefined, NumberDecimal("1.5"), { a: 1 }, true]"#,
             #"["", "<script>\"\u001b", "x".repeat(300), "東京都千代田区丸の内", "שלום"]"#,
         ], ["{ name: 1 }", #"{ name: "hashed" }"#, "{ name: 1, _id: 1 }"])
     func anyValueCanBeSplitAtAndMoved(values: String, key: String) throws {

@@ -41,7 +41,7 @@ struct BalancerGap: Equatable {
         let left = last.track.x + last.track.width * documents.lowerBound / scale
         let right = min(last.track.x + last.track.width * documents.upperBound / scale, last.track.maxX)
         for row in rows where !row.shards.isEmpty {
-            let band = Rect(left, row.track.y - 3, max(right - left, 2), row.track.height + 6)
+            let band = Rect(left, row.track.y, max(right - left, 2), row.track.height).inset(0, row.isStacked ? 0 : -3)
             canvas.rect(band, .tinted, .good, radius: 0, key: "band-" + row.name)
         }
         let end = last.track.x + last.track.width * mostDocuments / scale

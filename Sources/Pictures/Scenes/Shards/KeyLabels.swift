@@ -35,7 +35,7 @@ struct KeyLabels {
     /// "before Gus", "Gus until Ivy", "from Ivy"
     func words(for range: ShardKeyRange) -> String {
         if range == pattern.keySpace { return "all keys" }
-        if pattern.fields[0].hashed { return labels(of: range)[0][0] }
+        if pattern.fields[0].hashed { return labels(of: range)[0][0].replacing("hashes", with: "hash") }
         if range.min == pattern.globalMin { return "before " + text(of: range.max) }
         return range.max == pattern.globalMax
             ? "from " + text(of: range.min) : "\(text(of: range.min)) until \(text(of: range.max))"

@@ -14,8 +14,11 @@ enum ShardKeyText {
         return "{ " + fields.joined(separator: ", ") + (document.count > maxFields ? ", \u{2026} }" : " }")
     }
 
-    /// A value without quotes.
-    static func plain(_ value: BSONValue) -> String { value.string.map(shortened) ?? text(value, depth: 1) }
+    /// A value without quotes. Of an ObjectId, only the end.
+    static func plain(_ value: BSONValue) -> String {
+        if case .objectID(let id) = value { return "\u{2026}\(id.hex.suffix(6))" }
+        return value.string.map(shortened) ?? text(value, depth: 1)
+    }
 
     static func interval(_ range: ShardKeyRange) -> String {
         "\(document(range.min.document)) to \(document(range.max.document))"
@@ -45,7 +48,8 @@ enum ShardKeyText {
             case .bool(let flag): literal = flag ? "true" : "false"
             case .double(let number) where number.isFinite: literal = ShellCode(stringLiteral: String(number))
             case .objectID(let id): literal = "ObjectId(\(id.hex))"
-            case .date(let ms): literal = isoDate(value).map { "ISODate(\($0))" } ?? "new Date(\(ms))"
+            case .date(let ms):
+                literal = CalendarTime.text(milliseconds: ms).map { "ISODate(\($0))" } ?? "new Date(\(ms))"
             default: literal = "EJSON.parse(\(ExtendedJSON.canonical(value)), { relaxed: false })"
             }
             let isWord = !name.isEmpty && name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "_") }
@@ -63,20 +67,15 @@ enum ShardKeyText {
         case .document(let inner): depth < 1 ? document(inner, depth: depth + 1) : "{\u{2026}}"
         case .string(let text): "\"\(shortened(text))\""
         case .objectID(let id): "ObjectId(\u{2026}\(id.hex.suffix(6)))"
-        case .date: date(value)
+        case .date(let ms): date(ms)
+        case .decimal128(let number): shortened(number.description)
         default: shortened(ExtendedJSON.relaxed(value))
         }
     }
 
-    /// The text in Extended JSON's `{"$date": "2026-03-01T14:30:00Z"}`; nil for the years that it gives as a number.
-    private static func isoDate(_ value: BSONValue) -> String? {
-        let parts: [Substring] = ExtendedJSON.relaxed(value).split(separator: "\"")
-        return parts.count == 5 ? String(parts[3]) : nil
-    }
-
     /// "2026-03-01 14:30:00"
-    private static func date(_ value: BSONValue) -> String {
-        guard let text = isoDate(value) else { return shortened(ExtendedJSON.relaxed(value).filter { $0 != "\"" }) }
+    private static func date(_ ms: Int64) -> String {
+        guard let text = CalendarTime.text(milliseconds: ms) else { return "Date(\(ms))" }
         return String(text.prefix(19).map { $0 == "T" ? " " : $0 }).replacing(" 00:00:00", with: "")
     }
 

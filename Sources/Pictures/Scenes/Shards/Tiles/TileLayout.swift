@@ -91,7 +91,7 @@ struct TileLayout {
     private mutating func placeCells(_ values: [Tiles.Value]) {
         let left = layout.pick(84.0, narrow: 0)
         let widest = values.map { tileStyle.width(of: $0.label) }.max() ?? 0
-        let fitting = Int((bounds.width - left) / min(max(widest + 2, 26), values.count > 16 ? 44 : 80))
+        let fitting = Int((bounds.width - left) / min(max(widest + 2, 26), values.count > 24 ? 64 : 80))
         let lines = (values.count + fitting - 1) / fitting
         let perLine = (values.count + lines - 1) / lines
         let width = (bounds.width - left) / Double(perLine)

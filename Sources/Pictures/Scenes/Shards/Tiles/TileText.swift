@@ -17,7 +17,7 @@ struct TileText {
         let chunks =
             tiles.groups.count == 1
             ? "the only chunk"
-            : groups.count == 1 ? "the chunk \u{201C}\(first.keys)\u{201D}" : "\(groups.count) chunks"
+            : groups.count == 1 ? "the chunk \"\(first.keys)\"" : "\(groups.count) chunks"
         guard tiles.request == .query, let query = axis.query else {
             let count = groups.flatMap(\.tiles).count(where: \.isLit)
             let subject = count == 1 ? "The new document belongs" : "\(count) new documents belong"
