@@ -31,7 +31,7 @@ import Testing
 
         let write = try #require(begin(["insert": "c", "documents": [["_id": 2]]]))
         harness.wait(seconds: 100)
-        #expect(!harness.cluster.hasAnswered(write))
+        #expect(!harness.cluster.operations.hasAnswered(write))
         #expect(harness.run(["count": "c"], in: "t")["n"]?.int64 == 1)
         let limited = harness.run(["insert": "c", "documents": [["_id": 3]], "maxTimeMS": 50], in: "t")
         #expect(limited["codeName"] == "MaxTimeMSExpired")
@@ -40,7 +40,7 @@ import Testing
         let once = harness.run(["fsyncUnlock": 1])
         #expect(once["all"]?.document?["shard-01"]?.document?["lockCount"] == .int64(1))
         harness.wait(seconds: 1)
-        #expect(!harness.cluster.hasAnswered(write), "locked twice")
+        #expect(!harness.cluster.operations.hasAnswered(write), "locked twice")
         harness.run(["fsyncUnlock": 1])
         harness.wait(seconds: 1)
         #expect(harness.cluster.poll(write)?.reply["ok"] == 1.0)
@@ -62,7 +62,7 @@ import Testing
         harness.cluster.kill(0, in: .shard(other))
         harness.wait(seconds: 40)
         #expect(harness.cluster.poll(write)?.reply["ok"] == 1.0)
-        #expect(harness.cluster.hasAnswered(direct))
+        #expect(harness.cluster.operations.hasAnswered(direct))
     }
 
     @Test mutating func migrationsWaitForTheLock() throws {
@@ -73,7 +73,7 @@ import Testing
         let operation = try #require(
             begin(["moveRange": "test.items", "min": ["key": 50], "toShard": to], in: "admin"))
         harness.wait(seconds: 60)
-        #expect(!harness.cluster.hasAnswered(operation))
+        #expect(!harness.cluster.operations.hasAnswered(operation))
         harness.run(["fsyncUnlock": 1], on: .primary(ShardID(1)))
         harness.wait(seconds: 10)
         #expect(harness.cluster.poll(operation)?.reply["ok"] == 1.0)

@@ -48,10 +48,10 @@ import Testing
         }
         harness.wait(seconds: 60)
         #expect(harness.documents() == [1, 2])
-        #expect(!harness.cluster.hasAnswered(operation))
+        #expect(!harness.cluster.operations.hasAnswered(operation))
         harness.run(["drop": "items"], in: "test")
         harness.wait(seconds: 60)
-        #expect(harness.cluster.hasAnswered(operation))
+        #expect(harness.cluster.operations.hasAnswered(operation))
     }
 
     @Test mutating func theBalancerHasASettingForIt() throws {

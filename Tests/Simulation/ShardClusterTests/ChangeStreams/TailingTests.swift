@@ -41,7 +41,7 @@ import Testing
         let getMore = open(["awaitData": true, "filter": ["_id": 3]])
         let operation = try park(getMore)
         harness.run(harness.insertion(2))
-        #expect(!harness.cluster.hasAnswered(operation))
+        #expect(!harness.cluster.operations.hasAnswered(operation))
         #expect(harness.run(getMore)["codeName"] == "CursorInUse")
         _ = harness.begin(harness.insertion(3))
         let reply = harness.cluster.poll(operation)?.reply
@@ -52,7 +52,7 @@ import Testing
         let getMore = open(["awaitData": true])
         let operation = try park(getMore.setting("maxTimeMS", 900_000))
         harness.wait(.seconds(899))
-        #expect(!harness.cluster.hasAnswered(operation))
+        #expect(!harness.cluster.operations.hasAnswered(operation))
         harness.wait(.seconds(1))
         let reply = harness.cluster.poll(operation)?.reply
         #expect(batch(reply) == [])
