@@ -17,6 +17,7 @@ struct BulkScan {
 
     let selection: BulkSelection
     private let stored: StoredCollection
+    private let output: Output
     private let index: (scan: IndexScan, definition: IndexDefinition, indexing: BulkIndexing)?
     /// The keys within the bounds of the scan.
     private var scanned: [Range<Int64>] = [.min..<(.max)]
@@ -35,6 +36,7 @@ struct BulkScan {
             let orphanCuts = Self.orphanCuts(part, source.pattern)
         else { return nil }
         stored = part.stored
+        self.output = output
         if let scan {
             guard !scan.isMultikey, let position = try? part.stored.position(ofIndex: scan.index.name),
                 let indexing = BulkIndexing(part.stored.storedIndexes[position], field: field)
@@ -81,8 +83,13 @@ struct BulkScan {
     @inline(never)
     func visit(_ need: BulkSelection.Need, _ body: Receiver) throws(CommandError) -> ReadStatistics {
         var statistics = ReadStatistics()
-        let entries = selection.entries(need)
+        var entries = selection.entries(need)
         var next = entries.next()
+        // The receiver tests each entry against the whole filter again, so one represents all that are only counted.
+        if output == .owned, case .counts(let fields) = need, fields?.isEmpty == true {
+            next?.count = selection.count
+            entries = AnyIterator<BulkSelection.Entry> { nil }
+        }
         var storedCount = 0
         var stop: Stop?
         func passGenerated(while isDue: (BulkStream.Item) -> Bool) throws(CommandError) {
