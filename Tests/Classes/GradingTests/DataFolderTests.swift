@@ -71,6 +71,11 @@ struct DataFolderTests {
         let batch = try verify(source())
         #expect(batch.results[0].line.contains(": Ann Lee (recorded as Ann), t/base"))
         #expect(try source().notStarted(batch, roster: nil) == ["Al Roy", "Cy"])
+
+        let text = "First name,Last name,ID number,Email address\nRobert,Chen,2,r@example.edu\n"
+        let other = try Roster(bytes: Array(text.utf8), name: "other.csv")
+        #expect(try source().export(batch, roster: other, options: GradebookOptions()).csv.contains("r@example.edu,3"))
+        #expect(try source().notStarted(batch, roster: other) == ["Cy"])
     }
 
     @Test("The import is the browser's, with the choices that were saved there")

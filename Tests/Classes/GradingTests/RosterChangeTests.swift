@@ -10,7 +10,7 @@ import Testing
 struct RosterChangeTests {
     private static let students = 10..<18
 
-    /// Each student has namesakes, and the first four share an e-mail address. Two of those never leave.
+    /// Each student has namesakes, and the first four share an e-mail address.
     private func export(of students: [Int], format: Int) -> RosterFile {
         let header = [
             "Student,ID,SIS User ID,Section", "First name,Last name,ID number,Email address",
@@ -37,7 +37,7 @@ struct RosterChangeTests {
         var neverDropped: Set<Int> = []
         for _ in 0..<20 {
             var enrolled: [Int] = []
-            for id in Self.students where id < 12 || draw(3) > 0 { enrolled.insert(id, at: draw(enrolled.count + 1)) }
+            for id in Self.students where id == 17 || draw(3) > 0 { enrolled.insert(id, at: draw(enrolled.count + 1)) }
             let file = export(of: enrolled, format: draw(3))
             let roster = try Roster(file)
             try classes.replaceRoster(with: file, of: classID)
@@ -63,5 +63,35 @@ struct RosterChangeTests {
             for row in exported { try #require(row.contains("S\(row.last ?? "")")) }
             try #require(neverDropped.isSubset(of: exported.compactMap { Int($0.last ?? "") }))
         }
+    }
+
+    @Test(arguments: [
+        ["Ann,Lee,16,x@example.edu", "Bob,Roy,15,x@example.edu"],
+        ["Ann,Lee,16,x@example.edu", "Cy,Fox,14,c@example.edu", "Bob,Roy,15,x@example.edu"],
+        ["Ann,Lee,,\nAnn,Lee,,", "Ann,Lee,,"],
+    ])
+    func anAddressOrANameIsNotInherited(exports: [String]) throws {
+        let classes = ClassStore(try TestStore.open())
+        let classID = try classes.addClass(named: "Fall", clock: 0).id
+        let person = try #require(try classes.addMember(named: "Ann Lee", to: classID, clock: 0))
+        for rows in exports {
+            let text = "First name,Last name,ID number,Email address\n" + rows
+            let file = RosterFile(name: "a.csv", bytes: Array(text.utf8), uploaded: 0)
+            let roster = try Roster(file)
+            try classes.replaceRoster(with: file, of: classID)
+            if rows == exports[0] { try classes.setRosterKey(roster.entries[0].key, of: person.id, in: classID) }
+            let match = RosterMatching(roster, members: try classes.members(of: classID)).matches[0]
+            #expect((match == .dropped) == (rows != exports[0]))
+        }
+    }
+
+    @Test func aKeyFromAnotherKindOfExportNeedsTheSameName() throws {
+        let roster = try Roster(export(of: [14, 16], format: 1))
+        let people: [RosterMatching.Person] = [
+            .init(name: "Wei Wang", rosterKey: "s16"), .init(name: "Wei Wang", rosterKey: "9", identifier: "S14"),
+            .init(name: "Wei Lee", rosterKey: "s16"),
+        ]
+        let expected: [RosterMatch] = [.chosen(roster.entries[1]), .chosen(roster.entries[0]), .dropped]
+        #expect(RosterMatching(roster, people: people).matches == expected)
     }
 }

@@ -27,11 +27,14 @@ package struct ClassImport: Sendable {
     /// All saved choices, as the plan applies them.
     package let importChoices: ImportChoices
 
-    package init(_ grades: ClassGrades, roster: Roster, of classID: ClassID, in classes: ClassStore)
+    package init(
+        _ grades: ClassGrades, roster: Roster, replacing stored: RosterFile? = nil, of classID: ClassID,
+        in classes: ClassStore
+    )
         throws(StoreError)
     {
-        let matches = RosterMatching(roster, members: grades.rows.map(\.member)).matches
-        var gradebook = grades.gradebook
+        var gradebook = grades.gradebook.replacingRoster(stored, with: roster)
+        let matches = RosterMatching(roster, people: gradebook.rows.map(\.person)).matches
         let people = grades.rows.map(\.member).labelledPeople
         learners = matches.indices.map {
             Learner(

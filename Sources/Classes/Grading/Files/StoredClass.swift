@@ -120,15 +120,16 @@ struct StoredClass: WorkSource {
 
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
         let grades = try grades(batch.deadlines)
-        var gradebook = grades.gradebook
+        var gradebook = grades.gradebook.replacingRoster(rosterFile, with: roster)
         if let lab = batch.lab { gradebook.labs.removeAll { $0.id != lab } }
+        let replaced = roster == nil ? nil : rosterFile
         let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
         var options = options
         if let roster {
             // As in the browser, an import leaves the assignments of labs without work alone.
             let worked = Set(grades.labs.filter(\.hasWork).map(\.id))
             gradebook.labs.removeAll { !worked.contains($0.id) }
-            let saved = try ClassImport(grades, roster: roster, of: labClass.id, in: store)
+            let saved = try ClassImport(grades, roster: roster, replacing: replaced, of: labClass.id, in: store)
             options.saved = saved.importChoices
         }
         return try GradebookExport(
@@ -151,6 +152,7 @@ struct StoredClass: WorkSource {
     }
 
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
-        try grades(batch.deadlines).gradebook.notStarted(on: roster ?? rosterFile.map(Roster.init))
+        try grades(batch.deadlines).gradebook.replacingRoster(rosterFile, with: roster).notStarted(
+            on: roster ?? rosterFile.map(Roster.init))
     }
 }

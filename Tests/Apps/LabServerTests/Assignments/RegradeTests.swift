@@ -221,8 +221,8 @@ struct RegradeTests {
     @Test func severalChangedLabsShareOneNotice() async throws {
         let ids = [Self.id, "mine/second"]
         func upload(count: Int) async throws {
-            let files = ids.map { ("\($0).md", ManagedSite.lab("Items", count: count)) }
-            try await site.upload(pack: ManagedSite.pack(Dictionary(uniqueKeysWithValues: files)))
+            let text = ManagedSite.lab("Items", count: count)
+            try await site.upload(pack: ManagedSite.pack(["\(ids[0]).md": text, "\(ids[1]).md": text]))
         }
         try await upload(count: 1)
         let user = try site.add("A")

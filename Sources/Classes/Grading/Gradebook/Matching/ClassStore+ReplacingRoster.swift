@@ -20,6 +20,19 @@ extension ClassStore {
     }
 }
 
+extension Gradebook {
+    /// With the keys that its rows would have if `new` replaced the stored roster.
+    func replacingRoster(_ stored: RosterFile?, with new: Roster?) -> Gradebook {
+        guard let new, let old = stored.flatMap({ try? Roster($0) }) else { return self }
+        let keys = new.keys(replacing: old)
+        var result = self
+        for (index, match) in RosterMatching(old, people: rows.map(\.person)).matches.enumerated() {
+            if case .chosen(let entry) = match { result.rows[index].rosterKey = keys[entry] }
+        }
+        return result
+    }
+}
+
 extension Roster {
     /// The key in this roster for each entry of an earlier one. Keys change with the exported columns, and with the
     /// order of people who share an e-mail address.
@@ -30,15 +43,28 @@ extension Roster {
         var keys: [Entry: String] = [:]
         for entry in old.entries {
             let own = entry.identifiers.filter { before.identified(by: $0).count == 1 }
-            let same =
-                rows[[entry.name] + entry.identifiers]
-                ?? Set(own.flatMap(after.identified)).map { entries[$0] }.filter {
-                    $0.hasName(entry.name) || $0.key == entry.key && platform == old.platform
-                }
-            // A key that only ever meant this person is kept, so that they are matched again if they return.
-            let canReturn = own.first == entry.identifiers.first && position(ofKey: entry.key) == nil
-            keys[entry] = same.count == 1 ? same[0].key : canReturn ? entry.key : "dropped:\(entry.key)"
+            let similar = Set(own.flatMap(after.identified)).map { entries[$0] }.filter { other in
+                guard platform == old.platform else { return other.hasName(entry.name) }
+                let isContradicted =
+                    !entry.ids.isEmpty && !other.ids.isEmpty && !entry.ids.contains(where: other.hasIdentifier)
+                return !isContradicted && (other.key == entry.key || other.hasName(entry.name))
+            }
+            let isDistinct = !entry.identifiers.isEmpty || before.exact(entry.name).count == 1
+            let same = rows[[entry.name] + entry.identifiers] ?? similar
+            if isDistinct, same.count == 1 {
+                keys[entry] = same[0].key
+            } else if let id = entry.ids.first ?? own.first, own.contains(id), after.identified(by: id).isEmpty {
+                // This matches them again if they return.
+                keys[entry] = NameWords.identifier(id)
+            } else {
+                keys[entry] = Roster.dropped
+            }
         }
         return keys
     }
+}
+
+extension Roster.Entry {
+    /// The identifiers other than e-mail addresses, which can pass to somebody else.
+    fileprivate var ids: [String] { identifiers.filter { !$0.utf8.contains(UInt8(ascii: "@")) } }
 }

@@ -53,8 +53,15 @@ package final class RosterMatcher: Sendable {
     /// A name on the roster wins over the uploader, so that handing in a classmate's file earns nothing.
     private static func match(_ person: Person, in roster: Roster, _ index: NameIndex) -> RosterMatch {
         if person.rosterKey == Roster.nobody { return .excluded }
+        if person.rosterKey == Roster.dropped { return .dropped }
         if let key = person.rosterKey, key != Roster.declined {
-            return roster.entry(key: key).map(RosterMatch.chosen) ?? .dropped
+            if let entry = roster.entry(key: key) { return .chosen(entry) }
+            // The key may come from an export with other columns.
+            for case let identifier? in [key, person.identifier] {
+                let entries = index.identified(by: identifier).map { roster.entries[$0] }
+                if entries.count == 1, entries[0].hasName(person.name) { return .chosen(entries[0]) }
+            }
+            return .dropped
         }
         if let match = RosterMatch(byIdentifierOf: person, in: roster, index) { return match }
         let exact = index.exact(person.name)

@@ -62,6 +62,8 @@ package struct Roster: Sendable {
     package static let nobody = "-"
     /// The roster key of somebody who has said that a similar name is not theirs. Only an exact name matches them.
     package static let declined = "?"
+    /// The roster key of somebody whose entry is gone, and had no identifier that is theirs alone.
+    static let dropped = "(dropped)"
 
     package let platform: Platform
     package let entries: [Entry]
