@@ -5,7 +5,7 @@ from support.accessibility import findings
 from support.first_lab import PATH
 
 from .layout import TEXT_PROBLEMS, out_of_view
-from .pointer import drag, drag_with_finger
+from .pointer import centre, drag, drag_with_finger
 
 PHONE = {"width": 390, "height": 740, "has_touch": True, "is_mobile": True, "color_scheme": "dark"}
 LAPTOP = {"width": 1366, "height": 768}
@@ -27,12 +27,11 @@ def test_splitting_and_dragging_relieves_the_server(learner, screenshot, is_phon
     person.open(PATH)
     person.press("Continue")
     person.press("Run line 1")
-    split = page.get_by_role("link", name="Split before Ivy")
-    assert person.sees(split.locator("rect"))
-    assert person.sees(person.card)
-    split.tap() if is_phone else split.click()
+    # Unlike a locator's click, these do not scroll.
+    (page.touchscreen.tap if is_phone else page.mouse.click)(**centre(person, "[aria-label='Split before Ivy'] > rect"))
     page.locator("#entries").get_by_text("splitAt").wait_for()
     person.wait()
+    assert person.sees(person.card.get_by_role("heading"))
     assert page.locator("#caption.failure").count()
     (drag_with_finger if is_phone else drag)(person, "#scene .tile:has-text('Kim')", "#s-shard-02")
     page.locator("#task-check-1.holds").wait_for()

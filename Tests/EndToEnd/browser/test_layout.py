@@ -59,7 +59,9 @@ def test_scene_fills_its_panel(learner):
             return width * height * svg.getScreenCTM().a ** 2 / (svg.clientWidth * svg.clientHeight)
         }""")
         assert share > 0.8, f"The scene fills {share:.0%} of its panel at {width} x {height}."
-        assert scene.locator("text:visible", has_text="New documents").count() == 1
+        figure = scene.locator(".footer text").first.text_content()
+        headlines = scene.locator("text[data-part~=figures]:visible, [data-part~=figures] text:visible")
+        assert headlines.all_text_contents().count(figure) == 1
         assert scene.evaluate(TEXT_PROBLEMS) == []
 
 

@@ -62,6 +62,16 @@ def test_a_try_shows_its_deciding_moment(start, has_scripts):
     assert f"at {time}. The shell is at its end, {person.clock}." in text
 
 
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_a_menu_of_an_earlier_moment_only_fills_the_shell(start, has_scripts):
+    person = start(":try count=7", java_script_enabled=has_scripts)
+    person.page.locator("#s-router").press("Enter")
+    person.page.get_by_role("link", name="sh.status()").click()
+    person.wait()
+    assert person.field("Command").input_value() == "sh.status()"
+    assert len(person.answers) == 1
+
+
 def test_the_moment_returns_after_the_playback(start, assert_accessible, screenshot):
     person = start(":try count=9")
     person.press("Next event")

@@ -45,6 +45,7 @@ function cancel() {
 // Tiles wait where they were dropped, and the next scene carries them on from there.
 function putDown({ part, offset }) {
   isPending = true
+  for (const grip of part.querySelectorAll('path')) grip.remove()
   for (const shape of part.querySelectorAll('[x][y]')) {
     for (const axis of ['x', 'y'])
       shape.setAttribute(axis, (Number(shape.getAttribute(axis)) + offset[axis]).toFixed(1))
@@ -65,10 +66,12 @@ scene.addEventListener('pointerdown', (start) => {
   cancel()
   hasDragged = false
   const part = start.target.closest('.part')
+  if (!part || !start.isPrimary || start.button !== 0) return
+  const isDirect = part.matches('.split') || menuOf(part)?.querySelector('data')
   // The next action does not have to wait for the playback of the last one.
-  if (part && viewing.isUnfinished && (viewing.isSceneAction || hasTiles(scene))) skipToEnd()
+  if (isDirect && viewing.isUnfinished && (viewing.isSceneAction || hasTiles(scene))) skipToEnd()
   const drops = dropsOf(part)
-  if (drops.length && start.isPrimary && start.button === 0) drag = { part, drops, start }
+  if (drops.length) drag = { part, drops, start }
 })
 
 scene.addEventListener('pointermove', (event) => {

@@ -54,6 +54,7 @@ document.addEventListener('click', ({ target }) => {
   if (target.closest?.('#entries > :last-child summary')) {
     target.closest('details').addEventListener('toggle', () => showLastEntry({ isInUse: true }), { once: true })
   } else if (root.hasAttribute('data-shell-in-use') && target.closest?.('#sandbox, [data-card]')) {
-    showLastEntry({ isInUse: false })
+    // A part must not move away from the menu that this click opens.
+    if (!target.closest('.part, .part-menu')) showLastEntry({ isInUse: false })
   }
 })
