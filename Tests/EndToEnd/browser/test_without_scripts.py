@@ -17,7 +17,7 @@ def test_inputs_work_through_plain_forms(learner):
 
     for command in (1, 2, 3):
         person.press(f"Run line {command}")
-    assert person.sees(person.button("Run line 3")), "Running a line scrolls the page back to the top."
+    assert person.sees(person.page.locator("#line-3")), "Running a line scrolls the page back to the top."
     person.press("Check")
     assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The result of a check is out of view."
 
