@@ -107,6 +107,15 @@ def test_one_undo_reverts_an_action_and_its_wait(start):
     assert person.clock == "0:00:00"
 
 
+def test_a_chunk_can_be_dragged_from_the_key_axis(start):
+    person = start()
+    split(person, "Mug").click()
+    person.wait()
+    drag(person, "[aria-label='Split before Tea'] > rect", SECOND_SHARD)
+    assert person.answers[-1].startswith('sh.moveRange("shop.items", "shard-02", { name: "Mug" }')
+    assert split(person, "Tea").count()
+
+
 def test_tiles_return_if_a_move_fails(start):
     person = start(width=390, height=740)
     person.page.locator(".scene.narrow").wait_for()

@@ -4,17 +4,25 @@ import { skipToEnd, viewing } from './stage.js'
 import { hasTiles } from './tiles.js'
 
 const MIN_DISTANCE = 6
+// An unsteady tap on the key axis still splits.
+const MIN_DISTANCE_ON_AXIS = 16
 
 const byId = (id) => document.getElementById(id)
 const scene = byId('scene')
 const isIdle = () => byId('sandbox').dataset.state === 'now' && !document.body.classList.contains('busy')
 const dropsOf = (part) => (part?.isConnected && isIdle() ? [...(menuOf(part)?.querySelectorAll('data') ?? [])] : [])
 
-// `ghost` is the copy that follows the pointer, once that has moved.
+// `ghost` is the copy that follows the pointer, once that has moved. It hangs from the part's point `held`.
 let drag = null
 let hasDragged = false
 // Whether a dropped part is waiting for the server's response.
 let isPending = false
+
+// A bar of the key axis below the tiles stands for its chunk: `s-keys-a` and `s-keys-a_1` for `s-a`.
+function chunkOnAxis({ x, y }) {
+  const bar = document.elementsFromPoint(x, y).find((shape) => shape.matches('.tall #s-keys > rect[id]'))
+  return bar && byId(bar.id.replace(/keys-|_\d+$/g, ''))
+}
 
 function dropAt({ clientX: x, clientY: y }) {
   return drag.drops.find((drop) => {
@@ -65,22 +73,26 @@ function run(line) {
 scene.addEventListener('pointerdown', (start) => {
   cancel()
   hasDragged = false
-  const part = start.target.closest('.part')
+  const chunk = chunkOnAxis(start)
+  const part = chunk ?? start.target.closest('.part')
   if (!part || !start.isPrimary || start.button !== 0) return
   const isDirect = part.matches('.split') || menuOf(part)?.querySelector('data')
   // The next action does not have to wait for the playback of the last one.
   if (isDirect && viewing.isUnfinished && (viewing.isSceneAction || hasTiles(scene))) skipToEnd()
   const drops = dropsOf(part)
-  if (drops.length) drag = { part, drops, start }
+  if (!drops.length) return
+  const box = part.getBoundingClientRect()
+  const held = chunk ? { x: box.x + box.width / 2, y: box.y + box.height / 2 } : start
+  drag = { part, drops, start, held, minDistance: chunk ? MIN_DISTANCE_ON_AXIS : MIN_DISTANCE }
 })
 
 scene.addEventListener('pointermove', (event) => {
   if (!drag) return scene.classList.toggle('can-drag', dropsOf(event.target.closest('.part')).length > 0)
   const [x, y] = [event.clientX - drag.start.clientX, event.clientY - drag.start.clientY]
-  if (!drag.ghost && Math.hypot(x, y) < MIN_DISTANCE) return
+  if (!drag.ghost && Math.hypot(x, y) < drag.minDistance) return
   if (!drag.ghost) lift()
   const scale = scene.firstElementChild.getScreenCTM().a
-  drag.offset = { x: x / scale, y: y / scale }
+  drag.offset = { x: (event.x - drag.held.x) / scale, y: (event.y - drag.held.y) / scale }
   drag.ghost.setAttribute('transform', `translate(${drag.offset.x} ${drag.offset.y})`)
   const over = dropAt(event)
   for (const drop of drag.drops) byId(drop.value).dataset.drag = drop === over ? 'over' : 'target'
