@@ -34,18 +34,19 @@ struct BalancerGap: Equatable {
             rows: [[bytes, limitBytes].map(Self.text)])
     }
 
-    /// A band in which all rows must end, and a bracket for the gap. `scale` documents fill a row.
+    /// A line before which all rows must end, and a bracket for the gap. `scale` documents fill a row.
     func draw(across rows: [ShardRow], scale: Double, on canvas: Canvas) {
         guard let last = rows.last else { return }
         let ink: Ink = bytes < limitBytes ? .good : .warning
         let left = last.track.x + last.track.width * documents.lowerBound / scale
         let right = min(last.track.x + last.track.width * documents.upperBound / scale, last.track.maxX)
-        for row in rows where !row.shards.isEmpty {
-            let band = Rect(left, row.track.y, max(right - left, 2), row.track.height).inset(0, row.isStacked ? 0 : -3)
-            canvas.rect(band, .tinted, .good, radius: 0, key: "band-" + row.name)
+        let limit = rows.filter { !$0.shards.isEmpty }.reduce(Path()) { path, row in
+            path + .line(Point(right, row.isStacked ? row.track.y : row.box.y), Point(right, row.box.maxY))
         }
+        canvas.stroke(limit, .card, width: 3.5, key: "balanced-ground")
+        canvas.stroke(limit, .good, .dashed, width: 2, key: "balanced")
         let end = last.track.x + last.track.width * mostDocuments / scale
-        let (top, foot) = (last.isStacked ? last.track.y : rows[0].box.y, last.box.maxY + 2)
+        let (top, foot) = (last.box.maxY - 4, last.box.maxY + 2)
         let sides = Path.line(Point(left, top), Point(left, foot), Point(end, foot), Point(end, top))
         canvas.stroke(sides, ink, key: "band")
         let text = "gap: \(Self.text(bytes)); the balancer stops below \(Self.text(limitBytes))"

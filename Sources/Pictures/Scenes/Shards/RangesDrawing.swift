@@ -50,7 +50,6 @@ struct RangesDrawing {
     }
 
     func draw() {
-        canvas.named(scene.gap == nil ? [] : ["gap"]) { scene.gap?.draw(across: rows, scale: scale, on: canvas) }
         drawLimit()
         var slots: [Slot] = []
         for row in rows {
@@ -77,6 +76,7 @@ struct RangesDrawing {
             let isCovered: Bool = arrows.contains { $0?.box.intersects(Rect(centre: slot.box.centre, 90, 24)) == true }
             canvas.named(scene.names(of: slot.segment)) { draw(slot, isLabelled: !isCovered) }
         }
+        canvas.named(scene.gap == nil ? [] : ["gap"]) { scene.gap?.draw(across: rows, scale: scale, on: canvas) }
         for case (let move, let arrow?) in zip(scene.data.moves, arrows) {
             let ends: [String] = scene.names(ofShard: move.from) + scene.names(ofShard: move.to)
             canvas.named(["chunks", "balancer", "moves"] + ends) {

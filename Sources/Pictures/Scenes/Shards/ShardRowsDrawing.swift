@@ -262,6 +262,12 @@ struct ShardRowsDrawing {
             canvas.text(new ?? documents(in: row), at: point, .small, anchor: .end, maxWidth: Width.state, key: "n")
             return
         }
+        if scene.gap != nil {
+            let size = BalancerGap.text(row.shards.reduce(0) { $0 + scene.data.shards[$1].bytes })
+            return canvas.group("size") {
+                canvas.labels(size, documents(in: row) + " docs", at: point, anchor: .end, maxWidth: Width.count)
+            }
+        }
         canvas.text(
             documents(in: row), at: point.moved(0, Self.countOffsets.number), .body, anchor: .end,
             maxWidth: Width.count, key: "n")

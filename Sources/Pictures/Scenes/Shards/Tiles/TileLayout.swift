@@ -22,6 +22,7 @@ struct TileLayout {
     private let heading: Double
 
     private static let gap = 4.0
+    private static let gripWidth = 18.0
     private static let padding = 6.0
     private static let routerHeading = 26.0
 
@@ -78,7 +79,8 @@ struct TileLayout {
         var bottom = 0.0
         for (index, group) in tiles.groups.enumerated() where group.shard == shard {
             let content = Double(min(group.tiles.count, columns)) * pitch.x - Self.gap
-            let width = max(content, min(TextStyle.small.width(of: group.keys), 150)) + 2 * Self.padding
+            let width =
+                max(content, min(TextStyle.small.width(of: group.keys), 150) + Self.gripWidth) + 2 * Self.padding
             let lines = max((group.tiles.count + columns - 1) / columns, 1)
             if next.x + width > track.maxX + 1 { next = Point(track.x, bottom + Self.padding) }
             groups[index] = Rect(next.x, next.y, width, heading + Double(lines) * pitch.y + Self.padding - Self.gap)

@@ -78,14 +78,17 @@ struct TileRoutesDrawing {
         let group = tiles.groups[index]
         let end = layout.shards[group.shard].left
         let lane: Path = canvas.pick(.lane(start, end), narrow: .bracket(start, end, x: 2))
-        // The dots of several lanes to one shard would run into each other.
+        // In the narrow layout, the lanes to one shard lie on top of each other.
         let isFirst = tiles.groups.firstIndex { $0.shard == group.shard && !$0.tiles.isEmpty } == index
-        let isLoaded = tiles.request == nil && scene.work?.offered ?? 0 > 0 && isFirst
+        let isLoaded =
+            tiles.request == nil && scene.work?.offered ?? 0 > 0 && canvas.pick(!group.tiles.isEmpty, narrow: isFirst)
         let isJammed = isLoaded && scene.work?.overloaded.contains(scene.data.shards[group.shard].name) == true
         canvas.group("lane-" + (group.segment.map(ShardKeyText.id) ?? "")) {
             canvas.stroke(lane, group.isLit ? .accent : .rule, width: group.isLit ? 2.5 : 1.5, key: "line")
             if isLoaded {
-                canvas.flow(lane, isJammed ? .failure : .accent, spacing: isJammed ? 12 : 20, size: 5, key: "dots")
+                canvas.flow(
+                    lane, isJammed ? .failure : .accent, spacing: isJammed && tiles.groups.count < 3 ? 12 : 30, size: 5,
+                    key: "dots")
             }
             guard isJammed, layout.router == nil, !canvas.isNarrow else { return }
             for offset in [-8.0, 8] {

@@ -97,7 +97,8 @@ struct TilesDrawing {
                     box, segment.move == nil ? .outline : .dashed, scene.ink(ofShard: group.shard), radius: 7, key: "r")
                 let (full, room) = ("chunk: " + group.keys, box.width - 10)
                 let heading = canvas.text(
-                    TextStyle.small.width(of: full) <= room ? full : group.keys, at: Point(box.x + 7, box.y + 10.5),
+                    TextStyle.small.width(of: full) + 20 <= room ? full : group.keys,
+                    at: Point(box.x + 7, box.y + 10.5),
                     .small,
                     maxWidth: room, key: "t")
                 if canvas.options.isInteractive, moves.values.contains(where: canvas.options.offers),
