@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
 import ShardCluster
+import ShardStorage
 import SimKernel
 import Testing
 

@@ -1,6 +1,7 @@
 import BSON
 import LabSandbox
 import ShardCluster
+import ShardStorage
 import SimKernel
 import Testing
 

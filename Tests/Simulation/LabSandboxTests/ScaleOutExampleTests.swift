@@ -2,6 +2,7 @@ import BSON
 import LabSandbox
 import QueryLanguage
 import ShardCluster
+import ShardStorage
 import SimKernel
 import Testing
 

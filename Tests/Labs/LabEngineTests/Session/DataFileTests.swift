@@ -4,6 +4,7 @@ import LabFormat
 import LabSandbox
 import LabShell
 import ShardCluster
+import ShardStorage
 import Testing
 
 @testable import LabEngine

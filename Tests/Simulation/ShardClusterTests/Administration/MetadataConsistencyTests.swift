@@ -4,6 +4,7 @@ import Testing
 
 @testable import QueryLanguage
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// checkMetadataConsistency finds exactly the inconsistencies that were caused.
 struct MetadataConsistencyTests {

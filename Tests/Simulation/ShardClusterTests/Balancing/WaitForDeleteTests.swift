@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 @Suite struct WaitForDeleteTests {
     private var harness = AdminHarness()

@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// renameCollection, validate, dataSize, and what the sandbox says about commands that it lacks.
 @Suite struct CollectionCommandsTests {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Unknown, mistyped and unavailable options are errors and change nothing.
 @Suite struct CrudOptionsTests {

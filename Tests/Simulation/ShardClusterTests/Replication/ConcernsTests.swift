@@ -2,6 +2,7 @@ import BSON
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Concerns are checked on every command before it changes anything; codes and messages are the server's.
 @Suite struct ConcernsTests {

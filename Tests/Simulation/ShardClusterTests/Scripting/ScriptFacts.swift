@@ -3,6 +3,7 @@ import SimKernel
 
 @testable import QueryLanguage
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Directives that print the cluster's state.
 extension ScriptWorld {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// Which existing indexes support a shard key. The expected values are those of MongoDB 8.0.
 struct ShardKeyIndexTests {

@@ -3,6 +3,7 @@ import SimKernel
 import Testing
 
 @testable import ShardCluster
+@testable import ShardStorage
 
 /// create and createIndexes in transactions, and sessions in the shards' config.transactions.
 struct CreateInTransactionTests {
