@@ -10,7 +10,8 @@ package struct HiddenParts {
     package init(in session: Session, cards: [Card], verdicts: [Verdict], stage: Stage) {
         let step = session.step
         guard !step.revealed.isEmpty, !session.hasEnded(step: step.number) else { return }
-        let typed = session.typedCommands
+        let shown = step.commands.map { $0.text(entered: [:]) }
+        let typed = session.typedCommands.filter { !shown.contains($0) }
         names = step.revealed.filter { Reveal(rawValue: $0) == nil }
         if !names.isEmpty, !typed.isEmpty {
             let start = type(of: stage.scene).init(showing: session.stepStartSandbox, focus: stage.focus)

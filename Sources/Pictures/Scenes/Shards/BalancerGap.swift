@@ -43,7 +43,6 @@ struct BalancerGap: Equatable {
         let limit = rows.filter { !$0.shards.isEmpty }.reduce(Path()) { path, row in
             path + .line(Point(right, row.isStacked ? row.track.y : row.box.y), Point(right, row.box.maxY))
         }
-        canvas.stroke(limit, .card, width: 3.5, key: "balanced-ground")
         canvas.stroke(limit, .good, .dashed, width: 2, key: "balanced")
         let end = last.track.x + last.track.width * mostDocuments / scale
         let (top, foot) = (last.box.maxY - 4, last.box.maxY + 2)

@@ -46,10 +46,15 @@ struct RangesDrawing {
         let largest: Double = canvas.extent(of: .shardDocuments, needed: scene.maxDocuments)
         let maxTotal: Double = canvas.extent(of: .totalDocuments, needed: total)
         let maxLimit: Double = number?.limit ?? (share?.limit ?? 0) / 100 * maxTotal
-        scale = ChartGrid.roundedUp(max(largest, maxTotal > 0 ? maxLimit : 0, wanted.values.max() ?? 0, 1))
+        let rounded = ChartGrid.roundedUp(max(largest, maxTotal > 0 ? maxLimit : 0, wanted.values.max() ?? 0, 1))
+        // With a rounded scale, the fullest row can get shorter as it grows, which hides what the balancer does.
+        let margin: Double? = scene.gap.map { $0.documents.upperBound - $0.documents.lowerBound }
+        let hasMarks = marked != nil || !wanted.isEmpty
+        scale = hasMarks ? rounded : margin.map { largest + $0 } ?? rounded
     }
 
     func draw() {
+        canvas.named(scene.gap == nil ? [] : ["gap"]) { scene.gap?.draw(across: rows, scale: scale, on: canvas) }
         drawLimit()
         var slots: [Slot] = []
         for row in rows {
@@ -76,7 +81,6 @@ struct RangesDrawing {
             let isCovered: Bool = arrows.contains { $0?.box.intersects(Rect(centre: slot.box.centre, 90, 24)) == true }
             canvas.named(scene.names(of: slot.segment)) { draw(slot, isLabelled: !isCovered) }
         }
-        canvas.named(scene.gap == nil ? [] : ["gap"]) { scene.gap?.draw(across: rows, scale: scale, on: canvas) }
         for case (let move, let arrow?) in zip(scene.data.moves, arrows) {
             let ends: [String] = scene.names(ofShard: move.from) + scene.names(ofShard: move.to)
             canvas.named(["chunks", "balancer", "moves"] + ends) {

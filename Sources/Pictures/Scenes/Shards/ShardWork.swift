@@ -23,7 +23,7 @@ struct ShardWork: Equatable {
     var busiest: Double { cpu.values.max() ?? 0 }
 
     /// The shards at which queries are piling up.
-    var overloaded: [String] { answered < 0.99 * offered ? cpu.filter { $0.value > 0.99 }.keys.sorted() : [] }
+    var overloaded: [String] { answered < 0.99 * offered ? cpu.filter { $0.value >= 0.95 }.keys.sorted() : [] }
 
     var overload: String? {
         guard !overloaded.isEmpty else { return nil }

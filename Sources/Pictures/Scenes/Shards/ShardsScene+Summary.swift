@@ -98,6 +98,9 @@ extension ShardsScene {
             if let rest = otherData[shard.name] { return "\(shard.name) has no chunks of \(name), but \(rest.clause)." }
         }
         if owners.count == 1 { return "All keys of \(name) belong to \(first.name), so it gets every insert." }
+        if gap != nil, data.balancer == .idle, data.lastMove?.reason == .chunksImbalance {
+            return "The balancer has spread the chunks over \(owners.count) shards, and has stopped."
+        }
         if let hottest, hottest.share == 1, Set(sampledOwners).count <= 1 {
             return "All new keys belong to \(hottest.name), so it gets every insert."
         }

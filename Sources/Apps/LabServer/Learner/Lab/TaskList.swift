@@ -39,7 +39,8 @@ struct TaskList {
 
     private var dueWait: Markup? {
         guard let span = session.step.wait, let command = session.step.waitCommand, !page.isReadOnly,
-            verdicts.contains(where: { $0.part == .check && !$0.holds }), page.live.shown.session.isWaitDue
+            verdicts.contains(where: { $0.part == .check && !$0.holds }), page.live.shown.session.isWaitDue,
+            !session.showsAdvice
         else { return nil }
         return page.form(
             style: "due",
