@@ -95,7 +95,7 @@ import Testing
         let rest = bench.run(
             """
             db.t.insertOne({}); wait('5s'); const sent = Date.now(); db.t.insertOne({})
-            Date.now() - sent - regions.roundTrip('us-west-2', 'us-east1') - regions.roundTrip('us-east1', 'us-west1')
+            Date.now() - sent - regions.roundTrip('us-west-2', 'us-east1') - regions.roundTrip('us-east1', 'europe-west1')
             """)
         #expect((0...15).contains(Int(rest) ?? -1), "\(rest)")
     }
