@@ -134,7 +134,8 @@ struct CaseSecretsTests {
             fetched.append((line, answer.body))
         }
         for part in Self.parts { fetched.append((part, try await site.get(Self.path + part).body)) }
-        return fetched
+        // Each site gives its learner a random id.
+        return fetched.map { (request: $0.request, body: $0.body.replacing(/person:\d+/, with: "person")) }
     }
 
     /// Swapping the ids makes the same seed draw the other case.
