@@ -178,5 +178,5 @@ package struct ClusterRules: Sendable, Hashable {
     /// Whether a `fullDisk` fault fails a load's batches, and shows in disk statistics.
     package var fullDiskAffectsLoads: Bool { behaviour >= 17 }
     /// Whether a write that waits for replication also takes the time to reach a primary in another region.
-    var countsTripToPrimary: Bool { behaviour >= 17 }
+    package var countsTripToPrimary: Bool { behaviour >= 17 }
 }

@@ -201,7 +201,10 @@ extension Platform {
             }
             pools.requests[request].operation = nil
             pools.requests[request].reply = reply
-            pools.requests[request].ready = now + max(0, latency - cluster.pathDelay(from: .client, to: server.node))
+            // The latency includes the shell's trips, and this client's own are simulated separately.
+            let back = cluster.pathDelay(from: .client, to: server.node)
+            let there = rules.cluster.countsTripToPrimary ? max(0, back - RegionLatency.withinRegion / 2) : 0
+            pools.requests[request].ready = now + max(0, latency - there - back)
         }
         guard canCommunicate(client, server, cluster) else {
             guard !Self.isGone(server, cluster) else { return broken(request, server) }
