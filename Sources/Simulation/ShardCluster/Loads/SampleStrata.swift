@@ -4,41 +4,58 @@ import BSON
 ///
 /// A few runs from each group, weighted by its size, estimate the mean cost even if the data is skewed.
 struct SampleStrata {
-    private struct Stratum: Hashable {
-        /// Has a digit for each value: the bit length of its frequency, or a negative one for a group of its own.
-        let levels: Int
-        /// -1 stands for all shards.
-        var slot = -1
-    }
-
     /// A value with this share of the executions has a group of its own.
     private static let frequentShare = 0.05
 
     /// For each execution, its group on each shard that it asks, followed by its group among all executions.
-    private var strata: [[Stratum]] = []
-    private var sizes: [Stratum: Int] = [:]
-    private var runs: [Stratum: Int] = [:]
+    private var strata: [[Int]] = []
+    private var sizes: [Int] = []
+    private var runs: [Int] = []
 
     /// - Parameter minFrequency: Less frequent values form one group.
     init(values: [[BSONValue]], shards: [[ShardID]], minFrequency: Int) {
-        let places = values[0].indices.map { field in Dictionary(grouping: values.indices) { values[$0][field] } }
-        for (own, asked) in zip(values, shards) {
-            let levels = zip(own, places).map { value, places -> Int in
-                guard let same = places[value], same.count >= minFrequency else { return 0 }
-                let isFrequent = Double(same.count) >= Self.frequentShare * Double(values.count)
-                return isFrequent ? -1 - same[0] : Int.bitWidth - same.count.leadingZeroBitCount
-            }.reduce(0) { $0 &* 1_021 &+ $1 }
-            strata.append(asked.map { Stratum(levels: levels, slot: $0.slot) } + [Stratum(levels: levels)])
+        // A key has a digit for each value: the bit length of its frequency, or a negative one for a group of its own.
+        var keys = [Int](repeating: 0, count: values.count)
+        for field in values[0].indices {
+            var firsts = [BSONValue: Int](minimumCapacity: values.count)
+            var counts = [Int](repeating: 0, count: values.count)
+            var origins: [Int] = []
+            for place in values.indices {
+                let first = firsts[values[place][field]] ?? place
+                if first == place { firsts[values[place][field]] = place }
+                counts[first] += 1
+                origins.append(first)
+            }
+            for (place, first) in origins.enumerated() {
+                let isFrequent = Double(counts[first]) >= Self.frequentShare * Double(values.count)
+                let level = isFrequent ? -1 - first : Int.bitWidth - counts[first].leadingZeroBitCount
+                keys[place] = keys[place] &* 1_021 &+ (counts[first] < minFrequency ? 0 : level)
+            }
         }
-        for stratum in strata.joined() { sizes[stratum, default: 0] += 1 }
+        // Each key has a group for each shard slot, and a last one for all shards.
+        let width = shards.joined().reduce(0) { max($0, $1.slot) } + 2
+        var starts: [Int: Int] = [:]
+        for (key, asked) in zip(keys, shards) {
+            let start = starts[key] ?? sizes.count
+            if start == sizes.count {
+                starts[key] = start
+                sizes += repeatElement(0, count: width)
+            }
+            let own = (0...asked.count).map { (index: Int) -> Int in
+                start + (index < asked.count ? asked[index].slot : width - 1)
+            }
+            for stratum in own { sizes[stratum] += 1 }
+            strata.append(own)
+        }
+        runs = [Int](repeating: 0, count: sizes.count)
     }
 
-    func represents(_ execution: Int) -> Bool { strata[execution].allSatisfy { runs[$0] != nil } }
+    func represents(_ execution: Int) -> Bool { strata[execution].allSatisfy { runs[$0] > 0 } }
 
-    mutating func countRun(of execution: Int) { for stratum in strata[execution] { runs[stratum, default: 0] += 1 } }
+    mutating func countRun(of execution: Int) { for stratum in strata[execution] { runs[stratum] += 1 } }
 
     /// How many executions a run represents, in the order of `strata`.
     func weights(of execution: Int) -> [Double] {
-        strata[execution].map { Double(sizes[$0, default: 0]) / Double(runs[$0, default: 1]) }
+        strata[execution].map { Double(sizes[$0]) / Double(runs[$0]) }
     }
 }
