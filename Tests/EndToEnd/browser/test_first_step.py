@@ -18,6 +18,8 @@ def test_the_first_page_has_few_controls(learner):
     assert controls.count() <= 12, controls.all_text_contents()
     assert not out_of_view(person)
     assert not findings(person)
+    drag(person, "#scene .tile", "#s-shard-02")
+    assert "once their collection is sharded" in person.status
 
 
 @pytest.mark.parametrize("is_phone", [False, True], ids=["mouse", "finger"])

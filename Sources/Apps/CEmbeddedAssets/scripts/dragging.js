@@ -1,11 +1,13 @@
 // Dropping a part of the scene on another, such as a chunk on a shard, runs the command that its menu has for that target.
 import { closeMenu, menuOf } from './part-menus.js'
 import { skipToEnd, viewing } from './stage.js'
+import { setStatus } from './status.js'
 import { hasTiles } from './tiles.js'
 
 const MIN_DISTANCE = 6
 // An unsteady tap on the key axis still splits.
 const MIN_DISTANCE_ON_AXIS = 16
+const NOTICE_MS = 4000
 
 const byId = (id) => document.getElementById(id)
 const scene = byId('scene')
@@ -29,6 +31,12 @@ function dropAt({ clientX: x, clientY: y }) {
     const { left, right, top, bottom } = byId(drop.value).getBoundingClientRect()
     return x >= left && x <= right && y >= top && y <= bottom
   })
+}
+
+function explainUnsharded() {
+  const text = 'These documents can move once their collection is sharded.'
+  setStatus(text)
+  setTimeout(() => byId('status').textContent === text && setStatus('', false), NOTICE_MS)
 }
 
 function lift() {
@@ -85,6 +93,9 @@ scene.addEventListener('pointerdown', (start) => {
   const held = chunk ? { x: box.x + box.width / 2, y: box.y + box.height / 2 } : start
   drag = { part, drops, start, held, minDistance: chunk ? MIN_DISTANCE_ON_AXIS : MIN_DISTANCE }
 })
+
+// Unlike `pointerdown`, this is not sent for a finger that scrolls the page.
+scene.addEventListener('mousedown', ({ target }) => target.closest('#s-tiles') && explainUnsharded())
 
 scene.addEventListener('pointermove', (event) => {
   if (!drag) return scene.classList.toggle('can-drag', dropsOf(event.target.closest('.part')).length > 0)
