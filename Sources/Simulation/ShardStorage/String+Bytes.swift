@@ -1,9 +1,10 @@
-import QueryLanguage
-
 extension String {
     /// How the server compares names. For `==`, different encodings of an accented letter are the same.
+    @inlinable
     package func hasSameBytes(as other: String) -> Bool {
-        guard utf8.count == other.utf8.count else { return false }
-        return isASCII && other.isASCII ? self == other : utf8.elementsEqual(other.utf8)
+        let count = utf8.count
+        guard other.utf8.count == count else { return false }
+        let areASCII = utf16.count == count && other.utf16.count == count
+        return areASCII ? self == other : utf8.elementsEqual(other.utf8)
     }
 }
