@@ -6,6 +6,11 @@ from pathlib import Path
 
 PROGRAM = ".build/release/shardlab"
 SWIFT_TESTS = ".build/release/ShardLabPackageTests.xctest"
+# `make test` runs a sample of these Swift tests, and `make test-integration` all of their cases.
+LONG_SWIFT_TESTS = [
+    "BundledAnswersTests/computed", "ReleasedTests/progress", "ReleasedTests/typedSolutions",
+    "parsesAFileOfOneRepeatedPattern", "repliesAndLatenciesEqualThoseOfTheScan", "tenServersAtNinetyPercentLoad",
+]
 
 
 @dataclass(frozen=True)
@@ -85,6 +90,9 @@ def integration() -> list[Suite]:
     return [
         *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
         strict("labs-all", "labs"),
+        Suite(
+            "swift-long", [SWIFT_TESTS, "--testing-library", "swift-testing", "--filter", "|".join(LONG_SWIFT_TESTS)],
+            {"SHARDLAB_TEST_ALL": "1"}),
         *simulation(2, 300, 40, 400),
     ]
 

@@ -55,12 +55,14 @@ struct HostileTextTests {
         }
     }
 
-    /// Texts at the size limit on which a naive parser takes quadratic time.
-    @Test(arguments: [
+    private static let patterns = [
         "{{", "{{a | b}}", "${x}", "${x} é", "é\u{7}", "<b>é", "a: b\n", "- x\n", "[", "{a: ", "&a *a ", "*a ", "> ",
         "## x\n", "```check \"é\"\nx\n```\n", " fails=\"é\"", "`", "\\", "((((", "// mutant ok: x\n",
         "a|b\n-|-\n\n", "|", "[^a] ", "&#27;",
-    ])
+    ]
+
+    /// Texts at the size limit on which a naive parser takes quadratic time.
+    @Test(arguments: sampled(every: 6, of: patterns))
     func parsesAFileOfOneRepeatedPattern(_ part: String) {
         let head = SampleLab.frontMatter
         let places = [

@@ -1,6 +1,7 @@
 import BSON
 import LabFormat
 import LabShell
+import TestSupport
 import Testing
 
 @testable import LabEngine
@@ -16,7 +17,9 @@ struct BundledAnswersTests {
         lab.steps.flatMap(\.quizzes).contains { if case .expression = $0.response { true } else { false } }
     }.map(\.id)
 
-    @Test("A computed answer is accepted as the shell prints it, and another value is not", arguments: labsWithAnswers)
+    @Test(
+        "A computed answer is accepted as the shell prints it, and another value is not",
+        arguments: sampled(every: 5, of: labsWithAnswers))
     func computed(_ id: String) throws {
         let lab = try #require(TeachingLabsTests.labs.first { $0.id == id })
         for learners in LabTest(LabEdition(lab: lab, enhancements: [])).learners {

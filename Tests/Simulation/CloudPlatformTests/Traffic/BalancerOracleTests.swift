@@ -36,7 +36,7 @@ import Testing
         arguments: [
             (BalancingAlgorithm.random, 10.0, 46.1), (.roundRobin, 5.66, 26.1), (.twoChoices, 2.98, 10.4),
             (.leastConnections, 1.91, 7.9),
-        ])
+        ].suffix(sampled(1, full: 4)))
     func tenServersAtNinetyPercentLoad(algorithm: BalancingAlgorithm, mean: Double, p99: Double) throws {
         var (means, percentiles) = (Replications(), Replications())
         for seed in 1...12 {

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import ShardCluster
@@ -98,7 +99,8 @@ import Testing
         ["aggregate": "c", "pipeline": .array(stages), "cursor": ["batchSize": 1_000]]
     }
 
-    @Test(arguments: UInt64(1)...12) func repliesAndLatenciesEqualThoseOfTheScan(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(3, full: 12))
+    func repliesAndLatenciesEqualThoseOfTheScan(seed: UInt64) throws {
         let cluster = try Self.cluster(seed: seed)
         var chance = Generator(seed: seed)
         func pick(_ values: [BSONValue]) -> BSONValue { values[Int(chance.below(UInt64(values.count)))] }
