@@ -26,7 +26,7 @@ def run_capped(program, script):
 
 
 def test_memory_grows_linearly(program, sample):
-    for seed in sample([0, 1, 2, 5], range(18)):
+    for seed in sample([0, 1, 2, 5, 11], range(18)):
         peaks = []
         for size in (500, 5_000):
             answers, peak = run_capped(program, f"prepare({seed}, 1e6); answers(largeFilter({seed}, {size}))")

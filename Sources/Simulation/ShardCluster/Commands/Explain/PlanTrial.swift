@@ -6,6 +6,8 @@ import ShardStorage
 /// or has a first batch, and the one with the most results per work wins.
 struct PlanTrial {
     private static let maxWorks = 10_000
+    /// Each work may test the whole filter, so a large filter gets a shorter trial.
+    private static let maxTestedTerms = 4_000_000
 
     /// The position of the winner.
     let best: Int
@@ -22,7 +24,9 @@ struct PlanTrial {
         // The rounds grow, so that a slow plan never runs much longer than the fastest.
         var runs: [PlanRun] = []
         var works = 0
-        for round in [16, 128, 1_024, Self.maxWorks] where !runs.contains(where: \.isFinished) {
+        let limit = min(max(Self.maxTestedTerms / planner.query.matcher.root.termCount, 16), Self.maxWorks)
+        let rounds = [16, 128, 1_024].filter { $0 < limit } + [limit]
+        for round in rounds where !runs.contains(where: \.isFinished) {
             works = round
             runs = []
             for plan in plans {
