@@ -6,6 +6,7 @@ import pytest
 from support.paths import QUICK_BUILD, ROOT
 from support.program import Program
 from support.server import Server
+from support.visitor import Visitor
 
 LABS = sorted(
     f"{file.parent.name}/{file.stem}" for file in ROOT.glob("labs/*/*.md")
@@ -70,3 +71,34 @@ def test_serve_warns_only_on_a_public_address(program, quick):
     for each, options, warns in ((quick, public, True), (quick, [], False), (program, public, False)):
         with Server(each, "serve", "--host", "127.0.0.1", "--workers", 1, *options) as server:
             assert (WARNING in server.log) == warns
+
+
+def nested(start, middle, end, depth):
+    return start * depth + middle + end * depth
+
+
+DEEP_INPUTS = [
+    "let a = [], o = {}; for (let i = 0; i < 20000; i++) { a = [a]; o = { o } }; 1",
+    "const wrap = (n, f, v) => { while (n--) v = f(v); return v }",
+    "JSON.stringify(a)", "String(a)", "a.flat(Infinity)", "same(a, [a])", "o", "db.t.insertOne({ a })",
+    "const f = () => f(); f()", "const g = () => [1].map(g); g()",
+    "JSON.parse('['.repeat(100000))", "EJSON.parse('{\"a\":'.repeat(100000))",
+    *(f"'a'.match(new RegExp('('.repeat({depth}) + ')'.repeat({depth}))).length" for depth in (95, 240, 100_000)),
+    *(nested(start, "1", end, depth) for start, end in ("()", "[]", ("Math.abs(", ")")) for depth in (95, 195, 500)),
+    "db.t.insertOne({ _id: 1, v: wrap(95, v => ({ v }), 1) })",
+    "db.t.find(wrap(48, v => ({ $nor: [v] }), { _id: 1 })).itcount()",
+    "db.t.aggregate([{ $project: { v: wrap(90, v => ({ $abs: v }), '$_id') } }])",
+    "db.t.aggregate(Array(999).fill({ $set: { n: 1 } })).itcount()",
+    "db.t.aggregate(Array(300).fill({ $set: { v: ['$v'] } })).itcount()",
+]
+
+
+def test_deep_nesting_does_not_overflow_the_larger_stack_frames(program, quick):
+    results = [each.run("shell", "--script", "-", input="\n".join(DEEP_INPUTS) + "\n") for each in (program, quick)]
+    assert "Maximum call stack size exceeded" in results[0].stdout
+    assert (results[1].returncode, results[1].stdout) == (results[0].returncode, results[0].stdout)
+    with Server(quick, "serve", "--host", "127.0.0.1", "--workers", 1) as server:
+        visitor = Visitor(server.port).sign_in(server.instructor_link[server.instructor_link.index("/me/"):])
+        for number, line in enumerate(DEEP_INPUTS):
+            assert f'data-version="{number}"' in visitor.get("/sandbox")
+            visitor.post("/sandbox", {"do": "line", "line": line, "n": number})
