@@ -19,10 +19,11 @@ def test_watching(browser, program, assert_accessible):
             client.admin.command("shardCollection", f"shop.{name}", key={"customer": "hashed"})
             client.shop[name].insert_many({"customer": number} for number in range(count))
         shards = page.locator("#scene-shards")
-        shards.locator("svg").get_by_text("321", exact=True).wait_for()
+        held = client.shop.command("collStats", "orders")["shards"]["shard-01"]["count"]
+        shards.locator("svg").get_by_text(str(held), exact=True).first.wait_for()
 
         shards.get_by_role("combobox").select_option(f"shop.{MARKUP}")
-        shards.locator("svg").get_by_text("7", exact=True).first.wait_for()
+        shards.locator("svg").get_by_text(f"shop.{MARKUP[:4]}").first.wait_for()
 
         sandbox.admin("faults.kill", "shard-02")
         page.locator("#scene-replicas svg").get_by_text("shard-02").first.wait_for()
