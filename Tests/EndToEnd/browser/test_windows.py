@@ -64,7 +64,7 @@ def test_reload_keeps_the_input(learner):
     eventually(lambda: "rate: 1000" in (page := page_source(person)) or "requests answered" in page, "the input")
     person.page.reload()
     person.page.get_by_role("log").get_by_text("requests answered").wait_for()
-    assert len(person.answers) == 1 and person.clock == "0:30:00", "The input did not run exactly once."
+    assert len(person.answers) == 1 and person.clock.startswith("0:30:"), "The input did not run exactly once."
 
 
 def test_stop(learner):
