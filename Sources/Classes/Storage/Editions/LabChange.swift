@@ -45,7 +45,10 @@ extension LabEdition {
             return false
         }
         guard !new.hasPassed(step: new.stepNumber), let old = played.replay(header, lines) else { return true }
-        return new.uncheckedPoints(given: new.currentVerdicts) == old.uncheckedPoints(given: old.currentVerdicts)
+        let (newTasks, oldTasks) = (new.currentVerdicts, old.currentVerdicts)
+        // Work in progress was planned for the old tasks, even if it has earned nothing yet.
+        return newTasks.map(\.of).filter { $0 > 0 } == oldTasks.map(\.of).filter { $0 > 0 }
+            && new.uncheckedPoints(given: newTasks) == old.uncheckedPoints(given: oldTasks)
     }
 
     private func replay(_ header: JournalHeader, _ lines: [JournalLine]) -> Session? {
