@@ -16,12 +16,13 @@ from .samples import samples, save, save_attachments
 
 # The rules for mistakes that a schema can express.
 RULES = {"unknown-key", "missing-key", "value", "empty-text", "variable-value", "unknown-scene", "unknown-metric"}
-# Messages of these rules that depend on other values or files, which a schema cannot check.
+# Messages of these rules that depend on other values or files, which a schema cannot check. Nor does it apply a
+# pattern to unquoted numbers and booleans.
 BEYOND_SCHEMA = re.compile(
     "not declared above|the lower one first|has only one value"
     "|does not use the control|not a value of this control|whole steps above|values that all differ"
     "|`0` is not a valid name|applies only to a prediction|does not apply to a written answer"
-    "|No card of this step introduces"
+    "|No card of this step introduces|`(0|true)` is not a valid time to wait"
 )
 # Values of the wrong type, and strings that YAML would read as another type without quotes.
 REPLACEMENTS = [[], ["a"], {"a": "b"}, "", "word", "Two Words", "true", "3", True, 0]
