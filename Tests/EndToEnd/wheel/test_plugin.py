@@ -78,6 +78,8 @@ def client(shardlab):
         client.db.a.insert_one({})
         yield client
         assert shardlab.faults.active() == []
+        # The driver may not have noticed yet that its connection was closed. It retries a read, but no drop.
+        client.db.a.find_one()
         client.db.a.drop()
 
 @pytest.mark.parametrize("fault", ["kill", "pause", "isolate"])
