@@ -13,7 +13,8 @@ import Testing
         let paths = try TestProcess.output(of: ["tar", "-tf", archive]).split(separator: "\n").map(String.init)
         let contents = try paths.flatMap { try #require(labs.bytes($0)) }
         let isSame = try String(decoding: contents, as: UTF8.self) == TestProcess.output(of: ["tar", "-xOf", archive])
-        #expect(!paths.isEmpty && isSame)
+        #expect(!paths.isEmpty)
+        #expect(isSame)
     }
 
     @Test func everyReleasedEditionCanBeGraded() throws {

@@ -7,7 +7,7 @@ struct BalancerGap: Equatable {
     let limitBytes: Int64
     /// The numbers of documents that count as balanced, from that of the emptiest shard.
     let documents: ClosedRange<Double>
-    private let mostDocuments: Double
+    private let maxDocuments: Double
 
     /// Nil unless the sizes of the shards alone decide what the balancer does.
     init?(of data: ShardingSnapshot, in cluster: Cluster) {
@@ -18,7 +18,7 @@ struct BalancerGap: Equatable {
         else { return nil }
         bytes = fullest.bytes - emptiest.bytes
         limitBytes = BalancerPolicy.imbalanceRanges * cluster.catalog.rangeSizeBytes(entry)
-        mostDocuments = Double(fullest.documents)
+        maxDocuments = Double(fullest.documents)
         let start = Double(emptiest.documents)
         documents = start...start + Double(limitBytes) * Double(fullest.documents) / Double(fullest.bytes)
     }
@@ -44,7 +44,7 @@ struct BalancerGap: Equatable {
             path + .line(Point(right, row.isStacked ? row.track.y : row.box.y), Point(right, row.box.maxY))
         }
         canvas.stroke(limit, .good, .dashed, width: 2, key: "balanced")
-        let end = last.track.x + last.track.width * mostDocuments / scale
+        let end = last.track.x + last.track.width * maxDocuments / scale
         let (top, foot) = (last.box.maxY - 4, last.box.maxY + 2)
         let sides = Path.line(Point(left, top), Point(left, foot), Point(end, foot), Point(end, top))
         canvas.stroke(sides, ink, key: "band")

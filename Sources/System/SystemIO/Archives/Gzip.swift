@@ -12,8 +12,10 @@ package enum Gzip {
         var stream = z_stream()
         let status = input.withUnsafeMutableBufferPointer { source in
             output.withUnsafeMutableBufferPointer { target in
-                (stream.next_in, stream.avail_in) = (source.baseAddress, uInt(source.count))
-                (stream.next_out, stream.avail_out) = (target.baseAddress, uInt(count))
+                stream.next_in = source.baseAddress
+                stream.avail_in = uInt(source.count)
+                stream.next_out = target.baseAddress
+                stream.avail_out = uInt(count)
                 return withUnsafeMutablePointer(to: &stream) { stream in
                     inflateInit2_(stream, 16 + MAX_WBITS, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
                     defer { inflateEnd(stream) }

@@ -9,7 +9,9 @@ struct TilesDrawing {
     private let canvas: Canvas
 
     init(scene: ShardsScene, tiles: Tiles, canvas: Canvas) {
-        (self.scene, self.tiles, self.canvas) = (scene, tiles, canvas)
+        self.scene = scene
+        self.tiles = tiles
+        self.canvas = canvas
         layout = TileLayout(tiles, shardCount: scene.data.shards.count + scene.planned.count, layout: canvas.layout)
     }
 
