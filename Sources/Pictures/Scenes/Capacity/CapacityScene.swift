@@ -25,7 +25,7 @@ package struct CapacityScene: Scene {
         let hasQueries = !sandbox.platform.queryNames.isEmpty
         utilisation =
             hasQueries
-            ? ShardWork(sandbox)?.cpu ?? [:] : load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
+            ? ClusterLoad(sandbox)?.cpu ?? [:] : load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
     }
 
     package var extents: [Scale: Double] { [.throughput: throughput ?? 0] }

@@ -39,7 +39,7 @@ package struct ShardsScene: Scene {
     private let tilesPart: String?
     let tiles: Tiles?
     /// Nil unless the step asks for `cpu` or for tiles.
-    let work: ShardWork?
+    let work: ClusterLoad?
     let gap: BalancerGap?
 
     private static let maxCollections = 32
@@ -77,7 +77,7 @@ package struct ShardsScene: Scene {
             }
         }
         self.data = data
-        work = !tileParts.isEmpty || focus.names.contains(Option.cpu.rawValue) ? ShardWork(sandbox) : nil
+        work = !tileParts.isEmpty || focus.names.contains(Option.cpu.rawValue) ? ClusterLoad(sandbox) : nil
         gap = options.contains(.gap) ? BalancerGap(of: data, in: sandbox.cluster) : nil
         let insertWork = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
         utilisation = work?.cpu ?? insertWork

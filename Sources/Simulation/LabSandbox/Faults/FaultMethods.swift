@@ -38,7 +38,10 @@ extension Sandbox {
         case "faults.loseRegion": return try loseRegion(try arguments.text(0, "a region"), for: arguments.span(1))
         case "faults.loseConfigMajority": return try loseConfigMajority(for: arguments.span(0))
         case "faults.heal": return end { $0.isNetworkFault }
-        case "faults.clear": return end { _ in true }
+        case "faults.clear":
+            guard !values.isEmpty else { return end { _ in true } }
+            let node = try arguments.node(0)
+            return end { $0.kind.nodes.contains(node) }
         case "faults.list": return .array(cluster.network.faults.map { .document(document(of: $0)) })
         default: throw .commandNotFound("no such method: '\(method)'")
         }

@@ -15,7 +15,7 @@ extension Sandbox {
             let ofCluster = cluster.network.faults.map { document(of: $0) }
             return .array((ofCluster + platform.traffic.serverFaults.map(Self.document)).map { .document($0) })
         }
-        if method == "faults.clear" {
+        if method == "faults.clear", values.isEmpty {
             let faults = platform.traffic.serverFaults
             for fault in faults { _ = try call("traffic.restart", [.string(fault.server)]) }
             let ofCluster = cluster.network.faults
@@ -32,6 +32,10 @@ extension Sandbox {
             let span = try FaultArguments(method: method, values: values, cluster: cluster).span(1)
             _ = try call("traffic.kill", Array(values.prefix(span == nil ? 1 : 2)))
             return .document(Self.document(platform.traffic.noteKill(of: name, id: cluster.takeFaultID(), for: span)))
+        case "faults.clear":
+            guard platform.traffic.serverFaults.contains(where: { $0.server == name }) else { return ["ended": 0] }
+            _ = try call("traffic.restart", values)
+            return ["ended": 1]
         case "faults.restart":
             guard !isRunning else { throw .illegalOperation("\(name) is running. There is nothing to restart.") }
             _ = try call("traffic.restart", values)

@@ -55,6 +55,9 @@ let faultTable = namespace(
             "Kills a majority of the config servers.",
             example: "faults.loseConfigMajority(\"5m\")"),
         fault("heal", [], "Ends all partitions and packet loss.", example: "faults.heal()"),
-        fault("clear", [], "Ends all faults and restarts killed processes.", example: "faults.clear()"),
+        fault(
+            "clear", [.string("node").optional],
+            "Ends all faults, or those that involve one node, and restarts killed processes.", example: "faults.clear()"
+        ),
         fault("list", [], "The active faults.", example: "faults.list()", effect: .reads),
     ])

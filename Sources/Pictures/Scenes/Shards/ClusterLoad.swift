@@ -4,7 +4,7 @@ import ShardCluster
 import Wording
 
 /// The work that all loads cause on the shards.
-struct ShardWork: Equatable {
+struct ClusterLoad: Equatable {
     /// From 0 to 1, by the name of the shard.
     let cpu: [String: Double]
     /// Queries per second.
