@@ -185,4 +185,11 @@ package struct ClusterRules: Sendable, Hashable {
     package var hasProfiler: Bool { behaviour >= 17 }
     /// Whether the `writeConcernError` and `blockTimeMS` of `failCommand` also apply to a command that has to wait.
     var failsWaitingCommands: Bool { behaviour >= 17 }
+
+    // MARK: Behaviour 18
+
+    /// Whether joins take time, and count in the profiler and in `$indexStats`.
+    var countsJoins: Bool { behaviour >= 18 }
+    /// Whether a member's `slowms` leaves out the time that an operation was queued.
+    var logsByWorkingTime: Bool { behaviour >= 18 }
 }

@@ -1,5 +1,5 @@
+import BSON
 package import QueryLanguage
-import ShardStorage
 
 /// A collection's full name, such as "shop.orders" or "shop.orders.archive".
 package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertible {

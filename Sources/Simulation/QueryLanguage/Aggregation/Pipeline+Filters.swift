@@ -95,8 +95,7 @@ extension Stage {
         return switch self {
         case .sort: true
         case .document(.addFields(let fields)): fields.allSatisfy { avoids($0.path) }
-        case .document(.unset(let paths)): paths.allSatisfy(avoids)
-        case .document(.project(let projection)): projection.preserves(field)
+        case .document(.project(let projection)), .document(.unset(let projection)): projection.preserves(field)
         case .unwind(let stage): avoids(stage.path) && avoids(stage.indexName)
         case .lookup(let stage): avoids(stage.name)
         default: false

@@ -42,6 +42,7 @@ package struct Pipeline: Sendable {
             }
             self.stages += parsed
         }
+        if depth == 0 { markPushedDownJoins() }
         guard pathLength <= Self.pathLimit else {
             throw .overflow("Nested pipelines must be no longer than \(Self.pathLimit) stages in total")
         }

@@ -9,6 +9,8 @@ package struct PipelineEnvironment {
     let read: (String) throws(CommandError) -> [BSONDocument]
     /// Random numbers for `$sample`, split off from the cluster's generator.
     package let chance: Generator
+    /// Makes the observer of a stage's queries on a collection.
+    package var observeJoin: ((String, JoinQuery.Kind) -> JoinQuery.Observer)?
 
     package init(
         constants: ExpressionConstants, budget: StepBudget,

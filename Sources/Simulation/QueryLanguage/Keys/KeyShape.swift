@@ -32,7 +32,9 @@ package final class KeyShape: Sendable {
         guard fields.count <= other.fields.count else { return false }
         for place in fields.indices {
             let (own, indexed) = (fields[place], other.fields[place])
-            guard own.name == indexed.name, own.isHashed ? indexed.isHashed : indexed.isOne else { return false }
+            guard own.name.hasSameBytes(as: indexed.name), own.isHashed ? indexed.isHashed : indexed.isOne else {
+                return false
+            }
         }
         return true
     }

@@ -15,6 +15,11 @@ extension WorkMeter {
         if count * others > 4_096 { try charge(count * others / 64) }
     }
 
+    /// Charges in advance for binary searches among `count` values.
+    static func charge(searching count: Int, times: Int) throws(CommandError) {
+        try charge(comparing: times, with: Int.bitWidth - count.leadingZeroBitCount)
+    }
+
     /// Spends the work of sorting values, which grows as n log n.
     package static func spend(sorting count: Int) {
         if count > 64 { spend(count * (Int.bitWidth - count.leadingZeroBitCount) / 40) }

@@ -87,7 +87,7 @@ package struct FieldBounds: Sendable, Hashable {
         case .elementMatches(let inner):
             scopes += 1
             let own = scopes
-            guard path.count > field.parts.count, path.starts(with: field.parts) else { return [] }
+            guard path.count > field.parts.count, path.starts(with: field.parts, by: UTF8Order.equal) else { return [] }
             let rest = path.dropFirst(field.parts.count)
             // `$elemMatch` takes an array inside the array as a document with the fields 0, 1 and so on; an index does not.
             guard !rest.contains(where: { FieldPath.arrayIndex($0) != nil }) else { return [] }
@@ -95,13 +95,13 @@ package struct FieldBounds: Sendable, Hashable {
             return found.filter { $0.scope == 0 }.map { scoped($0, own, field.parts.count) }
         case .elementSatisfies(let predicates):
             scopes += 1
-            guard path.elementsEqual(field.parts) else { return [] }
+            guard path.elementsEqual(field.parts, by: UTF8Order.equal) else { return [] }
             let own = scopes
             return predicates.compactMap { bounds(of: $0, hashed: indexed.isHashed) }.map {
                 scoped($0, own, field.parts.count)
             }
         default:
-            guard path.elementsEqual(field.parts) else { return [] }
+            guard path.elementsEqual(field.parts, by: UTF8Order.equal) else { return [] }
             // With {a: [{b: 1}]}, the path a.0 leads to {b: 1}, which the index has, and to the missing field 0 of that
             // document, which matches null.
             if predicate.matchesMissing, field.hasPosition { return [] }

@@ -110,7 +110,7 @@ extension MatchNode {
         switch self {
         case .all(let nodes): nodes.contains { $0.isSparseSafe(on: path) }
         case .any(let nodes): nodes.allSatisfy { $0.isSparseSafe(on: path) }
-        case .field(let field, let predicate): field.text == path && predicate.isSparseSafe
+        case .field(let field, let predicate): field.text.hasSameBytes(as: path) && predicate.isSparseSafe
         default: false
         }
     }

@@ -121,7 +121,7 @@ package struct KeyBounds: Sendable, Hashable {
         _ bounds: FieldBounds, _ path: [String], _ mask: UInt32,
         _ other: (path: [String], mask: UInt32, bounds: FieldBounds)
     ) -> Bool {
-        let shared = zip(path, other.path).prefix { $0 == $1 }.count
+        let shared = zip(path, other.path).prefix { $0.hasSameBytes(as: $1) }.count
         let crossed = (mask | other.mask) & ((1 << UInt32(min(shared, 31))) - 1)
         if crossed == 0 { return true }
         return bounds.scope != 0 && bounds.scope == other.bounds.scope && crossed >> UInt32(bounds.scopeDepth) == 0
@@ -178,9 +178,10 @@ extension MatchNode {
     package func isBoundsOnly(on paths: [String]) -> Bool {
         switch self {
         case .all(let nodes): nodes.allSatisfy { $0.isBoundsOnly(on: paths) }
-        case .field(let field, .equal(let value)) where PlainEqualities.isPlain(value): paths.contains(field.text)
+        case .field(let field, .equal(let value)) where PlainEqualities.isPlain(value):
+            paths.containsSameBytes(as: field.text)
         case .field(let field, let predicate):
-            paths.contains(field.text) && FieldBounds.bounds(of: predicate, hashed: false)?.isExact == true
+            paths.containsSameBytes(as: field.text) && FieldBounds.bounds(of: predicate, hashed: false)?.isExact == true
         default: false
         }
     }
@@ -190,7 +191,7 @@ extension MatchNode {
     package func isDecidedByKeys(on paths: [String]) -> Bool {
         switch self {
         case .all(let nodes): nodes.allSatisfy { $0.isDecidedByKeys(on: paths) }
-        case .field(let field, .pattern), .field(let field, .modulo): paths.contains(field.text)
+        case .field(let field, .pattern), .field(let field, .modulo): paths.containsSameBytes(as: field.text)
         default: isBoundsOnly(on: paths)
         }
     }

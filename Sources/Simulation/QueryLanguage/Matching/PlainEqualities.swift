@@ -21,7 +21,9 @@ package struct PlainEqualities: Sendable {
     }
 
     package subscript(name: String) -> BSONValue? {
-        for case .field(let path, .equal(let value)) in nodes where path.parts[0] == name { return value }
+        for case .field(let path, .equal(let value)) in nodes where path.parts[0].hasSameBytes(as: name) {
+            return value
+        }
         return nil
     }
 

@@ -39,7 +39,7 @@ extension Matcher {
         case .all(let nodes): Self.intersection(nodes.map { intervals(of: key, in: $0) })
         case .any(let nodes): Self.union(nodes.filter { !$0.isAlwaysFalse }.map { intervals(of: key, in: $0) })
         case .expression(let expression): intervals(of: key, in: expression)
-        case .field(let path, .not(let inner)) where key.isHashed && path.parts == key.path:
+        case .field(let path, .not(let inner)) where key.isHashed && path == FieldPath(parts: key.path):
             if inner.count == 1, case .exists = inner[0] { [key.point(.null)] } else { nil }
         default: Self.intersection(FieldBounds.conditions(on: key, in: node).map(\.intervals))
         }
@@ -52,7 +52,7 @@ extension Matcher {
         case .or(let operands): return Self.union(operands.map { intervals(of: key, in: $0) })
         case .call(let function, let operands) where operands.count == 2:
             for (field, other) in [(0, 1), (1, 0)] {
-                guard case .field(let path) = operands[field], path.parts == key.path, !path.hasPosition,
+                guard case .field(let path) = operands[field], path == FieldPath(parts: key.path), !path.hasPosition,
                     let value = comparableValue(of: operands[other])
                 else { continue }
                 return key.interval(function.name, value, isFieldFirst: field == 0).map { $0.isEmpty ? [] : [$0] }

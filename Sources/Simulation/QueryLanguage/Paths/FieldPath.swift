@@ -17,9 +17,11 @@ package struct FieldPath: Sendable, Hashable {
     /// Whether a component after the first one may name a position in an array, as in `a.0`.
     package var hasPosition: Bool { parts.dropFirst().contains { Self.arrayIndex($0) != nil } }
 
+    package static func == (a: FieldPath, b: FieldPath) -> Bool { a.parts.count == b.parts.count && a.isPrefix(of: b) }
+
     package func isPrefix(of other: FieldPath) -> Bool {
         guard parts.count <= other.parts.count else { return false }
-        for place in parts.indices where parts[place] != other.parts[place] { return false }
+        for place in parts.indices where !parts[place].hasSameBytes(as: other.parts[place]) { return false }
         return true
     }
 

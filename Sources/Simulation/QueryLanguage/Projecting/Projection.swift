@@ -19,6 +19,15 @@ package struct Projection: Sendable {
         self.init(try ProjectionParser(specification, isFind: false, variables: variables))
     }
 
+    /// The paths of an `$unset`.
+    init(excluding tree: ProjectionTree) {
+        self.tree = tree
+        includesID = true
+        isInclusion = false
+        positional = nil
+        elementMatches = []
+    }
+
     private init(_ parsed: ProjectionParser) {
         tree = parsed.tree
         includesID = parsed.includesID ?? true
@@ -147,7 +156,7 @@ private struct ProjectionRun {
         case .array(let elements):
             return .array(elements.compactMap { nested($0, tree) })
         // Computed fields replace a value that is not a document.
-        default: return tree.hasComputed ? .document(BSONDocument()) : kept(value)
+        default: return isInclusion && tree.hasComputed ? .document(BSONDocument()) : kept(value)
         }
     }
 

@@ -13,22 +13,27 @@ indirect enum ProjectionNode: Sendable {
 /// Fields by name, in the order of the specification.
 struct ProjectionTree: Sendable {
     private(set) var fields: [(name: String, node: ProjectionNode)] = []
+    /// The places of the fields after the first `scannedFields`, by name. Unlike strings, these keys compare bytes.
+    private var laterPlaces: [BSONValue: Int] = [:]
 
-    subscript(name: String) -> ProjectionNode? {
-        if fields.count > 64 {
-            WorkMeter.spend(fields.count / 64)
-            if WorkMeter.isExhausted { return nil }
+    private static let scannedFields: Int = 16
+
+    subscript(name: String) -> ProjectionNode? { place(of: name).map { fields[$0].node } }
+
+    private func place(of name: String) -> Int? {
+        for place in 0..<min(fields.count, Self.scannedFields) where UTF8Order.equal(fields[place].name, name) {
+            return place
         }
-        for field in fields where UTF8Order.equal(field.name, name) { return field.node }
-        return nil
+        return laterPlaces.isEmpty ? nil : laterPlaces[.string(name)]
     }
 
     /// - Parameter path: The path as the specification has it, for errors.
     /// - Throws: 31249 or 31250 if one of two paths contains the other or equals it.
     mutating func insert(_ node: ProjectionNode, at parts: ArraySlice<String>, of path: String) throws(CommandError) {
         guard let head = parts.first else { return }
-        if fields.count > 64 { try WorkMeter.charge(fields.count / (parts.count > 1 ? 16 : 64)) }
-        let place = fields.firstIndex { UTF8Order.equal($0.name, head) }
+        if fields.count > 64 { try WorkMeter.charge(1) }
+        let place = place(of: head)
+        if place == nil, fields.count >= Self.scannedFields { laterPlaces[.string(head)] = fields.count }
         guard parts.count > 1 else {
             guard place == nil else { throw .location(31250, "Path collision at \(path)") }
             fields.append((head, node))
@@ -41,6 +46,8 @@ struct ProjectionTree: Sendable {
                 throw .location(31249, "Path collision at \(path) remaining portion \(rest)")
             }
             inner = tree
+            // Releases the other reference, so that the insertion does not copy the tree.
+            fields[place].node = .include
         }
         try inner.insert(node, at: parts.dropFirst(), of: path)
         if let place { fields[place].node = .nested(inner) } else { fields.append((head, .nested(inner))) }

@@ -75,21 +75,22 @@ package struct UpdateDescription {
         let depth = path.count
         let (oldElements, newElements) = (old.array ?? [], new.array)
         let (oldFields, newFields) = (old.document, new.document)
-        let byPart = Dictionary(grouping: targets) { target -> String in
+        let byPart = Dictionary(grouping: targets) { target -> BSONValue in
             let part = target.path.parts[depth]
-            guard newElements != nil else { return part }
-            return Int(part).map(String.init) ?? "$"
+            guard newElements != nil else { return .string(part) }
+            return Int(part).map { .integer($0) } ?? "$"
         }
         var children: [(step: BSONValue, old: BSONValue?, new: BSONValue?, targets: [UpdateStyle.Target])] = []
         if let newElements {
             for (index, element) in newElements.enumerated() {
-                let own = (byPart[String(index)] ?? []) + (index < oldElements.count ? byPart["$"] ?? [] : [])
+                let own = (byPart[.integer(index)] ?? []) + (index < oldElements.count ? byPart["$"] ?? [] : [])
                 guard !own.isEmpty else { continue }
                 children.append(
                     (.integer(index), index < oldElements.count ? .some(oldElements[index]) : .none, element, own))
             }
         } else {
-            children = byPart.keys.sorted().map { (.string($0), oldFields?[$0], newFields?[$0], byPart[$0] ?? []) }
+            let names = byPart.keys.compactMap(\.string).sorted { UTF8Order.compare($0, $1) < 0 }
+            children = names.map { (.string($0), oldFields?[$0], newFields?[$0], byPart[.string($0)] ?? []) }
         }
         // The server lists replaced fields, then new ones, then changes inside of fields.
         var (inserted, inner) = (UpdateDescription(), UpdateDescription())

@@ -102,11 +102,10 @@ extension UpdateModifier {
                         + current.typeName)
             }
             let elements = current?.array ?? []
-            try WorkMeter.charge(comparing: values.count, with: elements.count + values.count / 2)
-            var result = elements
-            for value in values where !result.contains(where: { collation.compare($0, value) == 0 }) {
-                result.append(value)
-            }
+            try WorkMeter.charge(searching: values.count, times: elements.count + values.count)
+            let added = SortedValues(values, collation)
+            var present = Set(elements.compactMap(added.place))
+            let result = elements + values.filter { added.place(of: $0).map { present.insert($0).inserted } ?? true }
             return current != nil && result.count == elements.count ? .unchanged : .value(.array(result))
         case .pop(let first):
             guard let current else { return .unchanged }
@@ -120,8 +119,8 @@ extension UpdateModifier {
             let collated = condition.collated(by: collation)
             return try removing(current) { collated.fits($0, collation) }
         case .pullAll(let values):
-            try WorkMeter.charge(comparing: values.count, with: current?.array?.count ?? 0)
-            return try removing(current) { element in values.contains { collation.compare($0, element) == 0 } }
+            try WorkMeter.charge(searching: values.count, times: current?.array?.count ?? 0)
+            return try removing(current, SortedValues(values, collation).contains)
         default: return .unchanged
         }
     }

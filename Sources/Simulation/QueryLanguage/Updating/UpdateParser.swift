@@ -110,7 +110,7 @@ enum UpdateParser {
     /// Paths conflict if one contains the other, or if after a common prefix one selects array elements by a filter and
     /// the other does not.
     private static func check(_ path: FieldPath, beside other: FieldPath) throws(CommandError) {
-        let common = zip(path.parts, other.parts).prefix { $0 == $1 }.count
+        let common = zip(path.parts, other.parts).prefix { $0.hasSameBytes(as: $1) }.count
         if common < path.parts.count, common < other.parts.count {
             let isFilter = UpdateRun.identifier(path.parts[common]) != nil
             guard common > 0, isFilter != (UpdateRun.identifier(other.parts[common]) != nil) else { return }

@@ -13,7 +13,9 @@ struct UpdateRun {
     private static let backfillLimit = 1_500_000
 
     mutating func apply(_ operations: [UpdateOperation]) throws(CommandError) -> BSONDocument {
-        try checkElements(operations)
+        if operations.count > 1, operations.contains(where: { $0.path.parts.contains(where: Self.isDynamic) }) {
+            try checkElements(operations, in: .document(original), at: [])
+        }
         if operations.count > 16 { try WorkMeter.charge(writing: operations.count / 2) }
         var document = original
         for operation in operations {
@@ -251,45 +253,38 @@ extension UpdateRun {
 }
 
 extension UpdateRun {
+    /// Follows several operations from a place that they all reach, until their paths separate.
+    ///
     /// - Throws: ConflictingUpdateOperators (40) if two operations select the same array element by filters.
-    private func checkElements(_ operations: [UpdateOperation]) throws(CommandError) {
-        guard operations.count > 1, operations.contains(where: { $0.path.parts.contains(where: Self.isDynamic) }) else {
-            return
-        }
-        var seen: [(operation: Int, path: FieldPath)] = []
+    private func checkElements(
+        _ operations: [UpdateOperation], in value: BSONValue?, at place: [String]
+    ) throws(CommandError) {
+        var heads: [String] = []
+        var numbersByHead: [BSONValue: [Int]] = [:]
         for (number, operation) in operations.enumerated() {
-            for place in try places(operation.path.parts[...], in: .document(original), operation) {
-                let path = FieldPath(parts: place)
-                try WorkMeter.charge(seen.count / 64)
-                let other = seen.first {
-                    $0.operation != number && ($0.path.isPrefix(of: path) || path.isPrefix(of: $0.path))
-                }
-                if let other {
-                    let shorter = other.path.parts.count < path.parts.count ? other.path : path
-                    throw CommandError(.conflictingUpdateOperators, "Update created a conflict at '\(shorter.text)'")
-                }
-                seen.append((number, path))
+            let parts = operation.path.parts.dropFirst(place.count)
+            guard let part = parts.first else {
+                throw CommandError(
+                    .conflictingUpdateOperators, "Update created a conflict at '\(place.joined(separator: "."))'")
+            }
+            var selected = [part]
+            if let elements = value?.array, Self.isDynamic(part) {
+                try WorkMeter.charge(elements.count / 2)
+                selected = try positions(elements, part, parts.dropFirst(), operation).map(String.init)
+            }
+            for head in selected {
+                if numbersByHead[.string(head)] == nil { heads.append(head) }
+                numbersByHead[.string(head), default: []].append(number)
             }
         }
-    }
-
-    /// The concrete paths of an operation, with array positions in place of `$` and `$[…]`.
-    private func places(
-        _ parts: ArraySlice<String>, in value: BSONValue?, _ operation: UpdateOperation
-    ) throws(CommandError) -> [[String]] {
-        guard let head = parts.first else { return [[]] }
-        var heads = [head]
-        var places: [[String]] = []
-        if let elements = value?.array, Self.isDynamic(head) {
-            heads = try positions(elements, head, parts.dropFirst(), operation).map(String.init)
-        }
         for head in heads {
+            guard let numbers = numbersByHead[.string(head)], numbers.count > 1 else { continue }
             var inner = value?.document?[metered: head]
             if let elements = value?.array, let position = Self.position(head), position < elements.count {
                 inner = elements[position]
             }
-            places += try self.places(parts.dropFirst(), in: inner, operation).map { [head] + $0 }
+            try WorkMeter.charge(numbers.count / 2)
+            try checkElements(numbers.map { operations[$0] }, in: inner, at: place + [head])
         }
-        return places
     }
 }

@@ -108,7 +108,7 @@ extension ShardKeyPattern {
     /// Whether an index begins with the shard key's fields, in any direction or hashed.
     func isPrefix(of key: BSONDocument) -> Bool {
         let names = key.keys
-        return fields.count <= names.count && zip(fields, names).allSatisfy { $0.name == $1 }
+        return fields.count <= names.count && zip(fields, names).allSatisfy { $0.name.hasSameBytes(as: $1) }
     }
 
     /// Whether shards can enforce an index's uniqueness, because equal keys are on the same shard.

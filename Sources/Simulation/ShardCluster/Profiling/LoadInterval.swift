@@ -24,17 +24,19 @@ package struct LoadInterval: Sendable {
         let executions: [SampledExecution]
     }
 
-    /// The probability that a log records an execution with this duration.
+    /// The probability that a log records an execution with this working time.
     fileprivate typealias Filter = @Sendable (SampledExecution, Micros) -> Double
 
     static let maxEntriesPerSecond: Int = 10
 
     private let time: Range<Micros>
     fileprivate let delays: [Delay]
+    private let separatesQueueing: Bool
     private var streams: [Stream] = []
 
     /// - Parameter delays: By shard slot.
-    package init(_ time: Range<Micros>, delays: [Delay]) {
+    package init(_ time: Range<Micros>, delays: [Delay], rules: ClusterRules) {
+        separatesQueueing = rules.logsByWorkingTime
         self.time = time
         self.delays = delays
     }
@@ -77,6 +79,7 @@ package struct LoadInterval: Sendable {
             var operation = drawn.execution.operation
             operation.application = drawn.application
             operation.duration = drawn.duration
+            operation.queued = queueing(at: slot)
             operation.time = time.lowerBound + Micros(generator.below(UInt64(time.count)))
             return operation
         }
@@ -86,14 +89,19 @@ package struct LoadInterval: Sendable {
     private func forEachExecution(
         at slot: Int?, _ filter: Filter, _ body: (Stream, SampledExecution, Micros, Double) -> Bool
     ) {
+        let queued = queueing(at: slot)
         for stream in streams where stream.slot == slot {
             let totalWeight = stream.executions.reduce(0) { $0 + $1.weight }
             for execution in stream.executions {
                 let duration = duration(of: execution, isOnRouter: slot == nil)
-                let rate = stream.rate * filter(execution, duration) * execution.weight / totalWeight
+                let rate = stream.rate * filter(execution, duration - queued) * execution.weight / totalWeight
                 if rate > 0, !body(stream, execution, duration, rate) { return }
             }
         }
+    }
+
+    private func queueing(at slot: Int?) -> Micros {
+        if let slot, separatesQueueing { .seconds(delays[slot].waitSeconds) } else { 0 }
     }
 
     private func duration(of execution: SampledExecution, isOnRouter: Bool) -> Micros {

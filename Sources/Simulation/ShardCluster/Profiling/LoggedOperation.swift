@@ -13,18 +13,23 @@ struct LoggedOperation: Sendable {
     let namespace: Namespace
     /// The command, or one statement of an update or delete.
     let command: BSONDocument
+    var originatingCommand: BSONDocument?
     /// The fields that both formats share, such as `planSummary`.
     let figures: BSONDocument
     var application: String?
     var time: Micros = 0
     var duration: Micros = 0
+    /// The part of the duration that it waited in a member's queue.
+    var queued: Micros = 0
 
-    static let maxCommandBytes: Int = 4_096
+    /// What `slowms` applies to.
+    var workingTime: Micros { duration - queued }
+
+    static let maxCommandBytes: Int = 10_240
 
     var profileDocument: BSONDocument {
-        var document: BSONDocument = [
-            "op": .string(kind.rawValue), "ns": .string(namespace.text), "command": .document(shownCommand),
-        ]
+        var document: BSONDocument = ["op": .string(kind.rawValue), "ns": .string(namespace.text)]
+        document.append(fieldsOf: commands)
         document.append(fieldsOf: figures)
         document.append("millis", .integer(duration / 1_000))
         document.append("ts", .date(VirtualDate.ms(time)))
@@ -37,8 +42,9 @@ struct LoggedOperation: Sendable {
             "type": .string(isStatement ? kind.rawValue : "command"), "ns": .string(namespace.text),
         ]
         if let application { attributes.append("appName", .string(application)) }
-        attributes.append("command", .document(shownCommand))
+        attributes.append(fieldsOf: commands)
         attributes.append(fieldsOf: figures)
+        if !isOnRouter { attributes.append("workingMillis", .integer(workingTime / 1_000)) }
         attributes.append("durationMillis", .integer(duration / 1_000))
         return ExtendedJSON.relaxed([
             "t": .date(VirtualDate.ms(time)), "s": "I", "c": .string(isStatement ? "WRITE" : "COMMAND"), "id": 51803,
@@ -48,14 +54,15 @@ struct LoggedOperation: Sendable {
 
     private var isStatement: Bool { (kind == .update || kind == .remove) && command.contains("q") }
 
-    private var shownCommand: BSONDocument {
-        guard !isStatement, !command.contains("$db") else { return command }
-        var shown = command
-        shown.append("$db", .string(namespace.database))
-        return shown
+    private var commands: BSONDocument {
+        func shown(_ command: BSONDocument) -> BSONValue {
+            .document(
+                isStatement || command.contains("$db") ? command : command.setting("$db", .string(namespace.database)))
+        }
+        return BSONDocument([("command", shown(command))]).setting("originatingCommand", originatingCommand.map(shown))
     }
 
-    /// A large command loses its batch. If that is not enough, only the start of its text is kept.
+    /// A large command loses its batch. If that is not enough, only the start of its text and a short comment are kept.
     static func truncated(_ command: BSONDocument) -> BSONDocument {
         guard command.bytes.count > maxCommandBytes else { return command }
         var rest = BSONDocument()
@@ -65,7 +72,12 @@ struct LoggedOperation: Sendable {
                 rest.append(cursor.key, cursor.value)
             }
         }
-        return rest.bytes.count > maxCommandBytes ? ["$truncated": .string(truncated(text: rest.serverText))] : rest
+        guard rest.bytes.count > maxCommandBytes else { return rest }
+        var start: BSONDocument = ["$truncated": .string(truncated(text: rest.serverText))]
+        if let comment = rest["comment"], comment.memoryBytes <= maxCommandBytes / 4 {
+            start.append("comment", comment)
+        }
+        return start
     }
 
     static func truncated(text: String) -> String {

@@ -57,10 +57,10 @@ struct ProcessLogs: Sendable {
         let settings = self[settingsOf: host]
         var generator = makeGenerator()
         let draw = generator.unit()
-        if draw < settings.chanceOfLogging(operation.duration) {
+        if draw < settings.chanceOfLogging(operation.workingTime) {
             slowQueries[host, default: OperationRing()].append(operation)
         }
-        if draw < settings.chanceOfProfiling(operation.duration, in: operation.namespace.database) {
+        if draw < settings.chanceOfProfiling(operation.workingTime, in: operation.namespace.database) {
             profiles[host, default: OperationRing()].append(operation)
         }
     }

@@ -10,15 +10,19 @@ extension Cluster {
         let limit = request.timeLimit ?? .max
         let reply = cost + request.delay > limit ? CommandError.timeLimitExceeded.reply : reply()
         let totals = request.figures(in: reply)
-        let command = LoggedOperation.truncated(request.document)
+        let origin = running.work.originatingCommand
+        let comment = request.document["comment"] ?? origin?["comment"]
         let application = clients[request.client].application
         let works = running.work.shards.isEmpty ? presumedWork(of: request, on: name) : running.work.shards
         let shardCount = Set(works.map(\.shard)).count
 
-        func record(_ command: BSONDocument, _ figures: BSONDocument, duration: Micros, at node: NodeAddress) {
+        func record(_ statement: BSONDocument?, _ figures: BSONDocument, duration: Micros, at node: NodeAddress) {
+            let command = LoggedOperation.truncated((statement ?? request.document).setting("comment", comment))
             let operation = LoggedOperation(
-                kind: request.loggedKind, namespace: name, command: command, figures: figures,
-                application: application, time: now, duration: min(duration, limit))
+                kind: request.loggedKind, namespace: name, command: command, originatingCommand: origin,
+                figures: figures,
+                application: application, time: now, duration: min(duration, limit),
+                queued: rules.logsByWorkingTime ? min(queueing(of: request, at: node), limit) : 0)
             logs.record(operation, at: host(of: node))
         }
 
@@ -26,18 +30,25 @@ extension Cluster {
             var figures: BSONDocument = works.isEmpty ? [:] : ["nShards": .integer(shardCount)]
             if let hash = works.first?.figures["queryHash"] { figures.append("queryHash", hash) }
             figures.append(fieldsOf: totals)
-            record(command, figures, duration: cost + request.delay, at: request.node)
+            record(nil, figures, duration: cost + request.delay, at: request.node)
         }
         for work in works {
-            var figures = work.figures
+            var figures = work.plan.map { LoggedOperation.figures(of: $0, work.examined) } ?? [:]
+            figures.append(fieldsOf: work.figures)
             let isWhole = works.count == 1 && work.statement == nil
             if reply["ok"]?.truthy == true { figures.append(fieldsOf: work.counts(for: request)) }
             if isWhole || totals.contains("errCode") { for (key, value) in totals { figures[key] = value } }
-            let queueing = min(request.delay, loadActivity.waits.dropFirst(work.shard.slot).first ?? 0)
-            let duration = (isWhole ? cost : work.cost ?? cost) + (request.isOnRouter ? queueing : request.delay)
-            record(
-                work.statement.map { LoggedOperation.truncated($0) } ?? command, figures, duration: duration,
-                at: member(of: work.shard, running: request))
+            let node = member(of: work.shard, running: request)
+            let delay = request.isOnRouter ? queueing(of: request, at: node) : request.delay
+            record(work.statement, figures, duration: (isWhole ? cost : work.cost ?? cost) + delay, at: node)
+        }
+    }
+
+    private func queueing(of request: CommandRequest, at node: NodeAddress) -> Micros {
+        switch node {
+        case .primary(let shard), .member(let shard, _):
+            min(request.delay, loadActivity.waits.dropFirst(shard.slot).first ?? 0)
+        default: 0
         }
     }
 
@@ -71,7 +82,7 @@ extension ShardWork {
 
 extension CommandRequest {
     /// Nil unless the command is about collections. Others are not recorded, so no password reaches a log.
-    fileprivate var loggedNamespace: Namespace? {
+    var loggedNamespace: Namespace? {
         if name == "getMore" { return try? Namespace(checking: database, document["collection"]?.string ?? "") }
         guard case .onCollection? = definition?.privilege else { return nil }
         return try? namespace()

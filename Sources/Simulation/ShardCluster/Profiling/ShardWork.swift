@@ -6,6 +6,8 @@ import SimKernel
 struct ShardWork: Sendable {
     let shard: ShardID
     var figures: BSONDocument = [:]
+    var plan: QueryProfile.Plan?
+    var examined: ReadStatistics = ReadStatistics()
     var statement: BSONDocument?
     /// Without queueing; nil for the time of the whole command.
     var cost: Micros?
@@ -20,6 +22,8 @@ struct ShardWork: Sendable {
 struct CommandWork: Sendable {
     /// The shards that the router has asked last.
     var targets: [ShardID] = []
+    /// The command that opened the cursor of a `getMore`.
+    var originatingCommand: BSONDocument?
     /// Empty if the command is too fast to be recorded.
     private(set) var shards: [ShardWork] = []
     private(set) var statement: BSONDocument?
@@ -85,12 +89,12 @@ extension Cluster {
                 query: query, write: write, command: request.document, part: part, source: source, filteredKey: key)
             guard let plan = planner.loggedPlan() else { continue }
             let exact = isRepeated ? planner.statistics(of: plan, batchSize, workLimit: 5_000 + 10 * total) : nil
-            var figures = LoggedOperation.figures(of: QueryProfile.Plan(plan), exact ?? own)
-            figures.append("queryHash", .string(PlanCacheHash.shape(of: query)))
+            let figures: BSONDocument = ["queryHash": .string(PlanCacheHash.shape(of: query))]
             let share = Double(DocumentCosts.read([own])) / Double(slowest)
             running.work.add(
                 ShardWork(
-                    shard: part.shard, figures: figures, statement: statement, cost: Micros(Double(cost) * share),
+                    shard: part.shard, figures: figures, plan: QueryProfile.Plan(plan), examined: exact ?? own,
+                    statement: statement, cost: Micros(Double(cost) * share),
                     returned: request.name == "find" ? min((exact ?? own).returned, batchSize) : nil))
         }
     }

@@ -37,7 +37,7 @@ struct BulkRoutes: Sendable {
         if table.chunks.chunks.count == 1, let all = table.chunks.chunks.first {
             return [Part(shard: all.shard, ranks: [0..<shape.count])]
         }
-        guard let first = table.pattern.fields.first, first.name == shape.field, !first.hashed else {
+        guard let first = table.pattern.fields.first, first.name.hasSameBytes(as: shape.field), !first.hashed else {
             return try constantKey(of: shape, by: table)
         }
         let indexing = BulkIndexing(trailingNulls: table.pattern.fields.count - 1)

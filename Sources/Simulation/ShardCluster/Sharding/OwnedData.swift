@@ -134,7 +134,7 @@ extension ShardKeyPattern {
         }
         var indexed = index.key.makeIterator()
         for field in fields {
-            guard let (name, kind) = indexed.next(), name == field.name else { return false }
+            guard let (name, kind) = indexed.next(), name.hasSameBytes(as: field.name) else { return false }
             guard field.hashed ? kind.string == "hashed" : kind.double == 1 else { return false }
         }
         return true

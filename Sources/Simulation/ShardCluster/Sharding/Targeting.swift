@@ -26,7 +26,9 @@ extension ShardKeyPattern {
         let fixed = matcher.fixedPaths()
         var values: [BSONValue] = []
         for (place, field) in fields.enumerated() {
-            guard let (path, given) = fixed.first(where: { field.path.starts(with: $0.path.parts) }) else { return nil }
+            guard
+                let (path, given) = fixed.first(where: { field.path.starts(with: $0.path.parts, by: UTF8Order.equal) })
+            else { return nil }
             let inner = field.path.dropFirst(path.parts.count).reduce(Optional(given)) { $0?.document?[$1] }
             guard let value = inner, value.array == nil else { return nil }
             values.append(routed(value, at: place))

@@ -29,7 +29,7 @@ package struct BulkIndexing: Sendable {
         else {
             return nil
         }
-        let leads = first.name == field && !first.isDescending && !first.isHashed
+        let leads = first.name.hasSameBytes(as: field) && !first.isDescending && !first.isHashed
         let rest = index.fields.fields.dropFirst(leads ? 1 : 0)
         let own = [field, "_id", "pad"]
         guard !rest.contains(where: { own.contains($0.path[0]) }) else { return nil }

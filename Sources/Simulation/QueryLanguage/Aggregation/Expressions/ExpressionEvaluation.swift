@@ -2,16 +2,17 @@ import BSON
 import SimKernel
 
 extension Expression {
+    static let noMatchingBranch: CommandError = .location(
+        40066, "$switch could not find a matching branch for an input, and no default was specified.")
+
     /// - Parameter held: The size of the values that enclosing expressions have computed and still need.
     func evaluate(_ scope: ExpressionScope, held: Int = 0) throws(CommandError) -> BSONValue? {
         switch self {
         case .constant(let value): return value
-        case .field(let path):
-            if case .document(let document) = scope.current { return path.value(in: document) }
-            return path.value(in: scope.current)
+        case .field(let path): return scope.value(at: path, in: scope.current)
         case .variable(let name, let path):
             let value = scope.value(of: name)
-            return path.map { $0.value(in: value) } ?? value
+            return path.map { scope.value(at: $0, in: value) } ?? value
         case .object(let fields): return try Self.object(fields, scope, held)
         case .array(let elements):
             var values: [BSONValue] = []
@@ -24,7 +25,7 @@ extension Expression {
             }
             return .array(values)
         case .call(let function, let operands):
-            let values = try Self.values(of: operands, scope, held, endsAtNull: function.endsAtNull)
+            let values = try Self.values(of: operands, for: function, scope, held)
             return try Self.call(function, values, scope, held)
         case .and(let operands):
             for operand in operands where try !operand.isTrue(scope, held) { return .bool(false) }
@@ -33,6 +34,15 @@ extension Expression {
             for operand in operands where try operand.isTrue(scope, held) { return .bool(true) }
             return .bool(false)
         default: return try evaluateControl(scope, held)
+        }
+    }
+
+    /// Whether it returns an existing value instead of building one.
+    private var isReference: Bool {
+        switch self {
+        case .constant, .field, .variable: true
+        case .ifNull(let operands): operands.allSatisfy(\.isReference)
+        default: false
         }
     }
 
@@ -48,10 +58,7 @@ extension Expression {
             for branch in branches where try branch.condition.isTrue(scope, held) {
                 return try branch.value.evaluate(scope, held: held)
             }
-            guard let otherwise else {
-                throw .location(
-                    40066, "$switch could not find a matching branch for an input, and no default was specified.")
-            }
+            guard let otherwise else { throw Self.noMatchingBranch }
             return try otherwise.evaluate(scope, held: held)
         case .ifNull(let operands):
             var last: BSONValue?
@@ -79,10 +86,10 @@ extension Expression {
     }
 
     private func evaluateOverArray(_ scope: ExpressionScope, _ outer: Int) throws(CommandError) -> BSONValue? {
-        var held = outer
+        var (scope, held) = (scope, outer)
         switch self {
         case .map(let input, let name, let body):
-            guard let elements = try Self.elements(input, scope, &held, "$map", 16883) else { return .null }
+            guard let elements = try Self.elements(input, &scope, &held, "$map", 16883) else { return .null }
             var result: [BSONValue] = []
             var bytes = 0
             for element in elements {
@@ -95,7 +102,7 @@ extension Expression {
             }
             return .array(result)
         case .filter(let input, let name, let condition, let limit):
-            guard let elements = try Self.elements(input, scope, &held, "$filter", 28651) else { return .null }
+            guard let elements = try Self.elements(input, &scope, &held, "$filter", 28651) else { return .null }
             var maxCount = Int.max
             if let limit { maxCount = try Self.filterLimit(try limit.evaluate(scope, held: held)) }
             var result: [BSONValue] = []
@@ -106,7 +113,7 @@ extension Expression {
             }
             return .array(result)
         case .reduce(let input, let initial, let body):
-            guard let elements = try Self.elements(input, scope, &held, "$reduce", 40080) else { return .null }
+            guard let elements = try Self.elements(input, &scope, &held, "$reduce", 40080) else { return .null }
             var value = try initial.evaluate(scope, held: held)
             held += try ValueLimits.admit(value, level: nil, held: held)
             for element in elements {
@@ -127,16 +134,17 @@ extension Expression {
 
     @inline(__always)
     private static func values(
-        of operands: [Expression], _ scope: ExpressionScope, _ outer: Int, endsAtNull: @autoclosure () -> Bool = false
+        of operands: [Expression], for function: ExpressionOperator, _ scope: ExpressionScope, _ outer: Int
     ) throws(CommandError) -> [BSONValue?] {
         var values: [BSONValue?] = []
         values.reserveCapacity(operands.count)
         var held = outer
         for operand in operands {
             let value = try operand.evaluate(scope, held: held)
-            held += try ValueLimits.admit(value, level: nil, held: held)
+            let isFree = scope.cache != nil && value?.type == .array && operand.isReference && function.readsPartOfArray
+            if !isFree { held += try ValueLimits.admit(value, level: nil, held: held) }
             values.append(value)
-            if value?.isNullish ?? true, endsAtNull() { break }
+            if value?.isNullish ?? true, function.endsAtNull { break }
         }
         return values
     }
@@ -166,9 +174,9 @@ extension Expression {
         return .document(document)
     }
 
-    /// The input array, whose size is added to `held`; nil for null or missing.
+    /// The input array, whose size is added to `held`; nil for null or missing. A long one gives `scope` a cache.
     private static func elements(
-        _ input: Expression, _ scope: ExpressionScope, _ held: inout Int, _ name: String, _ code: Int32
+        _ input: Expression, _ scope: inout ExpressionScope, _ held: inout Int, _ name: String, _ code: Int32
     ) throws(CommandError) -> [BSONValue]? {
         guard let value = try input.evaluate(scope, held: held), !value.isNullish else { return nil }
         guard let elements = value.array else {
@@ -179,6 +187,7 @@ extension Expression {
                     : "input to \(name) must be an array not \(value.typeName)")
         }
         held += try ValueLimits.admit(value, level: nil, held: held)
+        if elements.count > 16, scope.cache == nil { scope.cache = PathCache() }
         return elements
     }
 
@@ -196,7 +205,7 @@ extension Expression {
         _ function: ExpressionOperator, _ operands: [Expression], _ onNull: Expression?, _ onError: Expression?,
         _ scope: ExpressionScope, _ held: Int
     ) throws(CommandError) -> BSONValue? {
-        let values = try values(of: operands, scope, held)
+        let values = try values(of: operands, for: function, scope, held)
         do throws(CommandError) {
             let result = try call(function, values, scope, held)
             guard values[0].isNullish, let onNull else { return result }

@@ -53,9 +53,16 @@ package struct ExpressionOperator: Sendable {
     /// Whether evaluation stops at a null or missing operand, so that later operands cannot fail.
     var endsAtNull: Bool { name == "$concat" || name == "$concatArrays" }
 
+    /// Whether the work depends only on the size of the result, not on the length of an array operand.
+    var readsPartOfArray: Bool { Self.partialReaders.contains(name) }
+
+    private static let partialReaders: Set<String> = [
+        "$arrayElemAt", "$first", "$firstN", "$isArray", "$last", "$lastN", "$size", "$slice",
+    ]
+
     private static let computedPerDocument: Set<String> = [
-        "$firstN", "$getField", "$lastN", "$maxN", "$minN", "$regexFind", "$regexFindAll", "$regexMatch", "$replaceAll",
-        "$replaceOne", "$setField", "$sortArray", "$unsetField", "$zip",
+        "$bucket", "$firstN", "$getField", "$lastN", "$maxN", "$minN", "$regexFind", "$regexFindAll", "$regexMatch",
+        "$replaceAll", "$replaceOne", "$setField", "$sortArray", "$unsetField", "$zip",
     ]
 
     private static let byName: [String: ExpressionOperator] = {

@@ -71,6 +71,8 @@ struct ExpressionScope {
 
     let root: BSONDocument
     let constants: ExpressionConstants
+    /// Set inside a loop over a long array.
+    var cache: PathCache?
     private var bound: [(name: String, value: BSONValue?)] = []
 
     init(_ root: BSONDocument, _ constants: ExpressionConstants) {
@@ -91,6 +93,13 @@ struct ExpressionScope {
         bound.isEmpty ? .document(root) : value(of: "CURRENT")
     }
 
+    @inline(__always)
+    func value(at path: FieldPath, in container: BSONValue?) -> BSONValue? {
+        guard case .document(let document) = container else { return path.value(in: container) }
+        guard let cache else { return path.value(in: document) }
+        return cache.value(at: path, in: document)
+    }
+
     func value(of name: String) -> BSONValue? {
         if let found = bound.last(where: { $0.name == name }) { return found.value }
         switch name {
@@ -103,7 +112,9 @@ struct ExpressionScope {
         case "DESCEND": return .string("descend")
         case "PRUNE": return .string("prune")
         case "KEEP": return .string("keep")
-        default: return constants.variables[metered: name]
+        default:
+            guard let cache else { return constants.variables[metered: name] }
+            return cache.value(at: FieldPath(parts: [name]), in: constants.variables)
         }
     }
 }

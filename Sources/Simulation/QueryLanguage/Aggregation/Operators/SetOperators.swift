@@ -103,10 +103,12 @@ struct SortedValues: Sendable, Equatable {
         }
     }
 
-    func contains(_ value: BSONValue) -> Bool {
+    func contains(_ value: BSONValue) -> Bool { place(of: value) != nil }
+
+    func place(of value: BSONValue) -> Int? {
         let key = collation.key(value)
         let place = keys.partitioningIndex { BSONValue.compare($0, key) >= 0 }
-        return place < keys.count && BSONValue.compare(keys[place], key) == 0
+        return place < keys.count && BSONValue.compare(keys[place], key) == 0 ? place : nil
     }
 
     static func == (left: SortedValues, right: SortedValues) -> Bool {

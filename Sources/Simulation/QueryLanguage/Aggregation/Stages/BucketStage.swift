@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// `$bucket` and `$sortByCount`, translated into `$group` and `$sort`.
 enum StageSugar {
@@ -84,22 +85,16 @@ enum StageSugar {
         return [.group(GroupStage(id: id, accumulators: accumulators)), .sort(try SortPattern(["_id": 1]))]
     }
 
-    /// A `$switch` that gives the lower bound of a value's bucket.
+    /// An expression for the lower bound of a value's bucket.
     private static func bucketID(
         _ groupBy: BSONValue, _ boundaries: [BSONValue], _ otherwise: BSONValue?, _ variables: [String]
     ) throws(CommandError) -> Expression {
-        try ValueLimits.check(bytes: 2 * boundaries.count * groupBy.memoryBytes)
-        var branches: [BSONValue] = []
-        for (low, high) in zip(boundaries, boundaries.dropFirst()) {
-            let inside: BSONValue = [
-                "$and": [
-                    ["$gte": [groupBy, ["$literal": low]]], ["$lt": [groupBy, ["$literal": high]]],
-                ]
-            ]
-            branches.append(["case": inside, "then": ["$literal": low]])
+        let search = ExpressionOperator.comparing("$bucket", .single) { (operands, collation) throws(CommandError) in
+            let above = boundaries.partitioningIndex { ExpressionOperator.order($0, operands[0], collation) > 0 }
+            if above > 0, above < boundaries.count { return boundaries[above - 1] }
+            guard let otherwise else { throw Expression.noMatchingBranch }
+            return otherwise
         }
-        var specification: BSONDocument = ["branches": .array(branches)]
-        if let otherwise { specification.append("default", ["$literal": otherwise]) }
-        return try Expression(parsing: ["$switch": .document(specification)], variables: variables)
+        return .call(search, [try Expression(parsing: groupBy, variables: variables)])
     }
 }

@@ -4,7 +4,7 @@ import SimKernel
 /// A stage that turns each document into one document. Updates with a pipeline allow only these.
 package enum DocumentStage: Sendable {
     case addFields([(path: FieldPath, value: Expression)])
-    case unset([FieldPath])
+    case unset(Projection)
     case project(Projection)
     case replaceRoot(Expression)
 
@@ -17,7 +17,7 @@ package enum DocumentStage: Sendable {
             } catch {
                 throw error.code == 40272 ? error : error.inside("Invalid \(name)")
             }
-        case "$unset": self = .unset(try Self.unsetPaths(operand))
+        case "$unset": self = .unset(Projection(excluding: try Self.unsetPaths(operand)))
         case "$project":
             guard let document = operand.document else {
                 throw .location(15969, "$project specification must be an object")
@@ -71,7 +71,7 @@ package enum DocumentStage: Sendable {
         return result
     }
 
-    private static func unsetPaths(_ operand: BSONValue) throws(CommandError) -> [FieldPath] {
+    private static func unsetPaths(_ operand: BSONValue) throws(CommandError) -> ProjectionTree {
         guard let names = operand.array ?? (operand.string == nil ? nil : [operand]) else {
             throw .location(31002, "$unset specification must be a string or an array")
         }
@@ -79,20 +79,18 @@ package enum DocumentStage: Sendable {
             throw .location(31119, "$unset specification must be a string or an array with at least one field")
         }
         var tree = ProjectionTree()
-        var paths: [FieldPath] = []
         for name in names {
             guard let text = name.string else {
                 throw .location(
                     31120, "$unset specification must be a string or an array containing only string values")
             }
             do throws(CommandError) {
-                paths.append(try FieldPath(checking: text))
-                try tree.insert(.exclude, at: paths[paths.count - 1].parts[...], of: text)
+                try tree.insert(.exclude, at: try FieldPath(checking: text).parts[...], of: text)
             } catch {
                 throw error.inside("Invalid $unset")
             }
         }
-        return paths
+        return tree
     }
 }
 
@@ -107,10 +105,8 @@ extension DocumentStage {
                 result = try Self.set(field.path, to: try field.value.evaluate(scope), in: result)
             }
             return result
-        case .unset(let paths):
-            try WorkMeter.charge(paths.count * document.bytes.count / 2_048 + paths.count / 8)
-            return paths.reduce(document) { Self.removing($0, $1.parts[...]) }
-        case .project(let projection): return try projection.apply(to: document, constants: constants)
+        case .project(let projection), .unset(let projection):
+            return try projection.apply(to: document, constants: constants)
         case .replaceRoot(let expression):
             let value = try expression.evaluate(document, constants)
             guard let root = value?.document else {
@@ -174,20 +170,6 @@ extension DocumentStage {
         case .document(let document): .document(setting(document, parts, value))
         case .array(let elements): .array(elements.map { setting($0, parts, value) })
         default: .document(setting(BSONDocument(), parts, value))
-        }
-    }
-
-    private static func removing(_ document: BSONDocument, _ parts: ArraySlice<String>) -> BSONDocument {
-        guard let head = parts.first, let child = document[head] else { return document }
-        let rest = parts.dropFirst()
-        return document.setting(head, rest.isEmpty ? Optional.none : .some(removing(child, rest)))
-    }
-
-    private static func removing(_ value: BSONValue, _ parts: ArraySlice<String>) -> BSONValue {
-        switch value {
-        case .document(let document): .document(removing(document, parts))
-        case .array(let elements): .array(elements.map { removing($0, parts) })
-        default: value
         }
     }
 }

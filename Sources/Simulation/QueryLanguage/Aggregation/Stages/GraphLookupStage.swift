@@ -79,6 +79,9 @@ final class GraphLookupRun: StageRun {
     private var foreign: [BSONDocument]?
     /// The foreign documents by their values of `connectToField`.
     private var places: [KeyString: [Int]] = [:]
+    private let observer: JoinQuery.Observer?
+    /// The values whose matches the server would have cached.
+    private var cached: Set<KeyString> = []
 
     /// Bytes of documents that one search may store: 100 MB, as in the server.
     private static let memoryLimit = 100 * 1_024 * 1_024
@@ -86,6 +89,7 @@ final class GraphLookupRun: StageRun {
     init(_ stage: GraphLookupStage, _ environment: PipelineEnvironment) {
         self.stage = stage
         self.environment = environment
+        observer = environment.observeJoin?(stage.from, .graph)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
@@ -107,11 +111,19 @@ final class GraphLookupRun: StageRun {
         var depth: Int64 = 0
         while !frontier.isEmpty, depth <= stage.maxDepth ?? .max {
             var reached: [Int] = []
+            var searched: [BSONValue] = []
             for value in frontier {
-                let matches = places[KeyString(environment.constants.collation.key(value))] ?? []
+                let key = KeyString(environment.constants.collation.key(value))
+                let matches = places[key] ?? []
+                if matches.isEmpty || cached.insert(key).inserted { searched.append(value) }
                 try environment.budget.take(1 + matches.count / 32)
                 for place in matches where visited.insert(place).inserted {
                     reached.append(place)
+                }
+            }
+            if let observer, !searched.isEmpty {
+                observer {
+                    JoinQuery([[stage.connectTo.text: ["$in": .array(searched)]]], pipeline: nil, environment.constants)
                 }
             }
             environment.budget.spend(copying: reached.map { all[$0] })

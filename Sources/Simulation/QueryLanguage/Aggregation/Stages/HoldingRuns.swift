@@ -107,6 +107,9 @@ final class UnionRun: StageRun {
         let found = try environment.budget.releasing { () throws(CommandError) in
             try pipeline.results(of: try collection.map(environment.read) ?? [], environment)
         }
+        if let collection, let observer = environment.observeJoin?(collection, .ordinary) {
+            observer { JoinQuery([], pipeline: pipeline, environment.constants) }
+        }
         var memory = CollectedMemory(environment.budget)
         defer { memory.release() }
         for document in found { try memory.add(document) }

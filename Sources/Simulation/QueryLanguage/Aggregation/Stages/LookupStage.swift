@@ -10,6 +10,7 @@ package struct LookupStage: Sendable {
     let equality: (local: FieldPath, foreign: FieldPath)?
     let variables: [(name: String, value: Expression)]
     var pipeline: Pipeline?
+    var kind: JoinQuery.Kind = .ordinary
 
     init(_ operand: BSONValue, variables outer: [String], depth: Int, _ collation: Collation) throws(CommandError) {
         guard let document = operand.document else {
@@ -76,22 +77,45 @@ package struct LookupStage: Sendable {
         }
     }
 
-    /// The comparison `{ $expr: { $eq: ["$field", "$$variable"] } }` of the filters that the pipeline begins with.
-    ///
-    /// Only documents with that value can match, so that the run needs to examine no others.
-    fileprivate var comparison: (field: FieldPath, value: Expression)? {
-        guard equality == nil, case .match(let matcher)? = pipeline?.stages.first else { return nil }
+    fileprivate typealias Comparison = (field: FieldPath, name: String, value: Expression)
+
+    /// The comparisons like `{ $expr: { $eq: ["$field", "$$variable"] } }` in the filter that the pipeline begins with.
+    fileprivate var comparisons: [Comparison] {
+        guard case .match(let matcher)? = pipeline?.stages.first else { return [] }
         let nodes = if case .all(let nodes) = matcher.root { nodes } else { [matcher.root] }
         let tests = nodes.flatMap { node -> [Expression] in
             guard case .expression(let expression) = node else { return [] }
             return if case .and(let parts) = expression { parts } else { [expression] }
         }
-        for case .call(let function, let operands) in tests where function.name == "$eq" && operands.count == 2 {
-            for (left, right) in [(operands[0], operands[1]), (operands[1], operands[0])] {
-                if case .field(let field) = left, case .variable = right, !right.readsDocument { return (field, right) }
+        let mirrors = ["$eq": "$eq", "$lt": "$gt", "$lte": "$gte", "$gt": "$lt", "$gte": "$lte"]
+        var found: [Comparison] = []
+        for case .call(let function, let operands) in tests {
+            guard let mirror = mirrors[function.name] else { continue }
+            for (left, name, right) in [(operands[0], function.name, operands[1]), (operands[1], mirror, operands[0])] {
+                guard case .field(let field) = left, case .variable = right, !right.readsDocument else { continue }
+                found.append((field, name, right))
             }
         }
-        return nil
+        return found
+    }
+
+    /// Whether the query depends on the outer document. Otherwise the server runs it once, and caches its results.
+    fileprivate var isCorrelated: Bool {
+        equality != nil || !variables.isEmpty && (try? Matcher(pipeline?.leadingFilter ?? [:])) == nil
+    }
+
+    fileprivate func query(for document: BSONDocument, _ constants: ExpressionConstants) throws(CommandError)
+        -> JoinQuery
+    {
+        var conditions: [BSONValue] = []
+        if let (local, foreign) = equality {
+            let values = local.joinValues(in: .document(document))
+            conditions.append([foreign.text: ["$in": .array(values.isEmpty ? [.null] : values)]])
+        }
+        for (field, name, value) in comparisons {
+            if let value = try value.evaluate([:], constants) { conditions.append([field.text: [name: value]]) }
+        }
+        return JoinQuery(conditions, pipeline: pipeline, constants)
     }
 }
 
@@ -99,13 +123,18 @@ package struct LookupStage: Sendable {
 final class LookupRun: StageRun {
     private let stage: LookupStage
     private let environment: PipelineEnvironment
-    private let comparison: (field: FieldPath, value: Expression)?
+    /// Only documents with this value can match, so that the run needs to examine no others.
+    private let comparison: LookupStage.Comparison?
+    private let isCorrelated: Bool
+    private var observer: JoinQuery.Observer?
     private var foreign: [BSONDocument]?
     private var places: [KeyString: [Int]] = [:]
 
     init(_ stage: LookupStage, _ environment: PipelineEnvironment) {
         self.stage = stage
-        comparison = stage.comparison
+        comparison = stage.equality == nil ? stage.comparisons.first { $0.name == "$eq" } : nil
+        isCorrelated = stage.isCorrelated
+        if let from = stage.from { observer = environment.observeJoin?(from, stage.kind) }
         self.environment = environment
     }
 
@@ -127,6 +156,8 @@ final class LookupRun: StageRun {
             try environment.budget.releasing { () throws(CommandError) in try index(documents) }
         }
         var found = try candidates(for: document, inner.constants)
+        observer? { () throws(CommandError) in try stage.query(for: document, inner.constants) }
+        if !isCorrelated { observer = nil }
         if let pipeline {
             try environment.budget.hold(inner.constants.variables)
             found = try pipeline.results(of: found, inner)

@@ -98,7 +98,8 @@ extension Cluster {
             }
             results = []
         }
-        let cursor = newCursor(over: results, in: namespace, ownBytes: results.reduce(0) { $0 + $1.bytes.count })
+        var cursor = newCursor(over: results, in: namespace, ownBytes: results.reduce(0) { $0 + $1.bytes.count })
+        cursor.history = CursorHistory(command: request.document, work: running.work.shards)
         return .reply(success(try firstBatch(cursor, size)), latency: latency)
     }
 
@@ -129,17 +130,24 @@ extension Cluster {
         let matcher = try Matcher(pipeline.leadingFilter, constants: constants)
         var source = try source(of: name, for: matcher, request)
         let budget = StepBudget()
-        let environment = self.environment(name.database, constants, budget, request)
+        var environment = self.environment(name.database, constants, budget, request)
         let query = pipeline.query(matcher, hint: hint)
         source = try planned(source, of: name, for: query, read: request, .aggregate)
         recordIndexUse(of: name, source, query)
+        let joins = JoinWork(of: pipeline, in: self, request)
+        environment.observeJoin = joins?.observer
         let run = try source.running(query, .aggregate) { () throws(CommandError) in
             try Self.results(of: pipeline.afterLeadingFilter, on: source, query, environment)
         }
+        let latency = run.latency + (joins?.cost ?? 0)
         noteSearch(
-            query, of: name, in: source, request, cost: run.latency, statistics: run.statistics,
+            query, of: name, in: source, request, cost: latency, statistics: run.statistics,
             stopsEarly: query.limit == nil && !pipeline.readsAllInput)
-        return (run.results, run.latency)
+        if let joins {
+            indexUses = joins.cluster.indexUses
+            if let first = source.parts.first { running.work.update(first.shard) { $0.examined.add(joins.total) } }
+        }
+        return (run.results, latency)
     }
 
     private static func results(

@@ -25,6 +25,8 @@ extension Cluster {
         if case .tail(let tail) = cursor.origin { return try getMore(tail, of: cursor, count: size, request) }
         if let error = failureAfterCheckout(request) { throw error }
         let (batch, read) = try cursor.next(size ?? .max, StepBudget())
+        let latency = DocumentCosts.read(read?.statistics ?? [])
+        noteBatch(of: &cursor, count: batch.count, after: read, request, cost: latency)
         cursor.lastUsed = now
         if cursor.hasMore { cursors.insert(cursor) }
         var reply: BSONDocument = [
@@ -32,10 +34,6 @@ extension Cluster {
             "ns": .string(cursor.namespace),
         ]
         if cursor.isPartial { reply.append("partialResultsReturned", true) }
-        let latency = DocumentCosts.read(read?.statistics ?? [])
-        if mayRecord(request, cost: latency), case .query(_, let source) = cursor.origin {
-            for part in source.parts { running.work.add(ShardWork(shard: part.shard)) }
-        }
         return .reply(success(["cursor": .document(reply)]), latency: latency)
     }
 
@@ -71,6 +69,7 @@ extension Cluster {
         let (batch, _) = try cursor.next(size ?? CrudLimits.firstBatch, StepBudget())
         let isOpen = cursor.hasMore && !isSingle
         if isOpen {
+            cursor.history?.truncateCommand()
             if cursor.id == 0, rules.continuesAfterFullBatch { cursor.id = newCursorID() }
             cursors.insert(cursor)
         }

@@ -27,6 +27,7 @@ struct OpenCursor: Sendable {
     var hasNoTimeout = false
     /// The size of results that only this cursor keeps.
     var ownBytes = 0
+    var history: CursorHistory?
 
     func isIdle(at now: Micros) -> Bool { !hasNoTimeout && now - lastUsed > CrudLimits.cursorIdle }
 }

@@ -34,7 +34,8 @@ extension Cluster {
             id: result.isExhausted && !isRandom || isSingle ? 0 : newCursorID(), namespace: name.text,
             origin: .query(query, source), pending: result.documents[...], readCount: result.documents.count,
             isExhausted: result.isExhausted, lastUsed: now,
-            hasNoTimeout: try arguments.bool("noCursorTimeout") ?? false, ownBytes: budget.heldBytes)
+            hasNoTimeout: try arguments.bool("noCursorTimeout") ?? false, ownBytes: budget.heldBytes,
+            history: CursorHistory(command: request.document, read: result.statistics))
         let reply = try firstBatch(cursor, size, isSingle: isSingle)
         let latency = DocumentCosts.read(result.statistics)
         noteSearch(query, of: name, in: source, request, cost: latency, statistics: result.statistics, batchSize: count)

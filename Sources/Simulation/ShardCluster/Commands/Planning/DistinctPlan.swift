@@ -36,7 +36,7 @@ extension StoredCollection {
             let index = storedIndexes[place]
             guard index.isComplete,
                 let scan = try RulePlanner.plan(self, query.matcher, sort: nil, hint: .string(index.spec.name)).scan,
-                scan.heldFields.contains(path.text), scan.decides(query.matcher), scan.keyFilter == nil,
+                scan.heldFields.containsSameBytes(as: path.text), scan.decides(query.matcher), scan.keyFilter == nil,
                 scan.bounds != nil || scan.index.key.firstKey == path.text,
                 scan.index.key.count < best?.index.key.count ?? .max
             else { continue }

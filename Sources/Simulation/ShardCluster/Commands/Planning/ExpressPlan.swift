@@ -27,7 +27,8 @@ extension TrialPlanner {
             "keyPattern": .string(scan.index.key.serverText), "indexName": .string(scan.index.name),
         ]
         let isCovered =
-            !isByID && filteredKey == nil && query.projection?.inclusions?.allSatisfy(scan.heldFields.contains) == true
+            !isByID && filteredKey == nil
+            && query.projection?.inclusions?.allSatisfy(scan.heldFields.containsSameBytes) == true
         if query.projection != nil {
             details.append(fieldsOf: ["projection": .document(query.projected), "projectionCovered": .bool(isCovered)])
         }

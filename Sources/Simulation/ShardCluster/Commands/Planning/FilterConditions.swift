@@ -59,7 +59,9 @@ extension StoredIndex {
         let collation = definition.fields.collation
         let keyed = collation.isSimple ? condition : Matcher(root: condition).keyed(by: collation).root
         guard case .field(let path, let predicate) = keyed,
-            let place = definition.shape.fields.firstIndex(where: { $0.isOrdered && $0.name == path.text }),
+            let place = definition.shape.fields.firstIndex(where: {
+                $0.isOrdered && $0.name.hasSameBytes(as: path.text)
+            }),
             let own = bounds.fields[place], keyed.isBoundsOnly(on: [path.text])
         else { return false }
         if arrays[place] == 0 { return true }

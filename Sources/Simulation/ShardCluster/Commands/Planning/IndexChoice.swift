@@ -27,7 +27,7 @@ struct IndexChoice {
         let (fields, intervals) = (index.definition.shape.fields, scan().intervals)
         let fixed = fields.indices.filter { intervals[$0].isOnePoint }
         let ignored = fixed.filter(isSortable).map { fields[$0].name }
-        let wanted = sort.fields.filter { !ignored.contains($0.path.text) }
+        let wanted = sort.fields.filter { !ignored.containsSameBytes(as: $0.path.text) }
         return isReverse(for: wanted, by: fields.indices.filter { !fixed.contains($0) }).map { scan(isReverse: $0) }
     }
 
@@ -56,7 +56,9 @@ struct IndexChoice {
         for (place, sorted) in zip(places, wanted) {
             let field = index.definition.shape.fields[place]
             let isOpposite = field.isDescending != sorted.isDescending
-            guard field.name == sorted.path.text, isSortable(place), isReverse != !isOpposite else { return nil }
+            guard field.name.hasSameBytes(as: sorted.path.text), isSortable(place), isReverse != !isOpposite else {
+                return nil
+            }
             isReverse = isOpposite
         }
         return isReverse ?? false

@@ -10,7 +10,9 @@ extension TrialPlanner {
         /// The scans whose keys supply a document's fields; none once the document is fetched.
         var unfetched: [IndexScan]
 
-        func holds(_ fields: [String]) -> Bool { unfetched.allSatisfy { fields.allSatisfy($0.heldFields.contains) } }
+        func holds(_ fields: [String]) -> Bool {
+            unfetched.allSatisfy { fields.allSatisfy($0.heldFields.containsSameBytes) }
+        }
 
         mutating func fetch(filter: Matcher? = nil) {
             guard !unfetched.isEmpty || filter != nil else { return }
@@ -123,11 +125,13 @@ extension IndexScan {
         else {
             return isExact
         }
-        return heldFields.contains(field) && branches.allSatisfy { $0.isBoundsOnly(on: [field]) }
+        return heldFields.containsSameBytes(as: field) && branches.allSatisfy { $0.isBoundsOnly(on: [field]) }
     }
 
     /// A hashed field of the shard key may be hashed in the index, too.
     fileprivate func holds(_ key: ShardKeyPattern) -> Bool {
-        key.fields.allSatisfy { heldFields.contains($0.name) || $0.hashed && index.key[$0.name] == "hashed" }
+        key.fields.allSatisfy {
+            heldFields.containsSameBytes(as: $0.name) || $0.hashed && index.key[$0.name] == "hashed"
+        }
     }
 }

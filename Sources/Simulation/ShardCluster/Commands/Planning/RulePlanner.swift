@@ -92,7 +92,7 @@ enum SortFit: Sendable, Hashable {
         guard sort.fields.count <= keys.count else { return nil }
         var isBackward: Bool?
         for (key, field) in zip(keys, sort.fields) {
-            guard key.key == field.path.text, let direction = key.value.double else { return nil }
+            guard key.key.hasSameBytes(as: field.path.text), let direction = key.value.double else { return nil }
             let turns = (direction < 0) != field.isDescending
             if let isBackward, isBackward != turns { return nil }
             isBackward = turns

@@ -70,7 +70,7 @@ extension DistinctScan {
     func covers(_ query: FindQuery) -> Bool {
         guard case .distinctGroup(let group) = query.answer else { return true }
         let held = scan.index.key.filter { $0.value.double != nil }.map(\.key)
-        return group.fields?.allSatisfy(held.contains) ?? false
+        return group.fields?.allSatisfy(held.containsSameBytes) ?? false
     }
 
     /// Passes the first document of each value to `body`, for a `$group`.

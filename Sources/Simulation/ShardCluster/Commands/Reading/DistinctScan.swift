@@ -18,7 +18,7 @@ struct DistinctScan: Sendable {
             let shape = index.definition.shape
             guard index.isComplete, !index.isMultikey, index.spec.collation.isSimple,
                 Self.matchesHint(index.spec, query.hint), part.plan?.scan?.index.isNamed(index.spec.name) != false,
-                let place = shape.fields.firstIndex(where: { $0.isOrdered && $0.name == path.text }),
+                let place = shape.fields.firstIndex(where: { $0.isOrdered && $0.name.hasSameBytes(as: path.text) }),
                 shape.fields[..<place].allSatisfy(\.isOrdered),
                 best.map({ shape.fields.count < $0.shape.fields.count }) ?? true
             else { continue }

@@ -77,6 +77,12 @@ struct ReadStatistics: Sendable {
     var keysExamined = 0
     var documentsExamined = 0
     var returned = 0
+
+    /// Adds a multiple of what another read has examined.
+    mutating func add(_ other: ReadStatistics, times factor: Double = 1) {
+        keysExamined += Int(Double(other.keysExamined) * factor)
+        documentsExamined += Int(Double(other.documentsExamined) * factor)
+    }
 }
 
 /// The first documents of a query's result.

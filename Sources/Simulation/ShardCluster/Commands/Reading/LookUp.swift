@@ -41,13 +41,14 @@ extension StoredCollection {
     func hasSeveralIndexes(on field: String) -> Bool {
         guard storedIndexes.count > 2 else { return false }
         return storedIndexes.count {
-            $0.definition.shape.fields.count == 1 && $0.definition.shape.fields[0].name == field
+            $0.definition.shape.fields.count == 1 && $0.definition.shape.fields[0].name.hasSameBytes(as: field)
         } > 1
     }
 
     /// Whether the first index that begins with a field is visible and ascending on that field alone.
     fileprivate func isFirst(ascending field: String) -> Bool {
-        for place in storedIndexes.indices where storedIndexes[place].definition.shape.fields[0].name == field {
+        for place in storedIndexes.indices
+        where storedIndexes[place].definition.shape.fields[0].name.hasSameBytes(as: field) {
             return storedIndexes[place].isComplete && storedIndexes[place].definition.isAscending(on: field)
         }
         return false

@@ -180,9 +180,9 @@ struct CoveredProjection: Sendable {
         // An index with a collation holds sort keys instead of strings.
         guard wanted.isEmpty || scan.index.collation.isSimple else { return nil }
         let held = scan.isMultikey ? scan.heldFields : scan.index.key.filter { $0.value.double != nil }.map(\.key)
-        guard wanted.allSatisfy(held.contains) else { return nil }
-        if let pattern, !pattern.fields.allSatisfy({ held.contains($0.name) }) { return nil }
-        shown = held.filter(wanted.contains).map { FieldPath($0) }
+        guard wanted.allSatisfy(held.containsSameBytes) else { return nil }
+        if let pattern, !pattern.fields.allSatisfy({ held.containsSameBytes(as: $0.name) }) { return nil }
+        shown = held.filter(wanted.containsSameBytes).map { FieldPath($0) }
     }
 
     /// The fields that must be read; a count needs none.

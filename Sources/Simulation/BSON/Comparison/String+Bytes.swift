@@ -8,3 +8,7 @@ extension String {
         return areASCII ? self == other : utf8.elementsEqual(other.utf8)
     }
 }
+
+extension [String] {
+    package func containsSameBytes(as name: String) -> Bool { contains { $0.hasSameBytes(as: name) } }
+}
