@@ -18,12 +18,14 @@ import Testing
         #expect(text == "true\n1", "\(text)")
     }
 
-    @Test func monitoringHasNoSideEffects() {
+    @Test func aMonitorsWritesAreDiscardedWithOneWarning() {
         var bench = Bench()
         let text = bench.run(
             "meanwhile(() => wait('3m'), () => { db.seen.insertOne({}); return db.seen.countDocuments() }); db.seen.countDocuments()"
         )
-        #expect(text == "1\n0", "\(text)")
+        #expect(
+            text == "Warning: the second function of meanwhile runs on a copy of the cluster, "
+                + "so its changes are discarded.\n1\n0")
     }
 
     @Test func aMonitorErrorIsReportedAtTheEnd() {

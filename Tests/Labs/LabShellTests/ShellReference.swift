@@ -27,7 +27,7 @@ extension Shell {
             running command. A copied prompt is ignored. `load("setup.js")`, on a line of its own, runs the lines of a file as if they
             were typed, up to the first error.
 
-            To monitor the cluster during a long command, as you would from a second shell, use `meanwhile`:
+            To monitor the cluster during a long command, use `meanwhile`. Its second function runs on a copy, so it can change nothing:
 
             ```js
             meanwhile(

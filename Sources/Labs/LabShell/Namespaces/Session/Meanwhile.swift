@@ -4,7 +4,7 @@ import ShellSyntax
 import Signatures
 import SimKernel
 
-/// The function that `meanwhile` calls periodically while a command runs, as a second shell would.
+/// The function that `meanwhile` calls periodically while a command runs.
 struct Monitor {
     let function: Value
     let span: SourceSpan
@@ -18,7 +18,7 @@ struct Monitor {
 
 let meanwhileMethod = Method(
     "meanwhile", [.function("command"), .function("look"), .document("options").optional], .readsOrWrites,
-    "Runs a command and monitors the cluster meanwhile, as a second shell would. Calls the second function every minute, or at the interval given as every, and prints its result when it changes.",
+    "Runs a command and monitors the cluster meanwhile. Calls the second function every minute, or at the interval given as every, and prints its result when it changes. That function runs on a copy of the cluster, so its writes are discarded.",
     example: "meanwhile(() => sh.reshardCollection(\"shop.orders\", { region: 1 }), () => db.currentOp().inprog.length)"
 ) { machine, call in
     _ = try machine.simulation(for: "meanwhile", at: call.span)
@@ -75,8 +75,15 @@ extension Machine {
         do throws(Interruption) {
             var brief: Brief?
             let shown = try onCopy(of: sandbox) { (machine) throws(Interruption) in
+                let calls = machine.state.client.calls
                 let value = try machine.call(current.function, [], at: current.span)
-                guard let text = try machine.resultText(value) else { return .undefined }
+                let text = try machine.resultText(value)
+                if machine.state.client.calls.attempts > calls.attempts {
+                    try machine.warn(
+                        "Warning: the second function of meanwhile runs on a copy of the cluster, so its changes are discarded."
+                    )
+                }
+                guard let text else { return .undefined }
                 brief = try machine.brief(of: value, whole: text)
                 return .string(text)
             }
