@@ -4,6 +4,15 @@ import Testing
 @testable import LabShell
 
 struct CommandHelpTests {
+    @Test(arguments: [
+        ("rebalancer.configure", "not 0. A number from 0 to 1."), ("atlas.accessList", "accessList(project)"),
+    ])
+    func aMethodsHelpSaysWhatItAccepts(method: String, expected: String) {
+        var bench = Bench()
+        let text = bench.run("help('\(method)')")
+        #expect(text.contains(expected))
+    }
+
     @Test("The example in a command's help works", arguments: CommandHelp.examples.keys.sorted())
     func example(name: String) throws {
         var sandbox = Sandbox(SandboxConfiguration(shards: 2), seed: 1)

@@ -89,7 +89,7 @@ extension RebalancerSettings {
     static let options = [
         strategyOption,
         MethodOption(
-            "threshold", .number(-1e9...1e9), "The imbalance, over 0 and up to 1, above which partitions move.",
+            "threshold", .number(0...1), "The imbalance above which partitions move; not 0.",
             default: "0.2"),
         MethodOption(
             "measure", .choice(["bytes", "requests"]), "How the size of a node is measured.", default: "\"bytes\""),

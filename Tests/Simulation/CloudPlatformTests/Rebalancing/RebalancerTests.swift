@@ -233,7 +233,7 @@ import Testing
             ),
             (
                 "rebalancer.configure", [["threshold": 1.5]], 2,
-                "rebalancer.configure: threshold must be greater than 0 and at most 1, not 1.5."
+                "rebalancer.configure: threshold must be from 0.0 to 1.0, not 1.5."
             ),
             (
                 "rebalancer.configure", [["partitions": 16]], 20,

@@ -44,7 +44,7 @@ extension Platform {
             "Creates an API key; its private key is shown only once.",
             #"{ project: "proof", description: "ci", roles: ["GROUP_OWNER"] }"#
         ) { platform, call, _ in try platform.createAPIKey(call) },
-        .reads("apiKeys", [projectName.optional], "Lists a project's API keys.", #""proof""#) { platform, call, _ in
+        .reads("apiKeys", [projectName], "Lists a project's API keys.", #""proof""#) { platform, call, _ in
             .array(try platform.project(call).apiKeys.map { .document($0.document(showing: false)) })
         },
         .writes(
@@ -55,7 +55,7 @@ extension Platform {
             "createDatabaseUser", .system, [.options(DatabaseUser.options)], "Creates a database user.",
             #"{ project: "proof", username: "main_user", password: "long-secret", roles: [{ role: "readWriteAnyDatabase", db: "admin" }] }"#
         ) { platform, call, _ in try platform.createDatabaseUser(call) },
-        .reads("databaseUsers", [projectName.optional], "Lists a project's database users.", #""proof""#) {
+        .reads("databaseUsers", [projectName], "Lists a project's database users.", #""proof""#) {
             platform, call, _ in
             .array(try platform.project(call).users.map { .document($0.document) })
         },
@@ -67,7 +67,7 @@ extension Platform {
             "addAccessListEntry", .system, [.options(AccessListEntry.options)], "Lets an address connect.",
             #"{ project: "proof", ipAddress: "203.0.113.7", comment: "load host" }"#
         ) { platform, call, _ in try platform.addAccessListEntry(call) },
-        .reads("accessList", [projectName.optional], "Lists the addresses that may connect.", #""proof""#) {
+        .reads("accessList", [projectName], "Lists the addresses that may connect.", #""proof""#) {
             platform, call, _ in
             .array(try platform.project(call).accessList.map { .document($0.document) })
         },
@@ -88,7 +88,7 @@ extension Platform {
             let wanted = try call.string(1, "the cluster's name")
             return found.first { $0.name == wanted }.map { .document($0.document) } ?? .null
         },
-        .reads("clusters", [projectName.optional], "Lists a project's clusters.", #""proof""#) { platform, call, _ in
+        .reads("clusters", [projectName], "Lists a project's clusters.", #""proof""#) { platform, call, _ in
             .array(try platform.clusters(call).map { .document($0.document) })
         },
         .writes(

@@ -58,7 +58,7 @@ struct RebalancerSettings: Sendable, Hashable {
             self.measure = measure
         }
         if let threshold = try options.number("threshold") {
-            guard threshold > 0, threshold <= 1 else {
+            guard threshold > 0 else {
                 throw .badValue("\(options.owner): threshold must be greater than 0 and at most 1, not \(threshold).")
             }
             self.threshold = threshold

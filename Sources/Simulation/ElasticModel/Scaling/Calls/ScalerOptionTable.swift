@@ -42,7 +42,7 @@ extension ScalerOptions {
         "TARGET_TRACKING": [
             MethodOption(
                 "metric", .text, "TARGET_TRACKING: \(ScalingMetric.names).", default: "\"cpu\""),
-            MethodOption("targetValue", .number(-1e9...1e9), "TARGET_TRACKING: the value to keep.", default: "70"),
+            MethodOption("targetValue", .number(0...1e9), "TARGET_TRACKING: the value to keep.", default: "70"),
             MethodOption(
                 "disableScaleIn", .flag, "TARGET_TRACKING: whether it never removes instances.", default: "false"),
         ] + cooldowns,
@@ -90,8 +90,8 @@ extension ScalerOptions {
 
     private static let metric = [
         MethodOption("name", .text, ScalingMetric.names + "."),
-        MethodOption("averageUtilization", .number(-1e9...1e9), "Percent of what the pods request, of cpu or memory."),
-        MethodOption("averageValue", .number(-1e9...1e9), "The value per pod."),
+        MethodOption("averageUtilization", .number(0...1e9), "Percent of what the pods request, of cpu or memory."),
+        MethodOption("averageValue", .number(0...1e9), "The value per pod."),
     ]
 
     private static let rates = [
