@@ -36,6 +36,15 @@ import Testing
             separator: "\n")
     }
 
+    @Test(arguments: [Surface(), Surface.plain])
+    func headingsHaveNoControlCharacters(surface: Surface) throws {
+        var playground = Playground()
+        try playground.run(#"db.o.insertOne({ "k\u001b[31m": 1 }); db.o.find()"#)
+        let text = playground.scene(IndexScene.self).lines(on: surface).joined()
+        #expect(text.contains("outcome"))
+        #expect(!text.contains("\u{1B}"))
+    }
+
     @Test(arguments: [
         ("scan", "tags: 1, status: 1"), ("misses", "placed: 1, status: 1, total: 1"),
         ("sort", "status: 1, total: 1, placed: 1"), ("direct", "status: 1, placed: 1, total: 1"),

@@ -8,7 +8,7 @@ package struct TextTable: Sendable, Hashable {
         package let isWhole: Bool
 
         package init(_ title: String, isNumeric: Bool = false, isWhole: Bool = false) {
-            self.title = title
+            self.title = TerminalText.cleanLine(title)
             self.isNumeric = isNumeric
             self.isWhole = isWhole
         }
