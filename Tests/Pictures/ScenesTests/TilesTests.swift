@@ -48,6 +48,15 @@ struct TilesTests {
         #expect(layoutProblems(of: drawn) == [])
     }
 
+    @Test(arguments: ["insertOne({ _id: 9, name: 'Ben' })", "findOne({ name: 'Ben' })"])
+    func aDeleteEndsTheHighlightOfTheLastRequest(request: String) throws {
+        var playground = try shop()
+        try playground.run("db.orders.\(request)")
+        #expect(scene(playground).tiles?.request != nil)
+        try playground.run("db.orders.deleteOne({ _id: 1 })")
+        #expect(scene(playground).tiles?.request == nil)
+    }
+
     @Test func aMoveCarriesTheTilesAndLeavesNoOrphansInThePicture() throws {
         var playground = try shop()
         let before = try #require(scene(playground).tiles).groups.flatMap(\.tiles)

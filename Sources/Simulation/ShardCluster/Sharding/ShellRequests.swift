@@ -68,6 +68,12 @@ extension Cluster {
     /// Records the filter of a read, or of the read that `explain` describes.
     mutating func noteQuery(_ request: CommandRequest) {
         noteFind(request)
+        if request.definition?.traits.contains(.changesDocuments) == true, request.name != "insert" {
+            // The documents that the last insert or query used may be gone.
+            let name = request.target.string.map { Namespace(request.database, $0) }
+            if name == nil || shellRequests.insert?.table.namespace == name { shellRequests.insert = nil }
+            if name == nil || shellRequests.query?.namespace == name { shellRequests.query = nil }
+        }
         guard request.isOnRouter, request.document.bytes.count <= ShellRequests.maxBytes else { return }
         if request.definition?.target != nil {
             noteRead(request)
