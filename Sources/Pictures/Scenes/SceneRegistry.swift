@@ -3,6 +3,7 @@ package import LabSandbox
 package enum SceneRegistry {
     /// If several scenes fit a step equally well, the first one is shown.
     package static let all: [any Scene.Type] = [
+        RaceScene.self,
         TransactionsScene.self,
         RegionsScene.self,
         PoolsScene.self,

@@ -39,6 +39,8 @@ package struct Sandbox: Sendable {
         get { cluster.shellRequests }
         set { cluster.shellRequests = newValue }
     }
+    /// Only scenes read this, so it is not part of any hash.
+    package var lastRace: RaceReport?
     /// False for the copy on which a check runs, whose reads do not wait for the backlog of queries.
     package var waitsBehindLoads = true
     package private(set) var now: Micros = 0

@@ -53,6 +53,7 @@ extension SessionState {
         shell.scenario?.changes = []
         shell.scenario?.allowed = step.allowed
         shell.scenario?.fixed = step.fixed
+        sandbox.lastRace = nil
         try setUp(step.setup, of: lab)
         for block in step.given {
             // Questions and closing texts may use the block too, so it also runs in the checker, on a copy of the

@@ -85,6 +85,7 @@ extension Machine {
         let isRead = rules.recognisesReadCommands && method.onlyReads?(&self, call) == true
         let effect = isRead ? Method.Effect.reads : method.effect
         state.client.calls.begin(effect)
+        race?.method = (method.name, call.span)
         let result = try deeper(call.span) { (machine) throws(Interruption) in try method.run(&machine, call) }
         state.client.calls.finish(effect)
         try countWork(at: call.span)
@@ -126,6 +127,9 @@ extension Machine {
         let before = (temporaryBytes, runsLabCode)
         defer { (temporaryBytes, runsLabCode) = before }
         runsLabCode = closure.isLabCode
+        let source = race?.source
+        defer { race?.source = source }
+        race?.source = closure.isLabCode ? nil : closure.node.source
         return try deeper(span) { (machine) throws(Interruption) in
             try machine.inNewScope(isFunction: true, parent: closure.scope) { (machine) throws(Interruption) in
                 if !closure.node.isArrow, let name = closure.node.name {

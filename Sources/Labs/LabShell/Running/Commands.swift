@@ -20,7 +20,7 @@ extension Machine {
         if let stage = command["pipeline"]?.array?.last?.document, stage["$out"] != nil || stage["$merge"] != nil {
             state.client.calls.begin(.writes)
         }
-        let reply = send(command, on: database)
+        let reply = try send(command, on: database, at: span)
         try countWork(at: span)
         let bytes = command.bytes.count + reply.bytes.count
         if bytes > 4_096 {

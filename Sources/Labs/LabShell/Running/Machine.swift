@@ -67,6 +67,8 @@ struct Machine {
     var monitor: Monitor?
     /// The writes that the running `crashAfter` call still allows; negative once it has killed its function.
     var writesUntilCrash: Int?
+    /// Set while a request of `testRace` runs.
+    var race: RaceRun?
     /// A listener is being called.
     var isNotifying = false
     /// Session and node of the method that is running.

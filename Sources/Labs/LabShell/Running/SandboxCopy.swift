@@ -12,11 +12,13 @@ extension Machine {
         let spectator = isFork && !isOnCopy ? spectator : nil
         self.spectatedSecond = spectator == nil ? nil : .forkSecond
         spectator?.see(.forkBegan, copy)
+        let race = race
+        self.race = nil
         self.isOnCopy = true
         self.waiting = WaitRecord()
         defer {
             (self.world, self.isOnCopy, self.waiting) = (world, isOnCopy, waiting)
-            self.spectatedSecond = spectatedSecond
+            (self.spectatedSecond, self.race) = (spectatedSecond, race)
             state.client = client.restored(after: state.client)
             state.heap.restoreCursors(outer: cursors)
         }

@@ -67,6 +67,8 @@ struct SandboxPointer {
 
     func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
 
+    func setLastRace(_ report: RaceReport?) { sandbox.pointee.lastRace = report }
+
     func setShellMemory(_ bytes: Int) { sandbox.pointee.setMemory(shell: Int64(bytes)) }
 
     func run(_ command: BSONDocument, database: String, on node: String? = nil) -> BSONDocument {

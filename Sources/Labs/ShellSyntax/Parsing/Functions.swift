@@ -12,7 +12,7 @@ extension Parser {
         }
         let function = FunctionNode(
             name: nil, parameters: parameters, rest: rest, body: body, isArrow: true,
-            span: SourceSpan(start: start, end: previousEnd), height: maxHeight)
+            span: SourceSpan(start: start, end: previousEnd), source: lexer.bytes, height: maxHeight)
         maxHeight = max(outer, maxHeight)
         return try node(.function(function), from: start)
     }
@@ -92,7 +92,8 @@ extension Parser {
         let body = try functionScope(parameters, rest) { (parser) throws(SyntaxDiagnostic) in try parser.bareBlock() }
         return FunctionNode(
             name: name, parameters: parameters, rest: rest, body: .block(body), isArrow: false,
-            span: SourceSpan(start: start, end: previousEnd), height: maxHeight, bindsThis: usesThis == true,
+            span: SourceSpan(start: start, end: previousEnd), source: lexer.bytes, height: maxHeight,
+            bindsThis: usesThis == true,
             bindsArguments: usesArguments)
     }
 }

@@ -101,7 +101,7 @@ extension Machine {
                             + (isVerbose ? "verbose results" : "ordered writes"), at: call.span))
             }
             try countWriteForCrash()
-            _ = send(command, on: "admin")
+            _ = try send(command, on: "admin", at: call.span)
             return value(of: ["acknowledged": false])
         }
         let reply = try self.command(command, on: "admin", at: call.span)

@@ -24,7 +24,7 @@ extension Machine {
         return reply
     }
 
-    private static func labels(of reply: BSONDocument) -> [String] {
+    static func labels(of reply: BSONDocument) -> [String] {
         reply["errorLabels"]?.array?.compactMap(\.string) ?? []
     }
 
@@ -55,7 +55,7 @@ extension Machine {
         return command
     }
 
-    private var isInTransaction: Bool { connection.session.map { state.client.sessions[$0].isInTransaction } ?? false }
+    var isInTransaction: Bool { connection.session.map { state.client.sessions[$0].isInTransaction } ?? false }
 
     /// Adds the session's fields to a command.
     private mutating func withSession(_ command: BSONDocument, _ traits: CommandTraits, on database: String)

@@ -21,7 +21,7 @@ extension Machine {
         guard isUnacknowledged(options) else { return try self.command(command, on: database, at: call.span) }
         try charge(for: command, on: database, at: call.span)
         try requireOpen(connection.session, at: call.span)
-        _ = send(command, on: database)
+        _ = try send(command, on: database, at: call.span)
         return nil
     }
 

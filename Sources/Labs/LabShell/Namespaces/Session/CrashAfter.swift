@@ -20,21 +20,34 @@ extension Machine {
         guard writesUntilCrash == nil else {
             throw .error(ShellError("", "crashAfter cannot be nested.", at: call.span))
         }
+        return .bool(try callUntilCrash(call[1], writes: writes, call) == nil)
+    }
+
+    /// The function's result; nil if it was killed.
+    mutating func callUntilCrash(_ function: Value, writes: Int, _ call: Call) throws(Interruption) -> Value? {
         let before = (scope, depth)
+        let outer = writesUntilCrash
         writesUntilCrash = writes
-        defer { writesUntilCrash = nil }
+        defer { writesUntilCrash = outer }
+        var result = Value.undefined
         do throws(Interruption) {
-            _ = try self.call(call[1], [], at: call.span)
+            result = try self.call(function, [], at: call.span)
         } catch {
             guard case .error(let failure) = error, failure.message == Self.crash.message else { throw error }
             (scope, depth) = before
         }
-        guard hasCrashed else { return .bool(false) }
+        guard hasCrashed else { return result }
         // A server would abort them when their lifetime ends.
         for place in state.client.sessions.indices where state.client.sessions[place].isInTransaction {
             try abortTransaction(place, call)
         }
-        return .bool(true)
+        return nil
+    }
+
+    /// Throw the result to end the function of `callUntilCrash` at once.
+    mutating func kill() -> Interruption {
+        writesUntilCrash = -1
+        return .error(Self.crash)
     }
 
     var hasCrashed: Bool { writesUntilCrash ?? 0 < 0 }

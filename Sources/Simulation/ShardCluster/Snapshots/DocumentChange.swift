@@ -1,0 +1,33 @@
+package import BSON
+
+/// An insert has no `before`, and a delete has no `after`.
+package struct DocumentChange: Sendable, Equatable {
+    package let collection: String
+    package let before: BSONDocument?
+    package let after: BSONDocument?
+}
+
+extension Cluster {
+    /// The end of each shard's oplog.
+    package var oplogEnds: [OpTime] { shards.map(\.history.oplog.lastOptime) }
+
+    /// The writes since an earlier value of `oplogEnds`. Those of a transaction appear when it commits.
+    package func documentChanges(after ends: [OpTime]) -> [DocumentChange] {
+        let entries = zip(shards, ends).flatMap { $0.history.oplog.entries(after: $1) ?? [] }
+        return entries.sorted { $0.optime.timestamp < $1.optime.timestamp }.flatMap {
+            Self.changes($0.record, to: $0.object, in: $0.namespace)
+        }
+    }
+
+    private static func changes(_ record: ChangeRecord?, to object: BSONDocument, in name: String) -> [DocumentChange] {
+        let collection = String(name.drop { $0 != "." }.dropFirst())
+        switch record?.change {
+        case .insert: return [DocumentChange(collection: collection, before: nil, after: object)]
+        case .update(_, let before): return [DocumentChange(collection: collection, before: before, after: object)]
+        case .delete(let before): return [DocumentChange(collection: collection, before: before, after: nil)]
+        case .transaction(_, _, let operations):
+            return operations.flatMap { changes($0.record, to: $0.object, in: $0.namespace.text) }
+        default: return []
+        }
+    }
+}

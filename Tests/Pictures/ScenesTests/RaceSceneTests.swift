@@ -1,0 +1,45 @@
+import LabViews
+import Scenes
+import Testing
+
+@Suite struct RaceSceneTests {
+    private var playground: Playground = Playground()
+
+    private mutating func race(_ body: String, more: String = "") throws -> RaceScene {
+        try playground.run(
+            """
+            function signUp(_id) {
+              \(body)
+            }
+            const request = id => ({ title: "signs up account " + id, run: () => signUp(id) })
+            const always = () => db.users.countDocuments() < 2
+              || { problem: "Stored twice.", collection: "users", documents: db.users.find().toArray() }
+            testRace({ a: request(1), b: request(2), always, \(more) })
+            """)
+        return playground.scene(RaceScene.self)
+    }
+
+    @Test mutating func drawsTheFailingOrder() throws {
+        playground.expectUsable(playground.scene(RaceScene.self))
+        let scene = try race("if (db.users.findOne()) return\ndb.users.insertOne({ _id, email: 'eve@x.test' })")
+        try expectGolden(scene, "race")
+        #expect(!IndexScene.isAvailable(in: playground.sandbox), "No other scene draws the test's queries")
+    }
+
+    @Test mutating func aPassCountsTheOrdersAndClaimsNoProof() throws {
+        let scene = try race("db.users.insertOne({ _id: 1 })")
+        #expect(scene.caption == "No failure in 4 orders of events. That is not a proof: B always ran in one piece.")
+        playground.expectUsable(scene)
+    }
+
+    @Test mutating func longHistoriesAndOddNamesFit() throws {
+        let scene = try race(
+            #"for (let i = 0; i < 30; i++) db["c\u001b".repeat(30) + i % 5].insertOne({ ["k\u001b"]: "v".repeat(500) })"#,
+            more: "setup: () => db.users.insertOne({}), later: [() => db.users.insertOne({})]")
+        playground.expectUsable(scene)
+        let text = scene.lines(on: Surface()).joined()
+        #expect(text.contains("Already stored"))
+        #expect(text.contains("7 more steps"))
+        #expect(!text.contains("\u{1B}"))
+    }
+}
