@@ -107,6 +107,7 @@ SAMPLES = [
     ("table", "{ title: Shards, rows: cluster.shards(), tab: Shards }"),
     ("table", "{ title: Chunks, series: 'chunk_counts{shard=\"north\"}', last: 1h }"),
     ("table", "{ title: Shards, rows: cluster.shards(), columns: [name], place: scene }"),
+    ("table", "{ title: Shards, rows: cluster.shards(), place: pinned }"),
     ("timeline", "{ title: Events, namespace: shop.items, last: 1h, tab: Log }"),
     ("topology", "{ title: Shards }"),
     ("replication", "{ title: Members }"),

@@ -45,6 +45,13 @@ def test_the_whole_lab_passes_the_strict_tests(program):
     assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
 
 
+@pytest.mark.parametrize("block", ["exercise answer", "exercise test="])
+def test_the_exercises_pass_the_strict_tests(program, block):
+    save(program, "---\ntitle: Parcels\nscenario: fixed\n---\n\n" + example("reference/LabFormat.md", block))
+    assert program.output("lint") == ""
+    assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
+
+
 def test_the_smallest_lab_is_packed_installed_and_copied(program):
     for name in "ab":
         save(program, example("reference/LabFormat.md", "title: A Third Shard"), f"project/labs/mine/{name}.md")
