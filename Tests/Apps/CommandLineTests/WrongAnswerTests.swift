@@ -20,6 +20,8 @@ extension CommandLineTests {
             let path = Checkout.root.appending(path: "labs").appending(path: id + ".md")
             let lab = try #require(
                 parseLab(text: try Recording.read(path), path: path.path, files: LabFiles(besideFile: path.path)).lab)
+            // The advice of an `exercise wrong` block is its title, which `shardlab test` checks.
+            if lab.steps.allSatisfy(\.checks.isEmpty) { return }
             let seeds: [UInt64] = lab.cases.compactMap { lab.seed(drawing: $0.id, from: Self.seed) }
             var told: [String] = []
             for seed in seeds.isEmpty ? [Self.seed] : seeds {

@@ -68,7 +68,7 @@ package struct CourseGuide {
     package func introduction(to lab: String) -> [String] {
         let position = (course.labs.firstIndex { $0.lab.name == lab } ?? 0) + 1
         var lines = ["Lab \(position) of \(course.labs.count) in the course \(course.id): \(course.title)"]
-        if !progress.isStarted, !course.story.isEmpty { lines.append(course.story) }
+        if !progress.isStarted, !course.story.isEmpty { lines.append(Substitution.empty.plain(course.story)) }
         return lines
     }
 

@@ -2,9 +2,10 @@ extension Rule {
     static let stepMissing = Rule("step-missing", at: "line 1", "A lab without steps.")
     static let stepUnchecked = Rule(
         "step-unchecked", at: "the step's heading",
-        "A step that has no check, quiz, fill or goal and is not marked `points: 0`.")
+        "A step that has no check, exercise, quiz, fill or goal and is not marked `points: 0`.")
     static let stepUnsolved = Rule(
-        "step-unsolved", at: "the step's heading", "A step with checks but no solution.")
+        "step-unsolved", at: "the step's heading",
+        "A step with checks but no solution, or an exercise without an answer.")
     static let duplicateID = Rule("duplicate-id", at: "the later one", "Two steps or enhancements with the same id.")
     static let stepNeeds = Rule("step-needs", at: "the id", "`needs` or `dashboard` does not refer to an earlier step.")
     static let caseID = Rule(
@@ -18,7 +19,8 @@ extension Rule {
     static let stepModes = Rule(
         "step-modes", at: "the step's heading", "A step with a mode that its lab does not list.")
     static let duplicateTitle = Rule(
-        "duplicate-title", at: "the later title", "Two checks, goals or wrong answers of a step with the same title.")
+        "duplicate-title", at: "the later title",
+        "Two checks, goals, exercises or wrong answers of a step with the same title.")
     static let points = Rule("points", at: "the points", "Points that do not add up.")
     static let minutes = Rule("minutes", at: "the lab's minutes", "The steps' minutes do not add up to the lab's.")
     static let repeatedHint = Rule(

@@ -45,6 +45,12 @@ struct JSONOutput: Sendable {
             "hint, solution": "a hint's `text`, `number`, `of` and `cost`; the `solutions`",
             "filled, revealed": "the `blank` and its `text`, with its `file` or `cost`",
             "tried": "the `number` of the try, its settings as `text`, and `verdicts`, which award nothing",
+            "exercised": """
+            the `number` of the exercise, whether it is `right`, the verdict as `text`, and advice and notes in `why`. \
+            A query has the tables `result` and, except in exams and expert mode, `expected`, each with `size`, \
+            `columns` and `rows`. A row has `cells`, and may have a `mark`: `same`, `differs`, `extra`, `missing` or \
+            `misplaced`. Columns and cells have `text` and `isWrong`
+            """,
             "undone": "the number of `inputs` that were undone, and their `text`",
             "driverPort": "a `text` with the connection string of `--driver-port`",
         ])
