@@ -1,4 +1,7 @@
-"""The classes that releases stored open unchanged, in SQLite and in PostgreSQL."""
+"""The classes that releases stored open unchanged, in SQLite and in PostgreSQL.
+
+Each release continued the store of the one before, so its folder may omit the files that stayed the same.
+"""
 
 import csv
 import html
@@ -14,11 +17,12 @@ from support.paths import RELEASED
 from support.server import Server
 from support.visitor import Visitor
 
-VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/classes.json"))
+VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/links.json"))
+POSTGRES_DUMP = "store.pgdump.sql.xz"
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
 # The classes that had ended when a release stored them.
-ENDED_CLASSES = {version: {"Evening course"} for version in ("0.5.0", "0.6.0", "0.7.0")}
+ENDED_CLASSES = {version: {"Evening course"} for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0")}
 # Unfinished attempts that cannot continue, because their exam or their class had ended.
 ENDED_ATTEMPTS = {"0.5.0": {
     ("Hana Sato", "yard/final"), ("Jörg Weiß", "yard/final"), ("Uma Patel", "yard/final"),
@@ -26,7 +30,7 @@ ENDED_ATTEMPTS = {"0.5.0": {
 }}
 ENDED_ATTEMPTS["0.6.0"] = ENDED_ATTEMPTS["0.5.0"] | {
     (name, "dock/incident") for name in ("Hana Sato", "Jörg Weiß", "Uma Patel")}
-ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
+ENDED_ATTEMPTS["0.8.0"] = ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
 
 
 def pytest_generate_tests(metafunc):
@@ -37,7 +41,8 @@ def pytest_generate_tests(metafunc):
     metafunc.parametrize("release", [
         pytest.param((version, database), id=f"{version}-{database}",
                      marks=pytest.mark.quick if (version, database) == (versions[0], "sqlite") else ())
-        for version in versions for database in databases])
+        for version in versions for database in databases
+        if database == "sqlite" or (RELEASED / version / POSTGRES_DUMP).exists()])
 
 
 @pytest.fixture
@@ -50,8 +55,19 @@ def unfinished(folder):
     return recorded(folder, "unfinished.json")
 
 
+def folders_up_to(folder):
+    return [RELEASED / version for version in VERSIONS[:VERSIONS.index(folder.name) + 1]]
+
+
+def files(folder, pattern):
+    """A release's files, with those that it shares with earlier ones, sorted by name."""
+    latest = {file.name: file for each in folders_up_to(folder) for file in each.glob(pattern)}
+    return [latest[name] for name in sorted(latest)]
+
+
 def recorded(folder, name):
-    return json.loads((folder / name).read_text())
+    [file] = files(folder, name)
+    return json.loads(file.read_text())
 
 
 def assert_contains(found, expected, path="$"):
@@ -80,7 +96,7 @@ def store(request, tmp_path, release, folder):
         return ["--data-dir", "data"]
     postgres = request.getfixturevalue("postgres")
     url, dump = postgres.new_database(), postgres.folder / "released.sql"
-    dump.write_bytes(lzma.decompress((folder / "store.pgdump.sql.xz").read_bytes()))
+    dump.write_bytes(lzma.decompress((folder / POSTGRES_DUMP).read_bytes()))
     postgres.run("psql", "--no-psqlrc", "--quiet", "-v", "ON_ERROR_STOP=1", "-f", dump, url)
     return ["--store", url]
 
@@ -102,7 +118,7 @@ def type_line(learner, path, line):
 
 def install_packs(program, folder):
     """Later versions of a pack sort after earlier ones."""
-    for pack in sorted(folder.glob("*.labs")):
+    for pack in files(folder, "*.labs"):
         program.output("add", pack, "--data-dir", "packs")
 
 
@@ -142,7 +158,7 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
         page = Visitor(server.port).request("GET", f"/join/{entry['code']}", status=403 if has_ended else 200).text
         assert ("closed to new learners" if has_ended else title) in page
     administrator = signed_in(server, folder, "(administrator)")
-    exports = sorted(folder.glob("*-class-*.csv"))
+    exports = files(folder, "*-class-*.csv")
     assert len(exports) >= 3
     for file in exports:
         new, old = administrator.get(export_path(file.name)), file.read_bytes().decode()
@@ -154,7 +170,8 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
 
 
 def test_verify_and_class_report_the_grades(program, store, folder):
-    header, _, *rows = csv.reader((folder / "grades-class-2.csv").read_text("utf-8-sig").splitlines())
+    [export] = files(folder, "grades-class-2.csv")
+    header, _, *rows = csv.reader(export.read_text("utf-8-sig").splitlines())
     expected = {(row[0], lab): float(cell) for row in rows for lab, cell in zip(header[1:-1], row[1:]) if cell}
     source = [store[1], "--class", list(recorded(folder, "classes.json"))[1]]
     for grades in program.json("class", *source)["grades"], [each["grade"] for each in program.json("verify", *source)]:
@@ -195,7 +212,8 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
     program.output("submit", "--all", "-o", "submissions", *store)
     install_packs(program, folder)
     found = program.json("verify", "submissions", "--data-dir", "packs")
-    submitted = [each for each in recorded(folder, "verify.json") if "downloaded-in-browser" not in each["file"]]
+    verified = [each for earlier in folders_up_to(folder) for each in recorded(earlier, "verify.json")]
+    submitted = [each for each in verified if "downloaded-in-browser" not in each["file"]]
     assert {each["file"]: each["result"]["steps"] for each in found} == {
         each["file"]: each["result"]["steps"] for each in submitted}
 
