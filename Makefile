@@ -8,8 +8,8 @@ PROGRAM := .build/release/shardlab
 QUICK_PROGRAM := .build/quick/release/shardlab
 # `run`, `serve` and `demo` use the full program if it has been built, and the quick one otherwise.
 PLAYED = $$([ -x $(PROGRAM) ] && echo $(PROGRAM) || echo $(QUICK_PROGRAM))
-FULL_BUILD_TIME := 16 to 26 minutes on two cores
-QUICK_BUILD_TIME := seven to nine minutes on two cores
+FULL_BUILD_TIME := 16 to 40 minutes on two cores
+QUICK_BUILD_TIME := 7 to 16 minutes on two cores
 RESUME := If you interrupt it, make resumes it.
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)

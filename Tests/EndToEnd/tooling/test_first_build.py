@@ -5,6 +5,9 @@ import os
 import pty
 import re
 import shutil
+import subprocess
+import sys
+from itertools import groupby
 
 import pytest
 from support.paths import ROOT
@@ -154,6 +157,12 @@ def test_tools_for_later_steps_are_checked_before_the_build(machine, target):
     assert re.search("apt-get install .*python3", machine.refusal(target, f"PREFIX={machine.path}/prefix"))
 
 
+def test_old_python_is_refused_before_the_build(machine):
+    machine.tool("python3", f"""[ "$1" = -c ] || {{ echo Python 3.10.12; exit; }}
+        exec "{sys.executable}" -c "import ensurepip, sys; sys.version_info = (3, 10, 12); $2" """)
+    assert f"need Python 3.11 or later, but {machine.path}/bin/python3 is Python 3.10.12." in machine.refusal("test")
+
+
 def test_sudo_make_says_why_swift_is_missing(machine):
     machine.environment["SUDO_USER"] = "kim"
     machine.remove_tools("swift", "swiftc")
@@ -214,6 +223,27 @@ def test_progress_goes_straight_to_the_terminal(machine):
     assert result.returncode == 0
 
 
+@pytest.mark.parametrize("target", ["build", "build-quick"])
+def test_first_build_reports_the_share_of_compiled_sources(machine, target):
+    script = machine.checkout / ".ci/build"
+    script.write_text(script.read_text().replace("-t 60", "-t 0.05"))
+    for module, size in ("Small", 255), ("Large", 745):
+        (machine.checkout / "Sources/Labs" / module).mkdir(parents=True)
+        (machine.checkout / "Sources/Labs" / module / "File.swift").write_text(" " * size)
+    machine.during_build("""while read -r module; do
+        install -D /dev/null $folder/test-linux-gnu/release/$module.build/File.swift.o; done""")
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(["make", target], cwd=machine.checkout, env=machine.environment, text=True, **pipes) as make:
+        shares = (share for share, _ in groupby(line.split()[1] for line in make.stdout if "% built" in line))
+        assert next(shares) == "0"
+        for module, share in ("Small", "25"), ("Large", "99"):
+            print(module, file=make.stdin, flush=True)
+            assert next(shares) == share
+        # This returns only if the reports end with the build.
+        make.communicate()
+    assert make.returncode == 0
+
+
 def test_run_without_a_terminal_builds_once_and_plays_the_labs(machine):
     machine.make("run")
     assert len(machine.calls("swift")) == 1
@@ -260,3 +290,6 @@ def test_readme_and_workflow_agree_with_the_scripts(machine):
     assert f"Swift {SUPPORTED}" in readme
     for workflow in ("release", "test"):
         assert f"container: swift:{SUPPORTED}." in (ROOT / f".github/workflows/{workflow}.yml").read_text()
+    for linter in ("biome", "oxlint"):
+        version = re.search(rf"{linter}=(\S+)", (ROOT / ".ci/setup").read_text())[1]
+        assert f"{linter}@{version}" in (ROOT / ".github/workflows/test.yml").read_text()
