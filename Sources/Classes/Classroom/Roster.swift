@@ -31,6 +31,8 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
             try db.execute(sql: "UPDATE exported_grade SET replaced = NULL WHERE class = ?", arguments: [classID])
+            // A preview has the matches of the old roster.
+            try db.execute(sql: "DELETE FROM grade_preview WHERE class = ?", arguments: [classID])
             guard let file else { return }
             try db.execute(
                 sql: "INSERT INTO roster (class, file_name, content, uploaded) VALUES (?, ?, ?, ?)",

@@ -65,6 +65,43 @@ struct RosterChangeTests {
         }
     }
 
+    @Test(arguments: 1...12 as ClosedRange<UInt64>)
+    func exportedPointsNeverReachANamesake(seed: UInt64) throws {
+        var generator = Generator(seed: seed)
+        let classes = ClassStore(try TestStore.open())
+        let classID = try classes.addClass(named: "Fall", clock: 0).id
+        // Two accounts match the same entry, and only the better one's points are exported.
+        for name in ["Wei Wang", "Wang Wei", "Wei Lee"] {
+            _ = try classes.addMember(named: name, to: classID, clock: 0)
+        }
+        var graded: [PersonID: Int] = [:]
+        for _ in 0..<20 {
+            let enrolled = [14, 15].map { $0 + 2 * Int(generator.below(2)) }
+            let file = export(of: enrolled, format: Int(generator.below(3)))
+            let roster = try Roster(file)
+            try classes.replaceRoster(with: file, of: classID)
+            let members = try classes.members(of: classID)
+            let downloads = generator.below(3) == 0
+            for (member, match) in zip(members, RosterMatching(roster, members: members).matches) {
+                let student = match.entry.flatMap { roster.position(ofKey: $0.key) }.map { enrolled[$0] }
+                if let earlier = graded[member.person.id] {
+                    try #require([nil, earlier].contains(student))
+                } else {
+                    try #require(student != nil)
+                    if downloads { graded[member.person.id] = student }
+                }
+            }
+            let rows = members.map {
+                Gradebook.Row(
+                    id: String($0.person.id), name: $0.person.name, rosterKey: $0.rosterKey,
+                    scores: ["t/a": .init(points: 5, of: 20)])
+            }
+            let gradebook = Gradebook(labs: [.init(id: "t/a", title: nil, maxPoints: 20)], rows: rows)
+            if downloads { try classes.recordExport(of: ImportPlan(gradebook, roster: roster).written, in: classID) }
+        }
+        #expect(graded.count == 3)
+    }
+
     @Test(arguments: [
         ["Ann,Lee,16,x@example.edu", "Bob,Roy,15,x@example.edu"],
         ["Ann,Lee,16,x@example.edu", "Cy,Fox,14,c@example.edu", "Bob,Roy,15,x@example.edu"],

@@ -33,7 +33,8 @@ package struct ClassImport: Sendable {
     )
         throws(StoreError)
     {
-        var gradebook = grades.gradebook.replacingRoster(stored, with: roster)
+        let exported = try classes.exportedGrades(in: classID)
+        var gradebook = grades.gradebook.replacingRoster(stored, with: roster, exported: Set(exported.map(\.person)))
         let matches = RosterMatching(roster, people: gradebook.rows.map(\.person)).matches
         let people = grades.rows.map(\.member).labelledPeople
         learners = matches.indices.map {
@@ -50,7 +51,7 @@ package struct ClassImport: Sendable {
         chosen.columns = choices.compactMapValues { $0.target.flatMap(roster.column) }
         chosen.maxPoints = choices.compactMapValues(\.maxPoints)
         var own: [String: [String: [String]]] = [:]
-        for grade in try classes.exportedGrades(in: classID) {
+        for grade in exported {
             own[String(grade.person), default: [:]][grade.lab] = [grade.written, grade.replaced].compactMap(\.self)
         }
         chosen.ownGrades = own

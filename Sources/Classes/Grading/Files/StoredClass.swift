@@ -120,7 +120,7 @@ struct StoredClass: WorkSource {
 
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
         let grades = try grades(batch.deadlines)
-        var gradebook = grades.gradebook.replacingRoster(rosterFile, with: roster)
+        var gradebook = try gradebook(of: grades, for: roster)
         if let lab = batch.lab { gradebook.labs.removeAll { $0.id != lab } }
         let replaced = roster == nil ? nil : rosterFile
         let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
@@ -152,7 +152,10 @@ struct StoredClass: WorkSource {
     }
 
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
-        try grades(batch.deadlines).gradebook.replacingRoster(rosterFile, with: roster).notStarted(
-            on: roster ?? rosterFile.map(Roster.init))
+        try gradebook(of: grades(batch.deadlines), for: roster).notStarted(on: roster ?? rosterFile.map(Roster.init))
+    }
+
+    private func gradebook(of grades: ClassGrades, for roster: Roster?) throws -> Gradebook {
+        grades.gradebook.replacingRoster(rosterFile, with: roster, exported: try store.exportedPeople(in: labClass.id))
     }
 }

@@ -2,7 +2,7 @@ package import Classroom
 package import Storage
 
 extension ClassStore {
-    /// Stores a roster. Learners who were matched by key or by ID follow their entry, or stay unmatched if it is gone.
+    /// Stores a roster. Learners whose match is settled follow their entry, or stay unmatched if it is gone.
     package func replaceRoster(with file: RosterFile, of classID: ClassID) throws {
         let new = try Roster(file)
         guard let old = try roster(of: classID).flatMap({ try? Roster($0) }) else {
@@ -11,24 +11,40 @@ extension ClassStore {
         let keys = new.keys(replacing: old)
         try progress.transaction {
             let learners = try members(of: classID).filter { $0.role == .learner }
-            for case (let learner, .chosen(let entry)) in zip(learners, RosterMatching(old, members: learners).matches)
-            where keys[entry] != learner.rosterKey {
+            let exported = try exportedPeople(in: classID)
+            let entries = RosterMatching(old, members: learners).settledEntries {
+                exported.contains(learners[$0].person.id)
+            }
+            for case (let learner, let entry?) in zip(learners, entries) where keys[entry] != learner.rosterKey {
                 try setRosterKey(keys[entry], of: learner.person.id, in: classID)
             }
             try setRoster(file, of: classID)
         }
     }
+
+    func exportedPeople(in classID: ClassID) throws(StoreError) -> Set<PersonID> {
+        Set(try exportedGrades(in: classID).map(\.person))
+    }
+}
+
+extension RosterMatching {
+    /// Each person's entry, if it was matched by key or by ID, or a grade has been exported to it.
+    fileprivate func settledEntries(wasExported: (Int) -> Bool) -> [Roster.Entry?] {
+        let graded = Set(matches.indices.filter(wasExported).compactMap { matches[$0].entry })
+        return matches.map { match in match.entry.flatMap { match == .chosen($0) || graded.contains($0) ? $0 : nil } }
+    }
 }
 
 extension Gradebook {
     /// With the keys that its rows would have if `new` replaced the stored roster.
-    func replacingRoster(_ stored: RosterFile?, with new: Roster?) -> Gradebook {
+    func replacingRoster(_ stored: RosterFile?, with new: Roster?, exported: Set<PersonID>) -> Gradebook {
         guard let new, let old = stored.flatMap({ try? Roster($0) }) else { return self }
         let keys = new.keys(replacing: old)
         var result = self
-        for (index, match) in RosterMatching(old, people: rows.map(\.person)).matches.enumerated() {
-            if case .chosen(let entry) = match { result.rows[index].rosterKey = keys[entry] }
+        let entries = RosterMatching(old, people: rows.map(\.person)).settledEntries {
+            PersonID(rows[$0].id).map(exported.contains) == true
         }
+        for case (let index, let entry?) in entries.enumerated() { result.rows[index].rosterKey = keys[entry] }
         return result
     }
 }
