@@ -59,6 +59,13 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
         }
     }
 
+    /// Whether both maps still share their storage; O(1).
+    func isUnchangedCopy(of other: NamespaceMap) -> Bool {
+        values.withUnsafeBufferPointer { own in
+            other.values.withUnsafeBufferPointer { $0.baseAddress == own.baseAddress }
+        }
+    }
+
     private func holds(_ name: Namespace, at place: Int) -> Bool { place < names.count && names[place] == name }
 
     /// The index of a name, or where it would be inserted.

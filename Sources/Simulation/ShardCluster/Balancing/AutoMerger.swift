@@ -14,6 +14,7 @@ extension Cluster {
             guard let entry = catalog.collections[name], entry.enableAutoMerge, !entry.noBalance,
                 resharding?.namespace != name, !migrations.active.contains(where: { $0.namespace == name })
             else { continue }
+            WorkMeter.spend(1 + entry.chunks.chunks.count / 8)
             for run in mergeableRuns(of: entry, before: horizon).reversed() { merge(run, of: name, what: "autoMerge") }
         }
     }

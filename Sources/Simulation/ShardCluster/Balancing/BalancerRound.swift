@@ -10,7 +10,6 @@ extension Cluster {
             return events.schedule(.balancerRound, at: now + BalancerTimes.idle)
         }
         balancer.rounds += 1
-        splitAtZoneBounds()
         let started = startChosenMigrations()
         if started == 0 {
             events.schedule(.balancerRound, at: now + BalancerTimes.idle)
@@ -40,13 +39,23 @@ extension Cluster {
         return window.contains(minute: minute)
     }
 
-    /// Starts the migrations that the policy selects, collection by collection, and returns their number.
+    /// Splits chunks at zone boundaries, starts the migrations that the policy selects, and returns their number.
     private mutating func startChosenMigrations() -> Int {
         var available: [ShardID] = []
         for shard in activeShards where migrations.involving(shard) == nil {
             if shardCanCommit(shard) { available.append(shard) }
         }
         var names = catalog.collections.names
+        let inputs = RoundInputs(self, available: available)
+        if balancer.idleInputs?.value.isSame(as: inputs) == true {
+            // These are the draws of the shuffle, so that skipping a round changes nothing that follows.
+            for count in stride(from: names.count, to: 1, by: -1) { _ = generator.below(UInt64(count)) }
+            WorkMeter.spend(names.count / 128)
+            return 0
+        }
+        balancer.idleInputs = migrations.active.isEmpty ? CopyOnWrite(inputs) : nil
+        WorkMeter.spend(names.count + catalog.zones.count * (1 + names.count / 64))
+        splitAtZoneBounds()
         generator.shuffle(&names)
         var started = 0
         for name in names {
@@ -54,10 +63,12 @@ extension Cluster {
                 resharding?.namespace != name
             else { continue }
             if entry.defragmentation != nil {
+                balancer.idleInputs = nil
                 started += defragment(name, availableShards: &available)
                 continue
             }
             for selected in balancerPolicy(for: entry).selectChunksToMove(availableShards: &available) {
+                balancer.idleInputs = nil
                 let range = rangeToMove(from: selected.chunk, of: entry)
                 let migration = try? startMigration(
                     of: range, in: entry, from: selected.from, to: selected.to, by: .balancer(selected.reason),

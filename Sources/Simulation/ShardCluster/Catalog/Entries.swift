@@ -38,7 +38,10 @@ extension [ZoneRange] {
     }
 
     /// Whether a zone begins or ends at a key, in which case the chunks on either side must not be merged.
-    func hasBound(at key: KeyBound) -> Bool { contains { $0.range.min == key || $0.range.max == key } }
+    func hasBound(at key: KeyBound) -> Bool {
+        let next = indices.partitioningIndex { self[$0].range.min > key }
+        return next > 0 && (self[next - 1].range.min == key || self[next - 1].range.max == key)
+    }
 }
 
 /// A document of config.changelog or config.actionlog.
