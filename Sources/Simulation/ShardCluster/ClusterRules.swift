@@ -192,4 +192,10 @@ package struct ClusterRules: Sendable, Hashable {
     var countsJoins: Bool { behaviour >= 18 }
     /// Whether a member's `slowms` leaves out the time that an operation was queued.
     var logsByWorkingTime: Bool { behaviour >= 18 }
+    /// Whether an idle primary writes no-op entries while its set has a delayed member.
+    var writesPeriodicNoops: Bool { behaviour >= 18 }
+    /// Whether createIndexes refuses a `commitQuorum` that a set cannot reach.
+    var checksCommitQuorum: Bool { behaviour >= 18 }
+    /// Whether a client of `pools` finds the members that were added after it was created.
+    package var poolsDiscoverMembers: Bool { behaviour >= 18 }
 }

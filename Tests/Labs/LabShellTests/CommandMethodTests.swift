@@ -56,4 +56,12 @@ import Testing
             bench.run("db.u.createSearchIndex('a', { mappings: { dynamic: true } })")
                 .hasPrefix("MongoServerError[SearchNotEnabled]: Using Atlas Search Database Commands"))
     }
+
+    @Test mutating func theBoundsOfHashedChunksAreExact() {
+        _ = bench.run(
+            "sh.shardCollection('test.h', { k: 'hashed' }); sh.splitAt('test.h', { k: Long('4611686018427387905') })")
+        _ = bench.run("const { min, max, shard, documents } = cluster.chunks('test.h').at(-1)")
+        #expect(bench.run("[min.k, documents]") == "[ Long('4611686018427387905'), 0 ]")
+        #expect(bench.run("db.adminCommand({ moveChunk: 'test.h', bounds: [min, max], to: shard }).ok") == "1")
+    }
 }

@@ -38,4 +38,6 @@ package struct ShellRules: Sendable, Hashable {
     var collatesLocaleCompare: Bool { behaviour >= 15 }
     /// Whether a collection's `stats(scale)` keeps fractions, and a database's accepts `freeStorage`.
     var scalesLikeMongosh: Bool { behaviour >= 16 }
+    /// Whether `cluster.chunks` and similar methods keep the longs that a number would round.
+    var keepsLargeLongs: Bool { behaviour >= 18 }
 }

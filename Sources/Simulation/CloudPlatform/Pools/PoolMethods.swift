@@ -54,7 +54,7 @@ extension Platform {
                 var document: BSONDocument = [
                     "event": .string(entry.name.rawValue), "ts": .date(VirtualDate.ms(entry.at)),
                     "host": .string(client.servers[client.pools[entry.pool].server].host),
-                    "instance": .number(Int64(entry.pool / client.servers.count + 1)),
+                    "instance": .number(Int64(client.instance(ofPool: entry.pool) + 1)),
                 ]
                 if let id = entry.connection { document.append("connectionId", .number(Int64(id))) }
                 if let reason = entry.reason { document.append("reason", .string(reason)) }

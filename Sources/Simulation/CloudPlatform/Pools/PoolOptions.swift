@@ -11,6 +11,8 @@ extension ClientSpecification {
             MethodOption(
                 "readPreference", .other("a mode or a document as drivers take it"), "Which members serve reads.",
                 default: "\"primary\""),
+            MethodOption("readPreferenceTags", .other("an array of documents"), "Tags that a member must have."),
+            MethodOption("maxStalenessSeconds", .integer(0 ... .max), "How far behind a secondary may be."),
             MethodOption("readConcern", .other("a level or a document"), "What reads may return."),
             MethodOption(
                 "writeConcern", .names("a document"), "What a write waits for.", default: "{ w: \"majority\" }"),
@@ -51,8 +53,6 @@ extension PoolSettings {
 extension DriverURI {
     /// Options that only a connection string has, under the names that its parser gives them.
     static let options = [
-        MethodOption("readPreferenceTags", .other("an array of documents"), "Tags that a member must have."),
-        MethodOption("maxStalenessSeconds", .integer(0 ... .max), "How far behind a secondary may be."),
         MethodOption("readConcernLevel", .text, "What reads may return."),
         MethodOption("w", .other("a number or a word"), "Members that a write waits for."),
         MethodOption("journal", .flag, "Whether a write waits for the journal."),

@@ -114,6 +114,7 @@ package struct ErrorCode: Sendable {
     package static let failPointSetFailed = ErrorCode(266, "FailPointSetFailed")
     package static let preparedTransactionInProgress = ErrorCode(267, "PreparedTransactionInProgress")
     package static let migrationConflict = ErrorCode(272, "MigrationConflict")
+    package static let unsatisfiableCommitQuorum = ErrorCode(278, "UnsatisfiableCommitQuorum")
     package static let changeStreamFatalError = ErrorCode(280, "ChangeStreamFatalError")
     package static let changeStreamHistoryLost = ErrorCode(286, "ChangeStreamHistoryLost")
     package static let noQueryExecutionPlans = ErrorCode(291, "NoQueryExecutionPlans")

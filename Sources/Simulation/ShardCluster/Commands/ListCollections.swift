@@ -59,7 +59,10 @@ extension Cluster {
         case "local": return [(Namespace("local", "oplog.rs"), nil)]
         case "config": return [(Namespace("config", "transactions"), nil)]
         default:
-            return self[shard].history(of: member).collections.names.compactMap { name in
+            let history = self[shard].history(of: member)
+            var names = Set(history.collections.names)
+            history.undo.forEach(behind: self[shard, member].applied) { names.insert($0.namespace) }
+            return names.sorted().compactMap { name in
                 guard name.database == database, let stored = self[shard].collection(name, of: member) else {
                     return nil
                 }

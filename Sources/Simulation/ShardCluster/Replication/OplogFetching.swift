@@ -67,8 +67,13 @@ extension Cluster {
             guard history.oplog.covers(from: from) else { return (.none, -1) }
             guard delay > 0 else { return history.oplog.batch(after: from, upTo: end, maximum: maximum) }
             let newestAllowed = VirtualDate.seconds(now) - delay
-            let times = history.oplog.times(after: from, upTo: end, maximum: maximum) ?? []
-            let old = times.prefix { Int64($0.timestamp.seconds) <= newestAllowed }
+            func due(among count: Int) -> ArraySlice<OpTime> {
+                let times = history.oplog.times(after: from, upTo: end, maximum: count) ?? []
+                return times.prefix { Int64($0.timestamp.seconds) <= newestAllowed }
+            }
+            // This runs every second, and usually at most one entry is due.
+            var old = due(among: 2)
+            if old.count == 2 { old = due(among: maximum) }
             return old.last.map { ($0, old.count) }
         }
     }
@@ -105,6 +110,11 @@ extension Cluster {
         for member in self[shard].replicaSet.members.indices {
             fetchFromSyncSource(member, on: shard)
             report(from: member, on: shard)
+        }
+        if shards[shard.slot].replicaSet.members.contains(where: {
+            $0.settings.secondaryDelaySecs > 0 && $0.isConfigured
+        }) {
+            recordNoopIfIdle(on: shard)
         }
         trimUndo(on: shard)
         retryWaitingCommands(on: shard)

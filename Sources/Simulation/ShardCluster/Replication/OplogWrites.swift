@@ -27,6 +27,16 @@ extension Cluster {
         record(.noop, namespace: "", ["msg": .string(message)], target: nil, nil, on: shard)
     }
 
+    /// An idle server writes an entry every ten seconds, so that idle time does not count as lag. Here only sets with a
+    /// delayed member do, because a calm set has no events.
+    mutating func recordNoopIfIdle(on shard: ShardID) {
+        guard rules.writesPeriodicNoops, self[shard, self[shard].acting].isWritablePrimary,
+            self[shard, self[shard].acting].isResponsive,
+            VirtualDate.seconds(wallClock(on: shard)) >= Int64(self[shard].history.tip.timestamp.seconds) + 10
+        else { return }
+        recordNoop("periodic noop", on: shard)
+    }
+
     private mutating func record(
         _ operation: OplogOperation, namespace: String, _ object: BSONDocument, target: BSONDocument?,
         _ changed: ChangeRecord?, on shard: ShardID

@@ -115,8 +115,23 @@ extension Machine {
         }
     }
 
+    /// Converts longs to numbers, except in fields where that would round one, such as the bounds of a hashed key.
     fileprivate mutating func plain(_ documents: [BSONDocument]) throws(Interruption) -> Value {
-        try array(documents.map { value(of: .document($0), plain: true) })
+        let values = documents.map { value(of: .document($0), plain: true) }
+        for case (let document, .object(let reference)) in zip(documents, values) where rules.keepsLargeLongs {
+            for (name, field) in document where field.hasLargeLong {
+                let exact = value(of: field)
+                _ = state.heap.keep(exact, as: name, of: reference)
+            }
+        }
+        return try array(values)
+    }
+}
+
+extension BSONValue {
+    fileprivate var hasLargeLong: Bool {
+        if case .int64(let number) = self { return number.magnitude > 1 << 53 }
+        return (array ?? document?.values ?? []).contains { $0.hasLargeLong }
     }
 }
 

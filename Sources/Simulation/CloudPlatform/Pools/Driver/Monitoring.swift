@@ -15,6 +15,7 @@ extension Platform {
 
     mutating func checkServerViews(of client: Int, _ cluster: Cluster) {
         let specification = pools.clients[client].specification
+        discoverMembers(for: client, cluster)
         for server in pools.clients[client].servers.indices {
             let before = pools.clients[client].servers[server]
             let view = describeServer(specification, before, cluster)
@@ -36,6 +37,18 @@ extension Platform {
         let waiting = pools.clients[client].selecting
         pools.clients[client].selecting = []
         for request in waiting { select(request) }
+    }
+
+    /// The reply of any member names the others.
+    private mutating func discoverMembers(for client: Int, _ cluster: Cluster) {
+        let (specification, known) = (pools.clients[client].specification, pools.clients[client].servers)
+        guard rules.cluster.poolsDiscoverMembers, case .set = specification.target,
+            known.contains(where: { canCommunicate(specification, $0, cluster) })
+        else { return }
+        let first = pools.clients[client].pools.count
+        let new = Array(servers(of: specification.target, cluster).dropFirst(known.count))
+        pools.clients[client].add(new)
+        for place in first..<pools.clients[client].pools.count { record(.poolCreated, client, place) }
     }
 
     private mutating func schedule(beatOf client: Int, at time: Micros) {

@@ -6,9 +6,10 @@ import SimKernel
 /// A driver's client across an application's processes: its view of the servers, and a pool per process and server.
 package struct PooledClient: Sendable {
     package let specification: ClientSpecification
-    var servers: [ServerView]
-    /// Ordered by process, then by server.
-    package var pools: [ConnectionPool]
+    var servers: [ServerView] = []
+    package var pools: [ConnectionPool] = []
+    /// Indices into `pools`, by server and process.
+    private var places: [[Int]] = []
     /// Requests that are waiting for a suitable server, oldest first.
     package var selecting: [Int] = []
     var isClosed = false
@@ -24,16 +25,27 @@ package struct PooledClient: Sendable {
 
     init(_ specification: ClientSpecification, servers: [ServerView]) {
         self.specification = specification
-        self.servers = servers
-        pools = (0..<specification.instances).flatMap { _ in servers.indices.map { ConnectionPool(server: $0) } }
+        add(servers)
     }
 
-    func pool(of instance: Int, server: Int) -> Int { instance * servers.count + server }
+    /// Existing pools keep their indices, which requests and events refer to.
+    mutating func add(_ new: [ServerView]) {
+        servers += new
+        places += new.map { _ in [] }
+        for _ in 0..<specification.instances {
+            for server in servers.indices.suffix(new.count) {
+                places[server].append(pools.count)
+                pools.append(ConnectionPool(server: server))
+            }
+        }
+    }
+
+    func pool(of instance: Int, server: Int) -> Int { places[server][instance] }
+
+    func instance(ofPool place: Int) -> Int { places[pools[place].server].count { $0 < place } }
 
     /// The pools of a server, one in each process.
-    func pools(ofServer server: Int) -> StrideTo<Int> {
-        stride(from: server, to: pools.count, by: max(1, servers.count))
-    }
+    func pools(ofServer server: Int) -> [Int] { places[server] }
 
     /// The less busy of two random suitable servers; nil if none is suitable.
     ///

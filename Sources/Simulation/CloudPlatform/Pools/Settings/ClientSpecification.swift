@@ -93,8 +93,8 @@ extension Platform {
         } else {
             document = ["mode": .string(try options.string("readPreference") ?? "primary")]
         }
-        if let tags = options.document["readPreferenceTags"] { document.append("tags", tags) }
-        if let seconds = options.document["maxStalenessSeconds"] { document.append("maxStalenessSeconds", seconds) }
+        if let tags = options.document["readPreferenceTags"] { document["tags"] = tags }
+        if let seconds = options.document["maxStalenessSeconds"] { document["maxStalenessSeconds"] = seconds }
         let preference = try ReadPreference(document)
         return (preference, document, preference.maxStaleness)
     }

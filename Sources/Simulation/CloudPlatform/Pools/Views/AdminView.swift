@@ -40,7 +40,7 @@ extension Platform {
         }
         let oldest = pool.waiting.first.map { now - pools.requests[$0].asked } ?? 0
         return [
-            "pool": .string(owner.specification.name), "instance": .number(Int64(place / owner.servers.count + 1)),
+            "pool": .string(owner.specification.name), "instance": .number(Int64(owner.instance(ofPool: place) + 1)),
             "host": .string(view.host), "serverState": .string(view.stateName),
             "state": .string(pool.isPaused ? "paused" : "ready"), "generation": .number(Int64(pool.generation)),
             "maxPoolSize": .number(Int64(settings.maxPoolSize)), "minPoolSize": .number(Int64(settings.minPoolSize)),

@@ -9,9 +9,7 @@ extension Cluster {
         let arguments = try CommandArguments(request, fields: ["indexes", "commitQuorum", "ignoreUnknownIndexOptions"])
         let name = try request.namespace()
         let given = try arguments.require(arguments.array("indexes"), "indexes")
-        if let quorum = arguments["commitQuorum"], quorum.string == nil, !quorum.isNumber {
-            throw .failedToParse("commitQuorum has to be a number or a string")
-        }
+        if let quorum = arguments["commitQuorum"] { try check(commitQuorum: quorum, of: name) }
         guard !given.isEmpty else { throw .badValue("Must specify at least one index to create") }
         let pattern = shardKey(of: name)
         var specs: [IndexSpec] = []
@@ -45,6 +43,23 @@ extension Cluster {
         return .reply(
             success(byShard(reply, of: name, request)),
             latency: CommandCosts.indexBuild(documents: wanted.isEmpty ? 0 : documents))
+    }
+
+    /// - Throws: FailedToParse (9), UnknownReplWriteConcern (79), UnsatisfiableCommitQuorum (278).
+    private func check(commitQuorum quorum: BSONValue, of name: Namespace) throws(CommandError) {
+        guard quorum.string != nil || quorum.isNumber else {
+            throw .failedToParse("commitQuorum has to be a number or a string")
+        }
+        guard rules.checksCommitQuorum, quorum != "votingMembers" else { return }
+        guard let concern = try? WriteConcern(["w": quorum]) else {
+            throw .failedToParse("commitQuorum has to be a non-negative number and not greater than 50")
+        }
+        let owners = running.independentSet.map { [$0] } ?? owners(of: name)
+        for shard in owners.isEmpty ? activeShards : owners {
+            guard let error = unsatisfiable(concern, on: shard) else { continue }
+            guard error.hasCode(.unsatisfiableWriteConcern) else { throw error }
+            throw CommandError(.unsatisfiableCommitQuorum, error.message + " to satisfy commit quorum")
+        }
     }
 
     /// Shapes an index command's reply as a router does: per shard in `raw`, and for an unsharded collection also at

@@ -31,6 +31,11 @@ extension Cluster {
         if !force, Self.changedVoters(parsed, over: old).count > 1 {
             try requireQuorum(of: old.voters.map { self[set, $0].host }, at: member, in: set)
         }
+        if !force, case .shard(let shard) = set, parsed.entries.contains(where: { $0.settings.secondaryDelaySecs > 0 }),
+            !self[set].isDisturbed
+        {
+            recordNoopIfIdle(on: shard)
+        }
         let slots = self[set].addHosts(of: parsed, at: now)
         attachProcesses(toNewMembersOf: set)
         let configuration = SetConfiguration(
