@@ -249,6 +249,17 @@ private func expect(
         #expect(try shop.operations() == [])
     }
 
+    @Test func theAnalyzerSeesAnEvenLoadAsEven() throws {
+        var shop = try Shop()
+        try shop.insert(600..<1_500)
+        try shop.call("load.start", Shop.load([Shop.track]))
+        try shop.admin(["configureQueryAnalyzer": "shop.orders", "mode": "full", "samplesPerSecond": 50])
+        try shop.wait(180)
+        let reply = try shop.admin(["analyzeShardKey": "shop.orders", "key": ["parcel": 1]])
+        let counts = reply.value(at: ["readDistribution", "numReadsByRange"])?.array?.compactMap(\.int64) ?? []
+        #expect(counts.count { (50...130).contains($0) } == 100, "\(counts)")
+    }
+
     @Test func pricesAreKeptUntilATenthHasChanged() throws {
         var shop = try Shop(Shop.track, Shop.mine.setting("newest", 20))
         try shop.call("load.pause", "track")

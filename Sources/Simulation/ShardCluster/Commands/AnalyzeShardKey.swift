@@ -23,11 +23,14 @@ extension Cluster {
             preferring: running.context.hasPreference ? nil : ReadPreference(mode: .secondaryPreferred))
         var reply = BSONDocument()
         var examined = 0
-        if wantsKey {
-            let characteristics = try KeyCharacteristics(
-                donors(of: name).map(\.stored), pattern, sampleSize: try sampleSize(arguments, of: name))
-            examined = characteristics.frequencies.sampled
-            reply.append("keyCharacteristics", .document(characteristics.document))
+        let shares = donors(of: name).map(\.stored)
+        for share in shares { try Self.requireNoArrays(in: share, pattern) }
+        if wantsKey, let key = try KeyCharacteristics(shares, pattern, sampleSize: sampleSize(arguments, of: name)) {
+            examined = key.frequencies.sampled
+            reply.append("keyCharacteristics", .document(key.document))
+        } else if !wantsQueries {
+            throw .illegalOperation(
+                "Cannot analyze the characteristics of a shard key that does not have a supporting index")
         }
         if wantsQueries {
             appendDistributions(of: name, by: pattern, to: &reply)
@@ -39,15 +42,22 @@ extension Cluster {
         let samples = querySamplers[name]?.samples ?? []
         let (reads, writes) = CommandTable.sampledCommands
         let donors = samples.isEmpty ? [] : donors(of: name)
-        reply.append(
-            "readDistribution",
-            .document(
-                QueryDistribution(samples.filter { reads.contains($0.command) }, pattern, of: donors).reads(by: reads)))
-        reply.append(
-            "writeDistribution",
-            .document(
-                QueryDistribution(samples.filter { writes.contains($0.command) }, pattern, of: donors)
-                    .writes(by: writes)))
+        var constants = constants()
+        constants.collation = defaultCollation(of: name)
+        func distribution(_ commands: [String]) -> QueryDistribution {
+            QueryDistribution(samples.filter { commands.contains($0.commandName) }, pattern, constants, of: donors)
+        }
+        reply.append("readDistribution", .document(distribution(reads).reads(by: reads)))
+        reply.append("writeDistribution", .document(distribution(writes).writes(by: writes)))
+    }
+
+    private static func requireNoArrays(in share: StoredCollection, _ pattern: ShardKeyPattern) throws(CommandError) {
+        WorkMeter.spend((share.count - share.bulkCount) / 4)
+        let paths = pattern.fields.flatMap { field in field.path.indices.map { Array(field.path[...$0]) } }
+        try share.withoutBulk.forEach(.collectionScan) { (_, document) throws(CommandError) in
+            guard let path = paths.first(where: { document.value(at: $0)?.array != nil }) else { return true }
+            throw .badValue("The shard key contains an array field '\(path.joined(separator: "."))'")
+        }
     }
 
     /// Number of documents to sample; nil for all.
@@ -69,33 +79,36 @@ extension Cluster {
 
 /// Cardinality, frequency and monotonicity of a shard key.
 struct KeyCharacteristics {
-    private let pattern: ShardKeyPattern
     private let total: DocumentTotals
     let frequencies: KeyFrequencies
     private let isUnique: Bool
-    /// The correlation between key order and insertion order; nil where the insertion order is unknown.
+    /// The correlation between key order and insertion order; nil where it is unknown.
     private var correlation: Double?
 
     /// The server's `analyzeShardKeyMonotonicityCorrelationCoefficientThreshold`.
     private static let monotonic = 0.7
 
-    /// - Throws: IllegalOperation (20) for an empty collection or a key without an index.
-    init(
+    /// Nil if no index supports the key.
+    ///
+    /// - Throws: IllegalOperation (20) for an empty collection.
+    init?(
         _ shares: [StoredCollection], _ pattern: ShardKeyPattern, sampleSize: Int?
     ) throws(CommandError) {
-        self.pattern = pattern
         total = shares.reduce(DocumentTotals()) { $0 + DocumentTotals(count: $1.count, bytes: $1.dataBytes) }
         guard total.count > 0 else {
             throw .illegalOperation("Cannot analyze the characteristics of a shard key for an empty collection")
         }
-        let indexes = shares.first?.indexes ?? []
-        guard indexes.contains(where: { pattern.isPrefix(of: $0.key) }) else {
-            throw .illegalOperation(
-                "Cannot analyze the characteristics of a shard key that does not have a supporting index")
-        }
+        let indexes = (shares.first?.storedIndexes ?? []).filter { $0.filter == nil && !$0.isMultikey }.map(\.spec)
+            .filter { !$0.sparse && !$0.hidden && $0.collation.isSimple && pattern.isPrefix(of: $0.key) }
+        guard !indexes.isEmpty else { return nil }
         isUnique = indexes.contains { ($0.unique || $0.name == "_id_") && $0.key.keys == pattern.fields.map(\.name) }
         frequencies = try KeyFrequencies(shares, pattern, sampleSize: sampleSize ?? total.count)
-        if !pattern.isHashed, let largest = shares.max(by: { $0.count < $1.count }), largest.bulkCount == 0 {
+        let isOrdered = indexes.contains { $0.key.values.prefix(pattern.fields.count).allSatisfy(\.isNumber) }
+        if pattern.hasHashedPrefix {
+            correlation = 0
+        } else if isOrdered, !pattern.isHashed, let largest = shares.max(by: { $0.count < $1.count }),
+            largest.bulkCount == 0
+        {
             correlation = try Self.correlation(of: pattern, in: largest)
         }
     }
@@ -110,7 +123,7 @@ struct KeyCharacteristics {
             keys.append((KeyString(value.map(\.value), directions: []), keys.count))
             return true
         }
-        guard keys.count > 1 else { return nil }
+        guard keys.contains(where: { $0.key != keys[0].key }) else { return 0 }
         keys.sort { $0.key != $1.key ? $0.key < $1.key : $0.place < $1.place }
         let mean = Double(keys.count - 1) / 2
         var product = 0.0
@@ -129,7 +142,7 @@ struct KeyCharacteristics {
             let isMonotonic = abs(correlation) >= Self.monotonic
             monotonicity.append("type", isMonotonic ? "monotonic" : "not monotonic")
         } else {
-            monotonicity.append("type", pattern.isHashed ? "not monotonic" : "unknown")
+            monotonicity.append("type", "unknown")
         }
         return [
             "numDocsTotal": .int64(Int64(total.count)), "avgDocSizeBytes": .int64(total.bytes / Int64(total.count)),

@@ -58,7 +58,7 @@ extension Cluster {
                 request.delay = failure.delay
                 return try run(definition, request, failure, limit: limit)
             }
-            sample(request)
+            sample(read: request)
             if request.client != .trusted { noteQuery(request) }
             let before = limit.map { _ in self }
             let wait = loadActivity.waits.isEmpty ? 0 : waitBehindLoads(request)

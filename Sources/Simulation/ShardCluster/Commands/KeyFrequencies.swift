@@ -1,8 +1,9 @@
 import BSON
 import QueryLanguage
 import ShardStorage
+import SimKernel
 
-/// How often each value of a shard key occurs among evenly spaced documents of a collection.
+/// How often each value of a shard key occurs in a sample of a collection's documents.
 struct KeyFrequencies {
     typealias Group = (value: BSONDocument, frequency: Int)
 
@@ -21,11 +22,12 @@ struct KeyFrequencies {
         self.pattern = pattern
         sampled = min(sampleSize, total)
         if sampled < total { try budget.require(sampled) }
-        let step = total / sampled
+        var places = sampled < total ? Self.places(sampled, among: total)[...] : []
         var position = 0
         for share in shares {
             try share.withoutBulk.forEach(.collectionScan) { (_, document) throws(CommandError) in
-                if position % step == 0, position / step < sampled { try add(document) } else { try budget.take() }
+                if sampled == total || places.first == position { try add(document) } else { try budget.take() }
+                if places.first == position { places.removeFirst() }
                 position += 1
                 return true
             }
@@ -34,13 +36,20 @@ struct KeyFrequencies {
             if sampled == total {
                 try addAll(selection)
             } else {
-                let end = min(position + selection.count, sampled * step)
-                for place in stride(from: (position + step - 1) / step * step, to: end, by: step) {
+                while let place = places.first, place < position + selection.count {
+                    places.removeFirst()
                     try add(Self.unpadded(selection[place - position]))
                 }
             }
             position += selection.count
         }
+    }
+
+    /// A random position in each of `count` equal parts. Even steps would miss the values of periodic data.
+    private static func places(_ count: Int, among total: Int) -> [Int] {
+        var chance = Generator(seed: UInt64(total))
+        func start(_ part: Int) -> Int { total / count * part + total % count * part / count }
+        return (0..<count).map { start($0) + Int(chance.below(UInt64(start($0 + 1) - start($0)))) }
     }
 
     var distinct: Int { groups.count + omitted }

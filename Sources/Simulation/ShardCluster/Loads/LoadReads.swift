@@ -31,12 +31,12 @@ extension Cluster {
     ///
     /// - Parameter filter: Draws the filter of one of them.
     package mutating func countRoutedLoadReads(_ count: Int, of name: Namespace, filter: () -> BSONDocument) {
-        guard case .router = defaultNode, let process = countingProcess(at: defaultNode) else { return }
-        operationCounters.add(count, .query, to: process)
+        if case .router = defaultNode, let process = countingProcess(at: defaultNode) {
+            operationCounters.add(count, .query, to: process)
+        }
         _ = querySamplers.update(name) { [now] sampler in
-            for _ in 0..<min(count, Int(QuerySampler.highestRate)) {
-                sampler.add(
-                    QuerySampler.Sample(command: "find", filter: filter(), isMulti: false, changed: []), at: now)
+            for _ in 0..<min(count, Int(QuerySampler.highestRate)) where sampler.admit(at: now) {
+                sampler.add("find", ["filter": .document(filter()), "collation": [:]])
             }
         }
     }

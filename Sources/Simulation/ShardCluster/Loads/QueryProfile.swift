@@ -48,6 +48,8 @@ package struct QueryProfile: Sendable {
     }
 
     package var routes: [Route] = []
+    /// A larger sample than that of the routes, while the query analyzer is on.
+    package var analyzedFilters: [BSONDocument] = []
     /// By shard slot.
     package var work: [Work] = []
     /// The documents that the client receives.
@@ -89,12 +91,14 @@ package struct ProfileBasis: Sendable {
 
     private let table: RoutingTable?
     private let isView: Bool
+    private let isAnalyzed: Bool
     private var layouts: [Layout] = []
     private var sizes: [(documents: Int, writes: Int)] = []
 
     package init(of name: Namespace, in cluster: Cluster) {
         table = cluster.routingTable(of: name)
         isView = cluster.catalog.views.contains(name)
+        isAnalyzed = cluster.querySamplers[name]?.samplesPerSecond != nil
         for shard in cluster.shards(holding: name) {
             let stored = cluster.shards[shard.slot].collections[name]
             layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.indexes))
@@ -105,6 +109,7 @@ package struct ProfileBasis: Sendable {
     /// The share of the documents that have been written since then; 1 if indexes or routing have changed.
     package func change(since earlier: ProfileBasis) -> Double {
         guard table === earlier.table, isView == earlier.isView, layouts == earlier.layouts else { return 1 }
+        if isAnalyzed, !earlier.isAnalyzed { return 1 }
         var (changed, total) = (0, 0)
         for (new, old) in zip(sizes, earlier.sizes) {
             changed += max(abs(new.documents - old.documents), abs(new.writes - old.writes))

@@ -8,6 +8,8 @@ package struct QueryProfiler {
     package static let maxDocuments = 200_000
     /// With fewer values, chance would make some shards look hot.
     private static let routedValues = 400
+    /// The same for the 100 ranges of analyzeShardKey.
+    private static let analyzedValues: Int = 5_000
     /// The upper bound applies until the runs have examined `cheapWork` keys and documents.
     private static let plannedValues = 4...24
     private static let cheapWork = 4_000
@@ -53,7 +55,7 @@ package struct QueryProfiler {
     package mutating func profile(_ template: QueryTemplate, keeping earlier: QueryProfile? = nil)
         throws(CommandError) -> QueryProfile
     {
-        let samples = try samples(for: template)
+        let samples = try samples(Self.routedValues, for: template)
         let constants = try query(template, samples[0].filter).constants
         var executions: [Execution] = []
         var routes: [QueryProfile.Route] = []
@@ -73,6 +75,9 @@ package struct QueryProfiler {
             profile = try run(executions, of: template)
         }
         profile.routes = routes
+        let isAnalyzed = cluster.querySamplers[name]?.samplesPerSecond != nil
+        profile.analyzedFilters = isAnalyzed ? try self.samples(Self.analyzedValues, for: template).map(\.filter) : []
+        WorkMeter.spend(profile.analyzedFilters.count)
         return profile
     }
 
@@ -171,14 +176,14 @@ package struct QueryProfiler {
     // MARK: Sampling
 
     /// At least one.
-    private mutating func samples(for template: QueryTemplate) throws(CommandError) -> [Sample] {
+    private mutating func samples(_ wanted: Int, for template: QueryTemplate) throws(CommandError) -> [Sample] {
         guard !template.paths.isEmpty else { return [(template.filter, [])] }
         let candidates = if let count = template.newest { try newest(count, for: template) } else { try all() }
         var samples: [Sample] = []
         for document in candidates where template.hasValues(in: document) {
             let value = { (path: [String]) in document.value(at: path) ?? .null }
             samples.append((template.filled(with: value), template.paths.map(value)))
-            if samples.count == Self.routedValues { break }
+            if samples.count == wanted { break }
         }
         guard samples.isEmpty else { return samples }
         // Without documents, any value will do that the filter's operators accept.

@@ -43,6 +43,7 @@ final class JoinWork {
         var units = Self.initialUnits
         var last: Search?
         return { [self] query in
+            if !hasOnePlan { cluster.sample(join: query, on: name, request) }
             let isPlanned = hasOnePlan && last != nil
             if isPlanned, let part = last?.source.parts.first, case .scan? = part.plan?.route,
                 part.stored.count <= Self.maxHashedDocuments

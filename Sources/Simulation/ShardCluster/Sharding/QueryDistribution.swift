@@ -9,7 +9,7 @@ struct QueryDistribution {
     }
 
     private let pattern: ShardKeyPattern
-    private let samples: [QuerySampler.Sample]
+    private let samples: [SampledQuery]
     private let routings: [(routing: Routing, ranges: [KeyRange])]
     /// Ranges of the key that hold about the same number of documents.
     private let parts: [KeyRange]
@@ -18,17 +18,18 @@ struct QueryDistribution {
     private static let partCount = 100
 
     init(
-        _ samples: [QuerySampler.Sample], _ pattern: ShardKeyPattern,
+        _ samples: [SampledQuery], _ pattern: ShardKeyPattern, _ constants: ExpressionConstants,
         of donors: [(shard: ShardID, stored: StoredCollection)]
     ) {
         self.pattern = pattern
         self.samples = samples
         routings = samples.map { sample in
-            guard let matcher = try? Matcher(sample.filter), let bounds = matcher.keyBounds(for: pattern.shape) else {
+            guard let ranges = try? sample.ranges(of: pattern, constants) else { return (.scatterGather, [.all]) }
+            guard let first = ranges.first else { return (.multiShard, [.prefix(pattern.globalMin.key)]) }
+            if first.low < KeyString(.minKey).afterPrefix, first.high > KeyString(.maxKey) {
                 return (.scatterGather, [.all])
             }
-            let isSingle = bounds.pointFields == pattern.fields.count && bounds.ranges.count <= 1
-            return (isSingle ? .singleShard : .multiShard, bounds.ranges)
+            return (ranges == [.prefix(first.low)] ? .singleShard : .multiShard, ranges)
         }
         let points = (try? ReshardedData(donors, keyedBy: pattern))?.pointsBySize(Self.partCount - 1, besides: []) ?? []
         let bounds = [pattern.globalMin] + points.sorted() + [pattern.globalMax]
@@ -47,15 +48,8 @@ struct QueryDistribution {
         var report = sampleSize(by: commands)
         guard !samples.isEmpty else { return report }
         report.append(fieldsOf: shares("Writes"))
-        let keys = pattern.fields.map { FieldPath($0.name) }
         let isWithoutKey = routings.map { $0.routing != .singleShard }
-        report.append(
-            "percentageOfShardKeyUpdates",
-            percentage { index in
-                samples[index].changed.contains { field in
-                    keys.contains { $0.isPrefix(of: field) || field.isPrefix(of: $0) }
-                }
-            })
+        report.append("percentageOfShardKeyUpdates", percentage { samples[$0].changes(pattern) })
         report.append(
             "percentageOfSingleWritesWithoutShardKey", percentage { isWithoutKey[$0] && !samples[$0].isMulti })
         report.append(
@@ -65,7 +59,7 @@ struct QueryDistribution {
 
     private func sampleSize(by commands: [String]) -> BSONDocument {
         var sizes: BSONDocument = ["total": .int64(Int64(samples.count))]
-        for name in commands { sizes.append(name, .int64(Int64(samples.count { $0.command == name }))) }
+        for name in commands { sizes.append(name, .int64(Int64(samples.count { $0.commandName == name }))) }
         return ["sampleSize": .document(sizes)]
     }
 

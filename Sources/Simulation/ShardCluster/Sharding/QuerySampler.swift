@@ -1,42 +1,55 @@
 import BSON
 import QueryLanguage
+import ShardStorage
 import SimKernel
 
-/// The queries of a collection that routers have sampled for analyzeShardKey.
+/// The queries of a collection that were sampled for analyzeShardKey.
 struct QuerySampler: Sendable {
-    struct Sample: Sendable {
-        /// The command's name, by which analyzeShardKey groups samples.
-        let command: String
-        let filter: BSONDocument
-        let isMulti: Bool
-        /// The fields that an update may change.
-        let changed: [FieldPath]
-    }
-
     /// Nil while sampling is off. Existing samples are kept.
     var samplesPerSecond: Double?
-    private(set) var samples: [Sample] = []
+    private(set) var samples: [SampledQuery] = []
+    private var bytes: Int = 0
+    private var ids: Generator
     /// A token bucket: how many samples may still be taken, and when that was last updated.
     private var allowance = 0.0
     private var since: Micros = 0
 
     static let highestRate = 50.0
-    /// At this many samples, the older half is dropped.
+    /// At this many samples or bytes, the older half is dropped.
     private static let limit = 10_000
+    private static let maxBytes: Int = 16 << 20
+
+    init(seed: UInt64) { ids = Generator(seed: seed) }
 
     mutating func start(_ rate: Double, at now: Micros) {
         samplesPerSecond = rate
         (allowance, since) = (max(1, rate), now)
     }
 
-    mutating func add(_ sample: @autoclosure () -> Sample, at now: Micros) {
-        guard let rate = samplesPerSecond else { return }
+    /// Whether the next query is sampled.
+    mutating func admit(at now: Micros) -> Bool {
+        guard let rate = samplesPerSecond else { return false }
         allowance = min(max(1, rate), allowance + rate * Double(now - since) / 1_000_000)
         since = now
-        guard allowance >= 1 else { return }
+        guard allowance >= 1 else { return false }
         allowance -= 1
-        if samples.count >= Self.limit { samples.removeFirst(Self.limit / 2) }
-        samples.append(sample())
+        return true
+    }
+
+    /// Adds the query that was just admitted.
+    mutating func add(_ name: String, _ command: BSONDocument) {
+        bytes += samples.last?.bytes ?? 0
+        if samples.count >= Self.limit || bytes >= Self.maxBytes {
+            samples = samples.suffix(samples.count / 2)
+            bytes = samples.reduce(0) { $0 + $1.bytes }
+        }
+        samples.append(
+            SampledQuery(id: .uuid(ids.next(), ids.next()), time: since, commandName: name, command: command))
+    }
+
+    /// Records an effect of the last sample.
+    mutating func noteChange(from old: BSONDocument, to new: BSONDocument) {
+        samples[samples.count - 1].noteChange(from: old, to: new)
     }
 }
 
@@ -56,7 +69,7 @@ extension Cluster {
         }
         guard exists(name) else { throw .namespaceNotFound("Namespace \(name) does not exist") }
         let old = querySamplers[name]?.samplesPerSecond
-        var sampler = querySamplers[name] ?? QuerySampler()
+        var sampler = querySamplers[name] ?? QuerySampler(seed: trace.value)
         if let rate { sampler.start(rate, at: now) } else { sampler.samplesPerSecond = nil }
         querySamplers[name] = sampler
         var reply: BSONDocument = ["newConfiguration": .document(Self.configuration(rate))]
@@ -85,37 +98,21 @@ extension Cluster {
         }
     }
 
-    /// Adds a command's queries to the samples of its collection. O(1) while nothing is sampled.
-    mutating func sample(_ request: CommandRequest) {
-        guard !querySamplers.isEmpty, case .router = request.node, let target = request.definition?.target,
-            let name = try? request.namespace(), querySamplers.contains(name)
-        else { return }
-        let document = request.document
-        let moment = now
-        _ = querySamplers.update(name) { sampler in
-            switch target {
-            case .newDocuments, .operations: return
-            case .filter, .pipeline:
-                sampler.add(
-                    QuerySampler.Sample(
-                        command: request.name, filter: target.documents(in: document).first ?? [:], isMulti: false,
-                        changed: Self.changedFields(document["update"])), at: moment)
-            case .statements(let field):
-                for statement in document[field]?.array?.compactMap(\.document) ?? [] {
-                    sampler.add(
-                        QuerySampler.Sample(
-                            command: request.name, filter: statement["q"]?.document ?? [:],
-                            isMulti: statement["multi"]?.truthy == true || statement["limit"]?.int64 == 0,
-                            changed: Self.changedFields(statement["u"])), at: moment)
-                }
+    /// The documents of `$listSampledQueries`.
+    func sampledQueries(_ operand: BSONValue) throws(CommandError) -> [BSONDocument] {
+        let stage = SourceStage.sampledQueries.rawValue
+        guard let options = operand.document else { throw .location(6_876_000, "\(stage) must take a nested object") }
+        let text = try CommandArguments(statement: options, at: stage, fields: ["namespace"]).string("namespace")
+        let names = if let text { [try Namespace(parsing: text)] } else { querySamplers.names }
+        return names.flatMap { name -> [BSONDocument] in
+            let uuid = BSONBinary(subtype: 4, bytes: firstShare(of: name)?.uuid ?? [])
+            return (querySamplers[name]?.samples ?? []).map {
+                [
+                    "_id": .binary($0.id), "ns": .string(name.text), "collectionUuid": .binary(uuid),
+                    "cmdName": .string($0.commandName), "cmd": .document($0.command),
+                    "expireAt": .date(VirtualDate.ms($0.time + .seconds(7 * 86_400))),
+                ]
             }
-        }
-    }
-
-    /// The paths in an update's operators; none for replacements and pipelines.
-    private static func changedFields(_ update: BSONValue?) -> [FieldPath] {
-        (update?.document ?? [:]).flatMap { name, operand -> [FieldPath] in
-            name.hasPrefix("$") ? (operand.document?.keys ?? []).map(FieldPath.init) : []
         }
     }
 }

@@ -11,14 +11,18 @@ extension RoutingTable {
         guard rules.targetsLikeMongos else {
             return (matcher.keyBounds(for: pattern.shape)?.ranges).map(shards(owning:)) ?? chunks.shards
         }
-        if matcher.root.isAlwaysFalse { return chunks.shards }
-        if let key = pattern.key(fixedBy: matcher) { return [shard(owning: key)] }
-        guard let ranges = matcher.shardKeyRanges(for: pattern.shape) else { return chunks.shards }
+        guard let ranges = pattern.ranges(targetedBy: matcher) else { return chunks.shards }
         return ranges.isEmpty ? [shard(owning: pattern.globalMin.key)] : shards(owning: ranges)
     }
 }
 
 extension ShardKeyPattern {
+    /// The keys whose owners get a filter; nil if it goes to all shards.
+    func ranges(targetedBy matcher: Matcher) -> [KeyRange]? {
+        if matcher.root.isAlwaysFalse { return nil }
+        return key(fixedBy: matcher).map { [.prefix($0)] } ?? matcher.shardKeyRanges(for: shape)
+    }
+
     /// The one shard key that a filter can match; nil unless it has an equality on each field or on a parent of it.
     ///
     /// Both `{"home.zip": 700}` and `{home: {zip: 700}}` fix the key `{"home.zip": 1}`.

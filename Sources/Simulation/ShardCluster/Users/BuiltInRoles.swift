@@ -20,8 +20,8 @@ enum BuiltInRoles {
     ]
     private static let monitoring = [
         "connPoolStats", "getCmdLineOpts", "getDefaultRWConcern", "getLog", "getParameter", "getShardMap", "hostInfo",
-        "inprog", "listClusterCatalog", "listDatabases", "listSessions", "listShards", "netstat", "replSetGetConfig",
-        "replSetGetStatus", "serverStatus", "shardedDataDistribution", "shardingState", "top",
+        "inprog", "listClusterCatalog", "listDatabases", "listSampledQueries", "listSessions", "listShards", "netstat",
+        "replSetGetConfig", "replSetGetStatus", "serverStatus", "shardedDataDistribution", "shardingState", "top",
     ]
     private static let measuring = ["collStats", "dbStats", "getDatabaseVersion", "getShardVersion", "indexStats"]
     private static let managing = [

@@ -44,6 +44,7 @@ extension Cluster {
         case .collectionStatistics?: return [("collStats", collection)]
         case .indexStatistics?: return [("indexStats", collection)]
         case .dataDistribution?: return [("shardedDataDistribution", .cluster)]
+        case .sampledQueries?: return [("listSampledQueries", .cluster)]
         case .localSessions?: return isForAllUsers ? [("listSessions", .cluster)] : []
         case .currentOperations?:
             let asksShards = request.isOnRouter && operand.document?["localOps"]?.truthy != true

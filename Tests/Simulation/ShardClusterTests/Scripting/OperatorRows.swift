@@ -96,7 +96,7 @@ enum OperatorRows {
     /// Stages that are about where data lies, or about the processes.
     static let stagesAboutTheCluster: Set<String> = [
         "$changeStream", "$changeStreamSplitLargeEvent", "$collStats", "$currentOp", "$indexStats",
-        "$listLocalSessions", "$shardedDataDistribution",
+        "$listLocalSessions", "$listSampledQueries", "$shardedDataDistribution",
     ]
 
     /// The operators of MongoDB 8.0, from `serverStatus().metrics`, without internal ones. Each has a row or is refused by

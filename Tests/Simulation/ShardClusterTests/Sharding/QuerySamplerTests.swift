@@ -62,4 +62,14 @@ import Testing
         let refused = harness.run(["configureQueryAnalyzer": "t.c", "mode": "full", "samplesPerSecond": 51])
         #expect(refused["errmsg"] == "'samplesPerSecond' must be less than or equal to 50")
     }
+
+    @Test mutating func aSampleOfPeriodicValuesHasThemAll() {
+        harness.run(
+            ["update": "c", "updates": [["q": [:], "u": [["$set": ["a": ["$mod": ["$a", 4]]]]], "multi": true]]],
+            in: "t")
+        let reply = harness.run(["analyzeShardKey": "t.c", "key": ["a": 1], "sampleSize": 50])
+        let common = reply.value(at: ["keyCharacteristics", "mostCommonValues"])?.array ?? []
+        #expect(common.count == 4)
+        #expect(common.compactMap { $0.document?["frequency"]?.int64 }.reduce(0, +) == 50)
+    }
 }

@@ -153,7 +153,8 @@ extension LoadQuery {
     /// The filter of a random execution, or of one that asks a given shard.
     func drawFilter(_ chance: inout Generator, on shard: ShardID? = nil) -> BSONDocument {
         let routes = profile.routes.filter { route in shard.map { route.shards.contains($0) } ?? true }
-        guard let filters = chance.draw(from: routes, weight: { $0.share })?.filters else { return template.filter }
+        guard var filters = chance.draw(from: routes, weight: { $0.share })?.filters else { return template.filter }
+        if shard == nil, !profile.analyzedFilters.isEmpty { filters = profile.analyzedFilters }
         return filters[Int(chance.below(UInt64(filters.count)))]
     }
 }

@@ -7,4 +7,5 @@ package enum SourceStage: String, Sendable, CaseIterable {
     case collectionStatistics = "$collStats"
     case indexStatistics = "$indexStats"
     case localSessions = "$listLocalSessions"
+    case sampledQueries = "$listSampledQueries"
 }

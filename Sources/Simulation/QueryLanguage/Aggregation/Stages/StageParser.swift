@@ -50,7 +50,7 @@ enum StageParser {
     /// Stages of the server that the sandbox does not support.
     private static let unsupported = [
         "$densify", "$fill", "$geoNear",
-        "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog", "$listSampledQueries",
+        "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog",
         "$listSessions", "$operationMetrics", "$planCacheStats", "$querySettings", "$queryStats", "$rankFusion",
         "$redact", "$setWindowFields",
     ]
@@ -76,7 +76,7 @@ enum StageParser {
             let count = try Accumulator(name: name, ["$sum": 1], variables: [])
             return [
                 .group(GroupStage(id: .constant(.null), accumulators: [count])),
-                .document(.unset([FieldPath("_id")])),
+                .document(.unset(try Projection(find: ["_id": 0], variables: []))),
             ]
         default: return nil
         }

@@ -145,6 +145,7 @@ extension Cluster {
             stopsEarly: query.limit == nil && !pipeline.readsAllInput)
         if let joins {
             indexUses = joins.cluster.indexUses
+            querySamplers = joins.cluster.querySamplers
             if let first = source.parts.first { running.work.update(first.shard) { $0.examined.add(joins.total) } }
         }
         return (run.results, latency)

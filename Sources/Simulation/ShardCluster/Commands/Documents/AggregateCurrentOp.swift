@@ -27,8 +27,7 @@ struct CurrentOpStage: Sendable {
 }
 
 extension Cluster {
-    /// An aggregation without a collection, which begins with `$currentOp`, `$shardedDataDistribution` or
-    /// `$listLocalSessions`.
+    /// An aggregation without a collection, which begins with a `SourceStage` such as `$currentOp`.
     ///
     /// - Throws: InvalidNamespace (73), and what the stages throw.
     mutating func aggregateWithoutCollection(
@@ -56,6 +55,9 @@ extension Cluster {
             }
             contact(activeShards)
             begun = dataDistribution
+        case .sampledQueries?:
+            try Self.requireAdmin(request, name, isCollectionless: true)
+            begun = try sampledQueries(operand)
         case .localSessions?: begun = try localSessions(operand)
         case let source:
             if source == nil { _ = try Pipeline(stages, variables: constants.variables.keys, constants: constants) }

@@ -13,6 +13,7 @@ extension Cluster {
         var batch = WriteBatch()
         for (index, statement) in statements.enumerated() {
             running.work.begin(statement: statement)
+            sample(write: statement, on: name, request)
             do throws(CommandError) {
                 try runOnce(delete: statement, from: name, constants, request, &batch, index: index)
             } catch {

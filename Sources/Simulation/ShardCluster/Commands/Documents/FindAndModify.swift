@@ -41,6 +41,7 @@ extension Cluster {
             }
             running.beginStatement(id)
         }
+        batch.isSampled = sample(write: nil, on: name, request)
         if removes {
             reply = try remove(query, from: name, shown, request, &batch)
         } else {

@@ -13,6 +13,7 @@ extension Cluster {
         var batch = WriteBatch()
         for (index, statement) in statements.enumerated() {
             running.work.begin(statement: statement)
+            batch.isSampled = sample(write: statement, on: name, request)
             do throws(CommandError) {
                 let statement = try UpdateStatement(statement, constants: constants)
                 if name.database == "config" {
@@ -168,6 +169,7 @@ extension Cluster {
                                 + "batch of size 1")
                     }
                     try move(changed, of: found, in: name, to: owner, request)
+                    if batch.isSampled { querySamplers[name]?.noteChange(from: found.document, to: changed) }
                     batch.wrote(on: owner)
                     batch.wrote(on: found.shard)
                     running.work.update(found.shard) { $0.modified += 1 }
@@ -189,6 +191,7 @@ extension Cluster {
         record(
             .update, in: name, changed, target: ["_id": found.document["_id"] ?? .null], on: found.shard,
             undo: old.map { .restore($0, at: found.record) }, as: .update(style, before: found.document))
+        if batch.isSampled { querySamplers[name]?.noteChange(from: found.document, to: changed) }
         batch.wrote(on: found.shard)
         running.work.update(found.shard) { $0.modified += 1 }
         return true

@@ -6,6 +6,8 @@ import SimKernel
 struct WriteBatch: Sendable {
     var matched = 0
     var modified = 0
+    /// Whether the running statement was sampled for analyzeShardKey.
+    var isSampled: Bool = false
     var upserted: [BSONValue] = []
     private(set) var errors: [BSONValue] = []
     private var errorBytes = 0
