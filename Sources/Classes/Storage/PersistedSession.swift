@@ -28,7 +28,9 @@ package struct PersistedSession {
         if let reason = limits.refusal(of: input, now: clock) { return [.refused(Refusal(reason))] }
         var next = session
         next.allowsSolutions = limits.allowsSolutions
-        let effects = next.handle(input, clock: clock)
+        let effects = next.handle(input, clock: clock).map { effect in
+            effect.exerciseResult.map { Effect.exercised(limits.visible($0)) } ?? effect
+        }
         let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
         if StopRequest.current.isRequested { return [.refused(Refusal("Interrupted. Nothing was changed."))] }

@@ -77,6 +77,7 @@ package struct Playable: Sendable {
         if input.isTry, !effects.contains(where: { if case .tried = $0 { true } else { false } }) {
             return (effects, nil)
         }
+        if effects.last?.exerciseResult?.hasError == true { return (effects, nil) }
         let settled: [Int] = effects.compactMap { if case .settled(let result) = $0 { result.quiz } else { nil } }
         let isOnlyOffered: Bool = effects.contains {
             if case .tried(let result, _) = $0 { isInstant || result.isRepeat } else { false }
@@ -212,7 +213,7 @@ extension Input {
 
     fileprivate var runsCode: Bool {
         switch self {
-        case .command, .runShown, .runTry, .solution(run: true): true
+        case .command, .runShown, .runTry, .exercise, .solution(run: true): true
         default: false
         }
     }

@@ -21,6 +21,7 @@ package struct Stage: Sendable {
 
     /// - Parameter revealsCase: True if the session is not that of the person who sees the scene.
     package init(_ session: Session, quantities: [Quantity], kind: String? = nil, revealsCase: Bool = false) {
+        let session = session.showingLastQuery
         let view = View(of: session, in: session.state.sandbox, kind: kind, revealsCase: revealsCase)
         focus = view.focus
         scene = view.type.init(showing: session.state.sandbox, focus: view.focus)

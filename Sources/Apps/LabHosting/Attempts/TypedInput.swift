@@ -37,7 +37,7 @@ package struct TypedInput: Sendable {
     /// True only for commands and the inputs that prepare them. Help and points belong to the learner's own sandbox.
     fileprivate var worksOnCopy: Bool {
         switch input {
-        case .command, .runShown, .fill, .undo, .runTry, .restart: true
+        case .command, .runShown, .fill, .undo, .runTry, .exercise, .restart: true
         default: false
         }
     }

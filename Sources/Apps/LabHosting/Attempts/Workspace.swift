@@ -94,7 +94,7 @@ extension [Effect] {
     fileprivate var hasUndone: Bool {
         contains { effect in
             switch effect {
-            case .undone, .tried: true
+            case .undone, .tried, .exercised: true
             default: false
             }
         }

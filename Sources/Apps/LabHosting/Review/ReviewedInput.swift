@@ -36,6 +36,7 @@ package struct ReviewedInput: Sendable, Hashable {
         case .error, .failed, .refused, .broken, .scenarioChanged: .error
         case .answered(_, let isCorrect, _): isCorrect == false ? .wrongAnswer : nil
         case .verdicts(let verdicts): verdicts.allSatisfy { $0.holds || $0.part == .goal } ? nil : .failedCheck
+        case .exercised(let result): result.isCorrect ? nil : .wrongAnswer
         case .hint: .hint
         case .revealed: .revealedBlank
         case .solution: .solution

@@ -80,8 +80,11 @@ private struct TypedInput {
     private var brackets = OpenInput()
     private(set) var hadPrompt = false
 
-    /// Whether this is a shell command. A session command, such as `:fill 2 {`, always ends with its line.
-    var isCommand: Bool { text.first { !$0.isWhitespace }.map { $0 != ":" } ?? false }
+    /// Whether this is a shell command or `:code`. Another session command, such as `:fill 2 {`, always ends with its line.
+    var isCommand: Bool {
+        let start = text.drop(while: \.isWhitespace)
+        return !start.isEmpty && (start.first != ":" || start.hasPrefix(":code "))
+    }
 
     /// Appends a line, or a multi-line entry from the history.
     mutating func append(_ typed: String, isVariable: (String) -> Bool) {

@@ -28,6 +28,14 @@ enum TerminalModes {
         }
     }
 
+    /// Restores the original settings while another program uses the terminal.
+    static func suspended(_ body: () -> Bool) -> Bool {
+        guard originalFlags.load(ordering: .sequentiallyConsistent) != 0 else { return body() }
+        restore()
+        defer { apply(bracketedPaste: usesBracketedPaste.load(ordering: .sequentiallyConsistent)) }
+        return body()
+    }
+
     /// Safe to call in a signal handler.
     static func restore() {
         let flags = originalFlags.exchange(0, ordering: .sequentiallyConsistent)

@@ -9,7 +9,7 @@ struct EffectRecord: Encodable {
 
     enum Key: String, CodingKey {
         case type, text, cost, number, of, step, points, verdicts, solutions, blank, file, quiz, right, why, title
-        case reasons, inputs, predicted, risks
+        case reasons, inputs, predicted, risks, result, expected
     }
 
     private struct ReasonRecord: Encodable {
@@ -111,6 +111,13 @@ struct EffectRecord: Encodable {
             try result.settings.input.line().put("tried", &fields)
             try fields.encode(result.number, forKey: .number)
             try fields.encode(verdicts.map(Part.init), forKey: .verdicts)
+        case .exercised(let result):
+            try result.summary.put("exercised", &fields)
+            try fields.encode(result.number, forKey: .number)
+            try fields.encode(result.isCorrect, forKey: .right)
+            try fields.encode([result.advice].compactMap(\.self) + result.notes, forKey: .why)
+            try fields.encodeIfPresent(result.actual, forKey: .result)
+            try fields.encodeIfPresent(result.expected, forKey: .expected)
         case .broken(let title, let reasons):
             try fields.encode("broken", forKey: .type)
             try fields.encode(title, forKey: .title)

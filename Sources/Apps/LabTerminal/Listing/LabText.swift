@@ -35,6 +35,7 @@ package struct LabText {
             lines += step.goals.map { "  [ ] \(prose.title($0.title)) (\($0.points), optional)" }
             if !step.quizzes.isEmpty { lines.append("  [ ] \(questions(step.quizzes(inCase: lab.cases.first?.id)))") }
             lines += step.writtenBlocks.map { "  [ ] a written answer (\($0.points) more in a class)" }
+            lines += step.exercises.filter { $0.test == nil }.map { "  [ ] \(prose.title($0.title)) (\($0.points))" }
             lines += step.fills.map { "  [ ] \(words($0.file)) filled in (\($0.points))" }
         }
         return lines + ["", "Start with: shardlab run \(lab.id)"]

@@ -64,7 +64,8 @@ struct GoalLine {
     }
 
     private var parts: [Part] {
-        step.checks.map { Part(title: $0.title, key: $0.title, points: $0.points) }
+        let queries = step.queryExercises.map { Part(title: $0.title, key: $0.title, points: $0.points) }
+        return step.checks.map { Part(title: $0.title, key: $0.title, points: $0.points) } + queries
             + step.goals.map { Part(title: $0.title, key: $0.title, points: $0.points) }
             + step.quizzes.filter { !$0.isOptional }.map {
                 Part(

@@ -12,6 +12,7 @@ struct ReachedStep {
         let isPast = step.number < session.stepNumber
         let titles =
             step.checks.map(\.title) + step.goals.map(\.title) + step.quizzes.map(\.ask) + step.fills.map(\.file)
+            + step.queryExercises.map(\.title)
         let page =
             isPast
             ? StepPage(

@@ -24,6 +24,7 @@ struct StepPage {
     var alert: (heading: String, markdown: String)?
     var writtenAnswer: (QuestionID) -> String? = { _ in nil }
     var waitingQuizzes: [Int] = []
+    var picture: (ViewBlock) -> StepPicture? = { _ in nil }
 
     private var isPast: Bool { currentStep != nil }
     var prose: ProseView { ProseView(plan, currentStep: currentStep ?? step.number, surface: surface) }
@@ -66,7 +67,11 @@ struct StepPage {
             WrittenText(question: question, prose: prose).lines(answer: writtenAnswer(question.id))
         case .fill(let fill): file(fill)
         case .controls(let block): TryText(plan: plan, surface: surface).controls(block, canRun: !isPast)
-        case .picture(let block): ViewNote.lines(block, plan: plan, surface: surface)
+        case .exercise(let exercise): ExerciseText(prose: prose).lines(exercise, canRun: !isPast)
+        case .pin(let title, let text): surface.sentence(prose.inline(title, .bold)) + prose.lines(text)
+        case .picture(let block):
+            (block.isPinned && block.kind == .table ? picture(block)?.tableLines(on: surface) : nil)
+                ?? ViewNote.lines(block, plan: plan, surface: surface)
         case .check, .goal: []
         }
     }
@@ -167,6 +172,7 @@ extension StepPage {
     init(_ session: Session, surface: Surface, held: Set<String>, verdicts: [Verdict]? = nil) {
         self.init(plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
         writtenAnswer = session.writtenAnswer
+        picture = { StepPicture($0, in: session) }
         waitingQuizzes = session.waitingQuizzes(inStep: step.number)
         alert = session.alert(ofStep: step.number).map { (session.alertHeading, $0) }
         for quiz in step.quizzes { costs[quiz.number] = session.costOfWrongAnswer(quiz: quiz.number) }

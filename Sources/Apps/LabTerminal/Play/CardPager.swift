@@ -57,6 +57,11 @@ struct CardPager {
         return keys(session, surface) == oldKeys ? [] : keys(session, surface)
     }
 
+    /// The number of the current card's exercise.
+    var exercise: Int? {
+        if current < cards.count, case .exercise(let exercise) = cards[current].action { exercise.number } else { nil }
+    }
+
     /// What a line means on the current card: Enter runs its command, and a number answers its question.
     func meaning(of line: TypedLine, in session: Session) -> TypedLine {
         if case .input(.runTry(let text)) = line, let settings = session.settings {
@@ -209,6 +214,7 @@ struct CardPager {
         if case .controls = cards[current].action, inputForEnter(in: session) == nil {
             words.append(":try with other settings")
         }
+        if exercise != nil { words += [":edit", ":code CODE"] }
         if progress[current].hasFailed { words.append(":undo") }
         if case .question(let quiz) = cards[current].action, case .options = quiz.response {
             words.append("Type a number to answer")

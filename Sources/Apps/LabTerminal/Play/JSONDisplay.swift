@@ -52,7 +52,8 @@ struct JSONDisplay: Display {
             Page(
                 step: step.number, id: step.id, title: session.plan.replaced(step.title), points: step.points,
                 commands: step.commands.map { $0.text(entered: session.state.entered) },
-                goals: step.checks.map(\.title) + step.goals.map(\.title), text: lines.joined(separator: "\n")))
+                goals: step.checks.map(\.title) + step.goals.map(\.title) + step.queryExercises.map(\.title),
+                text: lines.joined(separator: "\n")))
     }
 
     func echo(_ line: String, prompt: String) throws { try print(Text(type: "input", text: line)) }

@@ -134,7 +134,8 @@ struct RunLoop {
     /// is the last on the screen.
     private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
         let session = persisted.session
-        var typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
+        var typed = TypedLine(
+            line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz, openExercise: openExercise)
         if depth == 0, let cards { typed = cards.meaning(of: typed, in: session) }
         switch typed {
         case .empty: try showCards { $0.turn(in: $1, on: $2, room: $3) }
@@ -146,6 +147,7 @@ struct RunLoop {
         case .view("give-up", _): try refuse(limits.givingUpQuestion(in: session))
         case .view("text", "") where showsCards: try showCards { $0.page($1, on: $2, room: $3, isRepeated: true) }
         case .view("text", ""): try display.page(session, held: held)
+        case .view("edit", let number): try edit(exercise: number.isEmpty ? openExercise : Int(number))
         case .view("wrong", let title): try play(wrongAnswer: title)
         case .view(let word, let argument): try showView(word, argument)
         case .input(.command(let text)):
@@ -155,10 +157,30 @@ struct RunLoop {
                 if code != 0 { outcome.noteProblem() }
                 return false
             }
+        case .input(.exercise(let number, let code)): try perform(.exercise(number, code), promptWidth: nil)
         case .input(let input):
             for input in session.inputs(for: input) { try perform(input, promptWidth: promptWidth) }
         }
         return true
+    }
+
+    private var openExercise: Int { cards?.exercise ?? persisted.session.openExercise }
+
+    private mutating func edit(exercise number: Int?) throws {
+        let session = persisted.session
+        guard let exercise = session.step.exercises.first(where: { $0.number == number }) else {
+            return try refuse(
+                session.step.exercises.isEmpty
+                    ? "This step has no exercises." : "Usage: :edit [N], where N is the number of an exercise.")
+        }
+        guard !isScript else { return try refuse(":edit needs a terminal. In a script, use :code CODE.") }
+        let code: String
+        do { code = try ExternalEditor.edit(session.code(of: exercise, inStep: session.stepNumber)) } catch {
+            return try refuse(error.message)
+        }
+        // Ctrl-C in the editor also reaches this process.
+        StopRequest.process.reset()
+        try perform(.exercise(exercise.number, code), promptWidth: nil)
     }
 
     private mutating func refuse(_ message: String) throws {

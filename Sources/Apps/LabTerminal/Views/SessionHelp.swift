@@ -24,6 +24,8 @@ package struct SessionHelp {
         (":solution", "show a solution (halves the step's points); :solution run also runs it"),
         (":give-up", "keep the points earned in this step, and continue with the next"),
         (":try NAME=VALUE", "run the step's controls with these settings"),
+        (":edit [N]", "write the code of exercise N in $VISUAL or $EDITOR, and run it"),
+        (":code [N] CODE", "run this code as exercise N"),
         (":restart", "go back to the start of the step; answers and points stay"),
         (":undo [N]", "undo the last N changes to data and time; points are not restored"),
         (":text [NAME]", "show this step again, or step 1, intro or the further reading NAME"),
@@ -42,7 +44,7 @@ package struct SessionHelp {
     ]
 
     /// Commands that make no sense in a browser.
-    private static let terminalWords: Set<Substring> = ["svg", "quit"]
+    private static let terminalWords: Set<Substring> = ["svg", "edit", "quit"]
 
     /// Without a lab, only the commands that concern the cluster are listed.
     func lines() -> [String] {
@@ -57,6 +59,7 @@ package struct SessionHelp {
         let hasLab = session.hasLab
         var omitted = hasLab ? omitted : omitted.union(ClusterShell.labWords)
         if session.plan.lab.writtenQuestions.isEmpty { omitted.insert("write") }
+        if session.step.exercises.isEmpty { omitted.formUnion(["edit", "code"]) }
         if session.step.dashboard == nil { omitted.insert("dashboard") }
         let words = Self.words
             .filter { !omitted.contains($0.call.prefix { $0 != " " }.dropFirst()) }

@@ -35,6 +35,7 @@ struct InputText {
             case .settled(let result): result.predicted.map { _ in "Prediction \(result.isRight ? "right" : "wrong")." }
             case .broken(let title, _): "\"\(title)\" no longer holds."
             case .tried(let result, _): result.sentences
+            case .exercised(let result): result.hasError ? nil : result.summary
             case .undone where input == .restart: "Step restarted."
             case .undone(let inputs): "\(counted(inputs.count, "input")) undone."
             case .passed(let step, _, _): "Step \(step) passed."

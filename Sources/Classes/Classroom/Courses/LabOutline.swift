@@ -28,7 +28,7 @@ package struct LabOutline: Sendable {
             }
             let titles: [String: [String]] = [
                 "check": step.checks.map(\.title), "quiz": questions,
-                "fill": step.fills.map(\.file),
+                "fill": step.fills.map(\.file), "exercise": step.exercises.map(\.title),
             ]
             for (kind, titles) in titles {
                 for (number, title) in zip(1..., titles) {

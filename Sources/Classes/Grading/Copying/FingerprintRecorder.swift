@@ -27,7 +27,7 @@ struct FingerprintRecorder {
         if !isFinished, let clock = line.clock(after: clocks.last) { clocks.append(clock) }
         isFinished = session.passedSteps == session.plan.steps.count
         switch line.input {
-        case .command(let text): add(command: text, input: line.n)
+        case .command(let text), .exercise(_, let text): add(command: text, input: line.n)
         case .runShown:
             for case .echo(let text) in effects { add(command: text, input: line.n) }
         case .answer(_, let text):

@@ -65,7 +65,7 @@ struct OwnCommands {
         for step in plan.steps {
             let answers = Dictionary(step.blanks.map { ($0.number, $0.answer) }) { first, _ in first }
             texts += step.commands.map { $0.text(entered: answers) }
-            texts += (step.solutions + step.wrongs).flatMap(\.commands)
+            texts += (step.solutions + step.wrongs).flatMap(\.commands) + step.exerciseCode
             texts += (step.hints + step.proseTexts.map(\.markdown) + step.quizzes.map(\.ask)).map(plan.replaced)
             for case .code(let block) in step.nodes { texts.append(plan.replaced(block.text)) }
         }

@@ -17,6 +17,14 @@ package struct InputLimits: Sendable, Hashable, Codable {
 
     package init() {}
 
+    /// An exam withholds the expected rows of exercises for as long as it withholds an incident.
+    package var allowsExpectedRows: Bool { allowsIncident }
+
+    /// What the learner may see of a result.
+    package func visible(_ result: ExerciseResult) -> ExerciseResult {
+        allowsExpectedRows ? result : result.withoutExpected
+    }
+
     /// Warns that giving up caps the score. Ends with a space, or is empty if solutions are allowed.
     package var capWarning: String {
         allowsSolutions ? "" : "Another attempt cannot raise your score for this step or earlier ones. "

@@ -25,12 +25,13 @@ package struct InputOutcome: Sendable, Hashable, Codable {
 
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {
         switch input {
-        case .command, .runShown, .runTry, .answer: break
+        case .command, .runShown, .runTry, .answer, .exercise: break
         default: return nil
         }
         return effects.contains { effect in
             switch effect {
             case .error, .failed, .refused, .answered(_, false?, _): true
+            case .exercised(let result): !result.isCorrect
             default: false
             }
         }

@@ -83,7 +83,14 @@ extension LabDigest {
                 for option in control.options { if let code = option.code { digest.add("code", option.value, code) } }
             }
             if block.start == .step { digest.add("controls start", block.start.rawValue) }
-        case .prose, .view, .code: break
+        case .exercise(let block):
+            digest.add("exercise", String(block.points), block.test?.text ?? "", "\(block.usesSandbox)")
+            digest.add("order", block.order)
+            digest.add("unordered", block.unordered)
+            digest.add(
+                "answer and variants",
+                (block.answers.prefix(1) + block.variants).map { CodeText.significant($0.fragment.filled) })
+        case .prose, .view, .code, .pin: break
         }
     }
 
@@ -131,6 +138,11 @@ extension LabDigest {
                 digest.add("controls", [block.button] + block.controls.map(\.label))
                 if block.isInstant || block.row != nil { digest.add("tries", "\(block.isInstant)", block.row ?? "") }
                 if let when = block.when { digest.add("try when", when.text) }
+            case .exercise(let block):
+                digest.add(
+                    "exercise", [block.title, block.starter.filled] + (block.wrongs + block.variants).map(\.title))
+                digest.add("wrong", block.wrongs.map(\.fragment.filled))
+            case .pin(let title, let text): digest.add("pin", title, text.markdown)
             case .shell, .given, .fill: break
             }
         }

@@ -25,6 +25,8 @@ package enum Effect: Sendable, Hashable {
     case settled(PredictionResult)
     /// A try has run. `verdicts` are what a check would find now; they award nothing.
     indirect case tried(TryResult, verdicts: [Verdict])
+    /// An exercise has run. Its output and its error come before this, as effects of their own.
+    indirect case exercised(ExerciseResult)
     /// A `keep` has just become false.
     case broken(title: String, reasons: [Reason])
     /// The learner has just changed the lab's scenario, or has checked or tried something while it is changed.

@@ -3,7 +3,7 @@ import LabFormat
 /// The result of one part of a step at a `:check`.
 package struct Verdict: Sendable, Hashable {
     package enum Part: String, Sendable, Codable {
-        case check, keep, goal, quiz, fill
+        case check, keep, goal, quiz, fill, exercise
     }
 
     package enum State: Sendable {

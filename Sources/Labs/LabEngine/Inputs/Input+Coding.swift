@@ -8,7 +8,7 @@ extension Input: Codable {
     private enum Word: String, Codable {
         case command, runShown, check, next, giveUp, hint, solution, fill, reveal, answer, undo, replay, external
         case runTry = "try"
-        case restart, write
+        case restart, write, exercise
     }
 
     package init(from decoder: any Decoder) throws {
@@ -31,6 +31,7 @@ extension Input: Codable {
                 QuestionID(step: try fields.decode(Int.self, forKey: .step), number: try number()), try text())
         case .undo: self = .undo(try number())
         case .runTry: self = .runTry(try text())
+        case .exercise: self = .exercise(try number(), try text())
         case .restart: self = .restart
         case .replay: self = .replay(behaviour: try number())
         case .external: self = .external(try fields.decode([ExternalEvent].self, forKey: .events))
@@ -61,6 +62,7 @@ extension Input: Codable {
             try fields.encode(id.step, forKey: .step)
         case .undo(let number): try put(.undo, number: number)
         case .runTry(let text): try put(.runTry, text: text)
+        case .exercise(let number, let code): try put(.exercise, number: number, text: code)
         case .restart: try put(.restart)
         case .replay(let behaviour): try put(.replay, number: behaviour)
         case .external(let events):

@@ -24,6 +24,8 @@ package enum Input: Sendable, Hashable {
     case undo(Int)
     /// Runs the step's controls from the state before the first try, with settings such as `servers=6 cache=true`.
     case runTry(String)
+    /// Runs code as the step's k-th exercise, from 1.
+    case exercise(Int, String)
     /// Returns to the state in which the step began.
     case restart
     /// Everything before this line was recorded under another behaviour of the engine and replayed under this one.
@@ -56,6 +58,7 @@ package enum Input: Sendable, Hashable {
         case .undo(1): ":undo"
         case .undo(let count): ":undo \(count)"
         case .runTry(let text): text.isEmpty ? ":try" : ":try \(text)"
+        case .exercise(let number, let code): ":code \(number) " + (code.utf8.contains(0x0A) ? "{\n\(code)\n}" : code)
         case .restart: ":restart"
         case .replay(let behaviour): "(replayed with behaviour \(behaviour))"
         case .external: "(external commands)"

@@ -16,7 +16,7 @@ package enum TypedLine: Sendable, Hashable {
     /// Colon commands that the front end handles. `:wrong`, for authors, is one too but is not listed.
     package static let viewWords = [
         "text", "status", "scene", "dashboard", "chart", "topology", "replication", "timeline", "explain", "svg",
-        "submit", "help",
+        "submit", "help", "edit",
         "quit",
     ]
     /// The view commands that take no argument.
@@ -24,10 +24,11 @@ package enum TypedLine: Sendable, Hashable {
     /// Colon commands that are inputs of the session.
     package static let inputWords = [
         "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up", "try", "restart", "write",
+        "code",
     ]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
-    package init(_ line: String, quizzes: Int = 1, openQuiz: Int = 1) {
+    package init(_ line: String, quizzes: Int = 1, openQuiz: Int = 1, openExercise: Int = 1) {
         let trimmed = line.trimmed
         if Self.isExit(trimmed) {
             self = .view(word: "quit", argument: "")
@@ -46,7 +47,10 @@ package enum TypedLine: Sendable, Hashable {
             self = .input(.runShown(number))
             return
         }
-        self = Self.read(word: word, rest: rest, quizzes: quizzes, openQuiz: openQuiz)
+        self =
+            word == "code"
+            ? Self.code(rest, openExercise: openExercise)
+            : Self.read(word: word, rest: rest, quizzes: quizzes, openQuiz: openQuiz)
     }
 
     private static func read(word: String, rest: String, quizzes: Int, openQuiz: Int) -> TypedLine {
@@ -109,6 +113,16 @@ package enum TypedLine: Sendable, Hashable {
             return .problem("Usage: :fill N VALUE, where N is the number of a blank.")
         }
         return .input(.fill(number, value))
+    }
+
+    /// Braces on lines of their own are removed. They let a script give several statements as one input.
+    private static func code(_ rest: String, openExercise: Int) -> TypedLine {
+        let (first, remainder) = split(rest[...])
+        let number = Int(first)
+        let code = number == nil ? rest : remainder
+        guard !code.isEmpty else { return .problem("Usage: :code [N] CODE, where N is the number of an exercise.") }
+        let isWrapped = code.hasPrefix("{\n") && code.hasSuffix("\n}")
+        return .input(.exercise(number ?? openExercise, isWrapped ? String(code.dropFirst(2).dropLast(2)) : code))
     }
 
     private static func write(_ rest: String) -> TypedLine {

@@ -65,6 +65,12 @@ package struct StepMapping: Sendable {
             guard !before.isEmpty, let chosen = Answers.options(text, of: before.count) else { return input }
             let moved: [Int] = chosen.map { (after.firstIndex(of: before[$0 - 1]) ?? after.count) + 1 }
             return .answer(quiz, moved.sorted().map(String.init).joined(separator: ","))
+        case .exercise(let number, let code):
+            let title = old.steps(playedIn: header.mode)[number: numbers.old]?.exercises[number: number]?.title
+            let index = new.steps(playedIn: header.mode)[number: numbers.new]?.exercises.firstIndex {
+                $0.title == title
+            }
+            return .exercise(index.map { $0 + 1 } ?? number, code)
         default: return input
         }
     }

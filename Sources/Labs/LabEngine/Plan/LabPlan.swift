@@ -101,8 +101,8 @@ extension Enhancement {
         var enhancement = self
         enhancement.nodes.removeAll { node in
             switch node {
-            case .code, .shell, .given, .fill, .controls: true
-            case .prose, .quiz, .written, .check, .goal, .view: false
+            case .code, .shell, .given, .fill, .controls, .exercise: true
+            case .prose, .quiz, .written, .check, .goal, .view, .pin: false
             }
         }
         return enhancement

@@ -17,6 +17,9 @@ package enum PlannedNode: Sendable {
     case fill(FillPlan)
     /// Its variables are replaced when it is shown or run.
     case controls(ControlsBlock)
+    indirect case exercise(ExercisePlan)
+    /// A text that stays in view until the step ends.
+    case pin(title: String, Prose)
     case quiz(QuizPlan)
     case written(WrittenQuestion)
     case check(CheckPlan)
@@ -53,7 +56,7 @@ extension StepPlan {
     package var shownNodes: [PlannedNode] {
         let first: Int? = nodes.firstIndex { node in
             switch node {
-            case .shell, .controls, .check: true
+            case .shell, .controls, .check, .exercise: true
             default: false
             }
         }
@@ -96,7 +99,9 @@ extension StepPlan {
     }
 
     /// Whether there is nothing to check: the step passes by being read.
-    package var isReading: Bool { checks.isEmpty && goals.isEmpty && quizzes.isEmpty && fills.isEmpty }
+    package var isReading: Bool {
+        checks.isEmpty && goals.isEmpty && quizzes.isEmpty && fills.isEmpty && exercises.isEmpty
+    }
 }
 
 /// A blank that is open in the session's mode, with the number that the learner types.

@@ -80,8 +80,9 @@ struct StepPlanner {
 
     /// The methods that `help: words` lists. Empty in challenge and expert mode, where the learner must find them.
     private func shownWords(of solution: Route?) -> [MethodHelp] {
-        guard step.help == .words, mode == .lab || mode == .demo, let solution else { return [] }
-        return MethodHelp.words(in: solution.text)
+        guard step.help == .words, mode == .lab || mode == .demo else { return [] }
+        let answers = step.exercises.compactMap(\.answers.first).map { words.shell($0.fragment.filled) }
+        return MethodHelp.words(in: ([solution?.text ?? ""] + answers).joined(separator: "\n"))
     }
 
     private mutating func planned(_ node: LabNode) throws(SessionError) -> PlannedNode {
@@ -89,6 +90,9 @@ struct StepPlanner {
         case .prose(let prose): .prose(prose)
         case .code(let block): .code(block)
         case .controls(let block): .controls(block)
+        case .exercise(let block):
+            .exercise(ExercisePlan(block, number: step.exercises.count { $0.line <= block.line }, words: words))
+        case .pin(let title, let text): .pin(title: words.text(title), text)
         case .view(let block): .picture(block)
         case .shell(let block): .shell(try shell(block))
         case .given(let block): .given(words.shell(block.fragment.filled), summary: block.summary.map(words.text))
@@ -242,7 +246,8 @@ enum HiddenMethods {
 
     private static func texts(of node: PlannedNode) -> [String] {
         switch node {
-        case .prose(let prose): [prose.markdown]
+        case .prose(let prose), .pin(_, let prose): [prose.markdown]
+        case .exercise(let plan): [plan.starter]
         case .code(let block): [block.text]
         case .shell(let plan): plan.commands.map { $0.text(entered: [:]) }
         case .controls(let block): block.code

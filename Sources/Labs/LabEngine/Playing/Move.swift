@@ -5,6 +5,8 @@ package enum Move: Sendable, Hashable {
     case fill(OpenBlank)
     /// Answers a quiz correctly.
     case answer(QuizPlan)
+    /// Runs code as the exercise with this number.
+    case exercise(Int, String)
 }
 
 extension StepPlan {
@@ -16,9 +18,10 @@ extension StepPlan {
         var moves = quizzes.filter(\.predict).map(Move.answer)
         if let route, !route.isOwn {
             let firstShell = nodes.firstIndex(where: \.isShell) ?? nodes.endIndex
-            moves += nodes[..<firstShell].flatMap(\.moves)
+            moves += nodes[..<firstShell].filter(\.isFill).flatMap(\.moves)
             moves += route.commands.map(Move.command)
-            moves += nodes[firstShell...].filter { !$0.isShell }.flatMap(\.moves)
+            moves += nodes[firstShell...].filter(\.isFill).flatMap(\.moves)
+            moves += exercises.flatMap { PlannedNode.exercise($0).moves }
         } else {
             moves += nodes.flatMap(\.moves)
         }
@@ -27,6 +30,7 @@ extension StepPlan {
 }
 
 extension PlannedNode {
+    fileprivate var isFill: Bool { if case .fill = self { true } else { false } }
     fileprivate var isShell: Bool { if case .shell = self { true } else { false } }
 
     /// The moves at the node's place in the file; questions are answered before or after all of them.
@@ -34,6 +38,7 @@ extension PlannedNode {
         switch self {
         case .shell(let plan): plan.solution.map(Move.command)
         case .fill(let plan): plan.blanks.map(Move.fill)
+        case .exercise(let plan) where plan.isQuery: [.exercise(plan.number, plan.answer)]
         default: []
         }
     }

@@ -3,7 +3,17 @@ import LabShell
 
 extension Session {
     /// The moves of the current step's first solution, for a demonstration.
-    package var demonstration: [Move] { step.moves(step.solutions.first) }
+    package var demonstration: [Move] {
+        var moves = step.moves(step.solutions.first)
+        let isCommand = { (move: Move) in if case .command = move { true } else { false } }
+        // The viewer sees a function in the editor.
+        guard plan.mode == .demo, let exercise = step.functionExercise,
+            let code = step.solutions.first.flatMap(exercise.code),
+            let first = moves.firstIndex(where: isCommand)
+        else { return moves }
+        moves[first] = .exercise(exercise.number, code)
+        return moves.filter { !isCommand($0) }
+    }
 
     /// The next input of a demonstration, which plays the moves of each step, checks it and continues.
     ///
@@ -21,6 +31,7 @@ extension Session {
     package func input(for move: Move) -> Input? {
         switch move {
         case .command(let text): .command(text)
+        case .exercise(let number, let code): .exercise(number, code)
         case .fill(let blank): answer(to: blank).map { .fill(blank.number, $0) }
         case .answer(let quiz): rightAnswer(to: quiz).map { .answer(quiz.number, $0) }
         }

@@ -101,13 +101,13 @@ struct LabRun {
         case .firstSolutions, .full: break
         }
         if depth == .full { results += proof.observations() }
-        results += proof.untouched()
+        results += proof.untouched() + proof.exerciseErrors()
         if shouldStop { return [] }
         let ends = solve(entries)
         if depth == .full {
             for end in ends.prefix(1) {
                 results += proof.display(after: end) + proof.fractions(after: end) + proof.predictions(after: end)
-                results += proof.feedback(after: end)
+                results += proof.feedback(after: end) + proof.exercises(solvedAt: end, isStrict: options.isStrict)
             }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }

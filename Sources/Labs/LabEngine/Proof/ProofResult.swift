@@ -52,6 +52,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case claim
         /// A solution has no risk that its step does not accept.
         case risk
+        /// The answers of an exercise pass in any storage order, and its starter code and wrong answers fail.
+        case exercise
 
         /// The name used in reports.
         package var name: String {
@@ -80,6 +82,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .allRemedies: "all remedies"
             case .claim: "claim"
             case .risk: "risk"
+            case .exercise: "exercise"
             }
         }
     }

@@ -35,7 +35,7 @@ struct Shortcut: Sendable {
 extension Shortcut {
     static let all: [Shortcut] = onData + onLoad + onWork + onFaults + onStock
 
-    private static let collections: String = """
+    static let collections: String = """
         db.adminCommand({ listDatabases: 1 }).databases.filter(d => !["admin", "config", "local"].includes(d.name))
         .flatMap(d => db.getSiblingDB(d.name).getCollectionNames().map(name => ({ db: d.name, name })))
         """

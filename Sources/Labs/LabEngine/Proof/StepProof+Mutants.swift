@@ -8,7 +8,9 @@ extension StepProof {
     ///
     /// Read-only commands and those with a `// mutant ok: reason` comment are exempt.
     func commandMutants(failsLaterStep: (Session) -> Bool) -> [ProofResult] {
-        step.solutions.flatMap { route -> [ProofResult] in
+        // Shown commands make the data of the exercises below them, whether or not the learner runs them.
+        let makesData = entry.plan.steps[entry.current...].flatMap(\.exercises).contains(where: \.usesLabData)
+        return step.solutions.filter { !($0.isOwn && makesData) }.flatMap { route -> [ProofResult] in
             let commands = commands(of: route)
             let changes = changes(by: commands, of: route)
             return commands.indices.filter { commands[$0].note == nil && changes[$0] != nil }.map { index in

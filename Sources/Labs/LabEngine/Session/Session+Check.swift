@@ -37,7 +37,7 @@ extension Session {
         return evaluator
     }
 
-    /// The verdicts on the step's parts, in this order: checks, questions, files, goals.
+    /// The verdicts on the step's parts, in this order: checks, questions, files, exercises, goals.
     ///
     /// `known` are verdicts on the same sandbox; their checks are not run again.
     func evaluateParts(known: [Verdict] = [], explains: Bool = true) -> [Verdict] {
@@ -48,6 +48,7 @@ extension Session {
         failIfScenarioChanged(&verdicts)
         verdicts += Self.numbered("quiz", step.quizzes.map(verdict))
         verdicts += Self.numbered("fill", step.fills.indices.map { verdict(fill: $0) })
+        verdicts += step.queryExercises.map(verdict)
         let holds = verdicts.allSatisfy(\.holds) && scenarioWarning == nil
         if !holds { withholdInvariantPoints(&verdicts) }
         return verdicts + Self.numbered("goal", step.goals.indices.map { verdict(goal: $0, stepHolds: holds) })

@@ -36,6 +36,7 @@ extension Session {
         if ran, isUndoable {
             undoHistory.remember(before, before: state, after: text)
             state.tries.noteChange(by: text)
+            discardFunctionResult()
         }
         guard ran else { return effects + broken(since: before) }
         let spelling = CommandSpelling(text)

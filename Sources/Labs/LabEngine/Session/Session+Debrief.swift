@@ -41,7 +41,7 @@ extension Session {
         let open: [QuizPlan] = step.quizzes.filter { !$0.predict && !isAnswered(quiz: $0.number) }
         return Debrief(
             explanation: solved.closingText,
-            solutions: step.solutions.prefix(1).map { NamedSolution(name: $0.name, text: $0.text) },
+            solutions: step.shownSolutions(limit: 1),
             answers: open.compactMap { quiz in
                 solved.rightAnswer(to: quiz).map {
                     Debrief.Answer(question: quiz.ask, text: quiz.markdown(ofAnswer: $0))

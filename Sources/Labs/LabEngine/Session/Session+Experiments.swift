@@ -44,6 +44,7 @@ extension Session {
                 }
             case .check(let check) where check.kind == .keep: break
             case .check, .goal, .fill, .controls: return nil
+            case .exercise(let exercise) where !exercise.isQuery: return nil
             default: break
             }
         }

@@ -31,6 +31,7 @@ extension Session {
             switch effect {
             case .entered, .undone: return currentVerdicts
             case .verdicts(let verdicts), .tried(_, let verdicts): return verdicts
+            case .exercised(let result): if let verdicts = result.verdicts { return verdicts }
             default: break
             }
         }
@@ -69,7 +70,7 @@ extension Session {
             total: points, totalOf: plan.points)
     }
 
-    package var hintsShown: [String] { Array(step.hints.prefix(records[current].hintsShown)) }
+    package var hintsShown: [String] { records[current].hintsShown.map { step.hints[$0] } }
 
     /// The first quiz of the step that waits for an answer, from 1; the first if none does.
     package var openQuiz: Int {

@@ -54,7 +54,7 @@ extension Input {
     var affectsPoints: Bool {
         switch self {
         case .check, .giveUp, .hint, .solution, .reveal, .answer: true
-        case .command, .runShown, .next, .fill, .write, .undo, .runTry, .restart, .replay, .external: false
+        case .command, .runShown, .next, .fill, .write, .undo, .runTry, .exercise, .restart, .replay, .external: false
         }
     }
 }

@@ -1,16 +1,20 @@
+import LabFormat
 import LabShell
 
 extension Session {
-    /// The step's next hint.
+    /// The step's next hint. Those of solved exercises come last.
     mutating func hint() -> [Effect] {
-        let shown = records[current].hintsShown
+        let shown = records[current].hintsShown.count
         guard shown < step.hints.count else {
             return [.refused(shown == 0 ? "This step has no hints." : "There are no more hints.", .showSolution)]
         }
         let cost = records[current].score.charge(Costs(plan.mode).hint)
-        records[current].hintsShown += 1
+        let unseen = step.hints.indices.filter { !records[current].hintsShown.contains($0) }
+        let start = openExercise > 1 ? step.exercises[openExercise - 1].block.line : 0
+        let index = unseen.first { start > 0 && StepProof(entry: self).block?.hints[$0].line ?? 0 > start } ?? unseen[0]
+        records[current].hintsShown.append(index)
         return [
-            .hint(number: shown + 1, of: step.hints.count, text: step.hints[shown], cost: cost),
+            .hint(number: shown + 1, of: step.hints.count, text: step.hints[index], cost: cost),
             .points(points(ofStep: stepNumber)),
         ]
     }
@@ -31,12 +35,11 @@ extension Session {
 
     /// The step's reference solutions; with `run`, the first one is played as well.
     mutating func solution(run: Bool, spectator: Spectator? = nil) -> [Effect] {
-        guard !step.solutions.isEmpty || !step.quizzes.isEmpty || !step.fills.isEmpty else {
+        guard !step.solutions.isEmpty || !step.quizzes.isEmpty || !step.fills.isEmpty || !step.exercises.isEmpty else {
             return [.refused("This step has nothing to solve.", .next)]
         }
         records[current].score.revealSolution()
-        let shown = step.solutions.map { NamedSolution(name: $0.name, text: $0.text) }
-        var effects: [Effect] = [.solution(shown)]
+        var effects: [Effect] = [.solution(step.shownSolutions())]
         let route: Route? = step.solutions.first
         if run, solutionStartsWithTries {
             effects += fromStartOfTries(as: "the solution") { $0.play(route, spectator: spectator) }

@@ -19,8 +19,8 @@ package struct TableRows: Sendable {
 
     /// A list gives a row for each entry, and anything else one row. Values that are not documents go into a column `value`.
     init(_ value: BSONValue, columns chosen: [String]?) {
-        let entries = value.array ?? [value]
-        let documents = entries.prefix(Self.maxRows).map { $0.document ?? ["value": $0] }
+        let entries = value.rows
+        let documents = entries.prefix(Self.maxRows).map(\.asRow)
         var seen: Set<String> = []
         let names = chosen ?? documents.flatMap { $0.map(\.key) }.filter { seen.insert($0).inserted }
         let columns = Array(names.prefix(Self.maxColumns))

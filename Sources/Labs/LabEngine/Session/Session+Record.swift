@@ -42,7 +42,8 @@ extension Journal {
     func refusal(of input: Input, limitBytes: Int = Journal.limitBytes) -> Refusal? {
         let text: String =
             switch input {
-            case .command(let text), .runTry(let text), .fill(_, let text), .answer(_, let text), .write(_, let text):
+            case .command(let text), .runTry(let text), .fill(_, let text), .answer(_, let text), .write(_, let text),
+                .exercise(_, let text):
                 text
             default: ""
             }

@@ -6,6 +6,7 @@ extension Session {
         let step = plan.steps[index]
         var next = index > 0 && records[index - 1].continuesFromReference ? try referenceState() : state
         try next.prepare(step, of: plan.lab)
+        exercises = try exercises.entering(index, of: self)
         state = next
         records[current].replies = [:]
         current = index

@@ -35,6 +35,7 @@ extension Session {
     mutating func restore(_ earlier: SessionState) {
         state = earlier
         state.closeConnections()
+        discardFunctionResult()
         applyRules()
     }
 }

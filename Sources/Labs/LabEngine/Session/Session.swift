@@ -34,6 +34,10 @@ package struct Session: Sendable {
         _read { yield externalRunBox.value }
         _modify { yield &externalRunBox.value }
     }
+    var exercises: ExerciseState {
+        _read { yield exercisesBox.value }
+        _modify { yield &exercisesBox.value }
+    }
     /// Whether explanations and reviews are computed. They decide no points, and can take long.
     var fillsExplanations = true
     /// Whether the learner may read the debriefs of ended steps. It affects only advice, and is not recorded.
@@ -49,6 +53,7 @@ package struct Session: Sendable {
     private let identityBox: CopyOnWrite<SessionIdentity>
     private var journalBox: CopyOnWrite<Journal>
     private var externalRunBox = CopyOnWrite(ExternalRun())
+    private var exercisesBox: CopyOnWrite<ExerciseState> = CopyOnWrite(ExerciseState())
     private var stateBox: CopyOnWrite<SessionState>
     private var stepStartBox: CopyOnWrite<SessionState>
 
@@ -100,6 +105,7 @@ package struct Session: Sendable {
         identityBox = earlier.identityBox
         journalBox = CopyOnWrite(journal)
         stateBox = earlier.stateBox
+        exercisesBox = earlier.exercisesBox
         stepStartBox = earlier.stepStartBox
         current = earlier.current
         records = earlier.records.prefix(current + 1) + plan.steps.dropFirst(current + 1).map(StepRecord.init)
@@ -139,6 +145,7 @@ package struct Session: Sendable {
         case .write(let id, let text): write(text, for: id)
         case .undo(let count): undo(count)
         case .runTry(let text): runTry(text, spectator: spectator)
+        case .exercise(let number, let code): runExercise(number, code: code, spectator: spectator)
         case .restart: restart()
         case .replay: [.refused("A replay can only start when an attempt is resumed.", nil)]
         case .external(let events): run(events)

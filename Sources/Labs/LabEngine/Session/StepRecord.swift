@@ -1,11 +1,15 @@
 /// A learner's points, tries and revealed help in a step, which undo does not change.
 struct StepRecord: Sendable, Hashable {
     var score = StepScore()
-    var hintsShown = 0
+    /// Indices of the hints, in the order in which they were shown.
+    var hintsShown: [Int] = []
     var hasFailedCheck = false
     /// Numbers of the blanks whose answer was shown.
     var revealed: Set<Int> = []
     var quizzes: [QuizRecord]
+    /// The code that ran last, by the number of the exercise.
+    var code: [Int: String] = [:]
+    var solvedExercises: Set<Int> = []
     /// The versions of each written answer, oldest first.
     var written: [QuestionID: [String]] = [:]
     /// What the best solution reaches at each goal; nil where no solution gives a number.

@@ -67,7 +67,7 @@ package struct Activity: Sendable, Hashable, Codable {
         if case let count = lines.count(where: { $0.record.gaveUp == true }), count > 0 { givenUpSteps = count }
         ownCommands = lines.indices.count { index in
             switch lines[index].input {
-            case .command(let text): !shown.contains(LabPlan.compared(text))
+            case .command(let text), .exercise(_, let text): !shown.contains(LabPlan.compared(text))
             case .external: index == 0 || !lines[index - 1].input.isExternal
             default: false
             }
@@ -123,6 +123,7 @@ extension LabPlan {
         Set(
             steps.flatMap { step in
                 step.commands.map { $0.text(entered: [:]) } + (step.solutions + step.wrongs).flatMap(\.commands)
+                    + step.exerciseCode
             }.map(Self.compared))
     }
 

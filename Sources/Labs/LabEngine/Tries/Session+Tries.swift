@@ -32,16 +32,19 @@ extension Session {
     var triesWithTypedWork: TryHistory { state.tries.typed == nil ? state.tries : tries(given: currentVerdicts) }
 
     /// Whether running the solution discards the same work as a try.
-    var solutionStartsWithTries: Bool { state.tries.start != nil || step.controls?.start == .step }
+    var solutionStartsWithTries: Bool { state.tries.start != nil || triesStartWithStep }
+
+    private var triesStartWithStep: Bool { step.controls?.start == .step || step.functionExercise != nil }
 
     private var startOfTries: TryHistory.Start {
-        state.tries.start ?? TryHistory.Start(step.controls?.start == .step ? stepStart : state)
+        state.tries.start ?? TryHistory.Start(triesStartWithStep ? stepStart : state)
     }
 
     /// The state in which the commands of an input begin.
     package func startState(of input: Input) -> SessionState {
         switch input {
         case .runTry: startOfTries.state
+        case .exercise(let number, _) where number == step.functionExercise?.number: startOfTries.state
         case .solution(run: true) where solutionStartsWithTries: startOfTries.state
         default: state
         }
@@ -77,18 +80,21 @@ extension Session {
         return effects + [.tried(result, verdicts: verdicts)] + scenarioNotice
     }
 
+    /// Why the first check that fails does so; nil if all hold.
+    func firstProblem(in verdicts: [Verdict]) -> String? {
+        guard let verdict = verdicts.prefix(step.checks.count).first(where: { !$0.holds }) else { return nil }
+        guard scenarioWarning == nil else { return "The scenario was changed." }
+        return verdict.problem ?? "Not met: \(plan.values.plain(verdict.title))."
+    }
+
     private func result(of settings: TrySettings, typed: String? = nil, verdicts: [Verdict]) -> TryResult {
         let checks: [Verdict] = Array(verdicts.prefix(step.checks.count))
-        let failed: Verdict? = checks.first { !$0.holds }
-        let problem: String? = failed.map { verdict in
-            guard scenarioWarning == nil else { return "The scenario was changed." }
-            return verdict.problem ?? "Not met: \(plan.values.plain(verdict.title))."
-        }
+        let problem = firstProblem(in: verdicts)
         let success: String? = [nil, "Meets the goal.", "Meets both goals.", "Meets all goals."][min(checks.count, 3)]
         return TryResult(
             settings: settings, typed: typed,
             quantities: zip(step.checks, checks).filter { $0.0.hasQuantity }.map { $0.1.quantity },
-            passes: !checks.isEmpty && failed == nil, verdict: problem ?? success,
+            passes: !checks.isEmpty && problem == nil, verdict: problem ?? success,
             points: verdicts.filter { $0.part != .quiz }.reduce(0) { $0 + $1.points })
     }
 

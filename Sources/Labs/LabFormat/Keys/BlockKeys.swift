@@ -30,7 +30,9 @@ extension BlockKind {
         case .table: .table
         case .timeline: .timeline
         case .topology, .replication: KeySet(self, [.optionalCaption])
-        case .shell, .setup, .given, .solution, .wrong, .output, .check, .claim, .fill, .hint, .passed, .alert: nil
+        case .shell, .setup, .given, .solution, .wrong, .output, .check, .claim, .fill, .hint, .passed, .alert,
+            .exercise, .exerciseAnswer, .exerciseWrong, .exerciseVariant, .pin:
+            nil
         }
     }
 }
@@ -178,5 +180,6 @@ extension YAMLKey {
     fileprivate static let window = YAMLKey("last", .text, "Shows only this much virtual time, such as `1h`.")
     fileprivate static let tab = YAMLKey("tab", .text, "The dashboard's tab that shows it, in place of the scene.")
     fileprivate static let place = YAMLKey(
-        "place", .choice(["text", "scene"]), "Where the page shows it: in the step's text, or in place of the scene.")
+        "place", .choice(["text", "pinned", "scene"]),
+        "Where the page shows it: in the step's text, pinned there until the step ends, or in place of the scene.")
 }

@@ -10,6 +10,9 @@ package enum LabNode: Sendable, Hashable {
     case written(WrittenBlock)
     case fill(FillBlock)
     case controls(ControlsBlock)
+    case exercise(ExerciseBlock)
+    /// A text that stays in view until its step ends.
+    case pin(title: String, Prose)
     case view(ViewBlock)
     case code(CodeBlock)
 }

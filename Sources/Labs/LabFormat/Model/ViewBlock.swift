@@ -24,6 +24,9 @@ package struct ViewBlock: Sendable, Hashable {
     /// Whether the page shows it in place of the scene, and not in the step's text.
     package var replacesScene: Bool { self["place"] == "scene" }
 
+    /// Whether it stays in view until its step ends.
+    package var isPinned: Bool { self["place"] == "pinned" }
+
     /// The name of the dashboard's tab that shows it.
     package var tab: String? { self["tab"] }
 

@@ -75,7 +75,7 @@ private struct InfoReader {
         for (index, word) in words.enumerated() {
             let isKnown = kind.flags.contains(word.text)
             if isKnown, index == 0 { continue }
-            let variants = kind == .shell ? ["setup", "given", "solution", "wrong"] : kind.flags
+            let variants = kind.variants + kind.flags
             let known = variants + kind.attributes
             let remedy: String
             if isKnown {

@@ -14,6 +14,11 @@ enum BlockKind: String, CaseIterable, Sendable {
     case quiz
     case fill
     case controls
+    case exercise
+    case exerciseAnswer = "exercise answer"
+    case exerciseWrong = "exercise wrong"
+    case exerciseVariant = "exercise variant"
+    case pin
     case hint
     case passed
     case alert
@@ -33,10 +38,18 @@ enum BlockKind: String, CaseIterable, Sendable {
     /// The words that may follow the block's own.
     var flags: [String] { self == .check ? ["each", "keep"] : self == .setup ? ["before-data"] : [] }
 
+    /// The words that make it another kind, such as `setup` after `shell`.
+    var variants: [String] {
+        Self.allCases.map(\.rawValue).filter { $0.hasPrefix(rawValue + " ") }.map {
+            String($0.dropFirst(rawValue.count + 1))
+        }
+    }
+
     var attributes: [String] {
         switch self {
         case .check, .goal, .fill: ["points"]
         case .quiz: ["points", "case"]
+        case .exercise: ["points", "order", "unordered", "data", "test"]
         case .wrong: ["fails", "says", "case"]
         case .setup: ["file", "case"]
         case .solution, .hint, .passed, .claim: ["case"]
@@ -46,8 +59,8 @@ enum BlockKind: String, CaseIterable, Sendable {
 
     var title: Presence {
         switch self {
-        case .check, .claim, .goal, .wrong: .required
-        case .solution, .given: .optional
+        case .check, .claim, .goal, .wrong, .exercise, .exerciseWrong, .exerciseVariant, .pin: .required
+        case .solution, .given, .exerciseAnswer: .optional
         default: .none
         }
     }
@@ -57,24 +70,22 @@ enum BlockKind: String, CaseIterable, Sendable {
 
     /// "a `check` block", for messages.
     var phrase: String {
-        let article = self == .output || self == .enhancement || self == .alert ? "an" : "a"
+        let article = "aeiou".contains(rawValue.prefix(1)) ? "an" : "a"
         return "\(article) `\(rawValue)` block"
     }
 
     /// The kind that an info string names; nil for a foreign language.
     init?(_ info: InfoString) {
         guard let kind = Self(rawValue: info.language.text) else { return nil }
-        if kind == .claim, info.titles.isEmpty { return nil }
-        guard kind == .shell else {
-            self = kind
-            return
-        }
-        let variant = info.words.first.flatMap { Self(rawValue: "shell \($0.text)") }
-        self = variant ?? .shell
+        self = info.words.first.flatMap { Self(rawValue: "\(kind.rawValue) \($0.text)") } ?? kind
+        if Self.titled.contains(self), info.titles.isEmpty { return nil }
     }
 
-    /// The kinds that their name alone identifies. A `claim` fence without a title is ordinary code.
-    static let reserved = allCases.filter { $0 != .claim }
+    /// The kinds whose fence is ordinary code unless it has a title.
+    static let titled: [BlockKind] = [.claim, .exercise, .pin]
+
+    /// The kinds that their name alone identifies.
+    static let reserved = allCases.filter { !titled.contains($0) }
 
     static let languages = reserved.map(\.rawValue).filter { !$0.contains(" ") }
 }

@@ -13,6 +13,11 @@ extension Document {
                 .unknownBlock, at: word.offset,
                 "The word `\(word.text)` comes after `\(info.language.text)`, so learners see this as code",
                 "Put it first: `\(kind.rawValue)`")
+        } else if info.language.text == "exercise" || info.language.text == "pin" {
+            findings.report(
+                info.attributes.contains { $0.key.text == "points" } ? .missingTitle : Rule.unknownBlock.asWarning,
+                at: info.language.offset, "Learners see this block as code, because it has no title",
+                "Start it with `\(info.language.text) \"title\"`")
         } else if let attribute = info.attributes.first(where: { ["points", "fails"].contains($0.key.text) }) {
             findings.report(
                 .unknownBlock, at: info.language.offset,

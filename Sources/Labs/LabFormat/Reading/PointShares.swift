@@ -46,6 +46,7 @@ extension CheckBlock: ScoredBlock {}
 extension GoalBlock: ScoredBlock {}
 extension QuizBlock: ScoredBlock {}
 extension FillBlock: ScoredBlock {}
+extension ExerciseBlock: ScoredBlock {}
 
 extension LabNode {
     /// The node's block, if it earns points.
@@ -55,6 +56,7 @@ extension LabNode {
         case .goal(let block): block
         case .quiz(let block): block.isFurtherVersion ? nil : block
         case .fill(let block): block
+        case .exercise(let block): block.test == nil ? block : nil
         default: nil
         }
     }
@@ -73,6 +75,9 @@ extension LabNode {
         case .fill(var block):
             block.points = points
             self = .fill(block)
+        case .exercise(var block):
+            block.points = points
+            self = .exercise(block)
         default: break
         }
     }

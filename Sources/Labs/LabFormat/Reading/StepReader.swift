@@ -131,6 +131,9 @@ struct StepReader {
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))
         case .hint: if let hint = help(fence, info) { step.hints.append(hint) }
         case .controls: readControls(fence)
+        case .exercise: step.nodes.append(.exercise(blocks.exercise(fence, info)))
+        case .exerciseAnswer, .exerciseWrong, .exerciseVariant: blocks.addExercisePart(fence, info, to: &step.nodes)
+        case .pin: append(help(fence, info).map { .pin(title: info.title?.text ?? "", $0) })
         case .passed: readPassed(fence, info)
         case .alert: readAlert(fence, info)
         case .chart, .topology, .replication, .timeline, .table:

@@ -49,6 +49,9 @@ extension LabNode {
         case .check(let check): ([check.title] + check.messages).map { LabText($0, line: check.line) }
         case .goal(let goal): [LabText(goal.title, line: goal.line)]
         case .given(let block): [LabText(block.summary ?? "", line: block.line)]
+        case .exercise(let block):
+            [LabText(block.title, line: block.line)] + block.parts.map { LabText($0.title, line: $0.line) }
+        case .pin(let title, let prose): [LabText(title, line: prose.line - 1), LabText(prose, .help)]
         case .shell, .fill, .controls, .view, .code: []
         }
     }

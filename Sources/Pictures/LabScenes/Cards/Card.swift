@@ -15,6 +15,7 @@ package struct Card: Sendable {
         case question(QuizPlan)
         case written(QuestionID)
         case controls
+        case exercise(ExercisePlan)
         /// The learner solves the card's tasks with any commands.
         case task
     }
@@ -42,7 +43,7 @@ package struct Card: Sendable {
     /// Whether the learner works in the sandbox on this card.
     package var isHandsOn: Bool {
         switch action {
-        case .lines, .controls, .task: true
+        case .lines, .controls, .exercise, .task: true
         case .read, .question, .written: false
         }
     }

@@ -48,6 +48,9 @@ package struct CardCutter {
             if hasProse, !fitsBeforeQuestion { endText() }
             end(with: node, .written(question.id))
         case .controls: end(with: node, .controls)
+        case .exercise(let exercise):
+            end(with: node, .exercise(exercise))
+            if exercise.isQuery { cards[cards.count - 1].tasks = [exercise.taskID] }
         case .fill:
             fills += 1
             end(with: node, .task)
@@ -64,7 +67,7 @@ package struct CardCutter {
             } else {
                 cards[cards.count - 1].goals.append("goal-\(goals)")
             }
-        case .shell, .code, .given, .picture: pieces.append(.node(node))
+        case .shell, .code, .given, .picture, .pin: pieces.append(.node(node))
         }
     }
 

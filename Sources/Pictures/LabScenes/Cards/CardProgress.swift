@@ -26,6 +26,8 @@ package struct CardProgress {
             let count: Int = commands.count { shown.hasRun(line: $0.number) }
             (kind, isDone, isStarted) = (.lines, count == commands.count, count > 0)
             hasFailed = commands.contains { shown.reply(toLine: $0.number)?.hasFailed == true }
+        case .exercise(let exercise):
+            isStarted = step.number == shown.stepNumber && shown.lastResult(of: exercise) != nil
         case .controls:
             let hasTried: Bool = !shown.state.tries.results.isEmpty
             (kind, isDone, isStarted) = (.lines, hasTried, hasTried)

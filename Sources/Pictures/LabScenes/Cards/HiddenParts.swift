@@ -20,7 +20,7 @@ package struct HiddenParts {
         if step.reveals(.clock), !typed.contains(where: \.callsWait) { names.append(Reveal.clock.rawValue) }
         // Advice after a failed check must not be hidden.
         if step.reveals(.tasks), !session.showsAdvice {
-            let first = verdicts.first { $0.part == .check }?.id
+            let first = verdicts.first { $0.part == .check || $0.part == .exercise }?.id
             names += verdicts.filter { $0.id != first && Self.isUntouched($0) }.map { "task-" + $0.id }
         }
         let started = cards.filter { $0.commands.contains { session.hasRun(line: $0.number) } }.flatMap(names(on:))
@@ -29,7 +29,7 @@ package struct HiddenParts {
 
     private static func isUntouched(_ verdict: Verdict) -> Bool {
         switch verdict.part {
-        case .check, .fill: !verdict.holds
+        case .check, .fill, .exercise: !verdict.holds
         case .keep: verdict.holds
         case .goal: true
         case .quiz: false

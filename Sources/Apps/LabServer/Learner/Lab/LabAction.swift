@@ -14,7 +14,7 @@ struct LabAction: Sendable {
         case start, again, resume, replay
         case newEdition = "new-edition"
         case giveUp = "give-up"
-        case exercise, stop, restart, write
+        case exercise, stop, restart, write, code
         /// Adds the drafts of written answers to the journal.
         case commit
         case runTry = "try"
@@ -69,6 +69,7 @@ struct LabAction: Sendable {
         case .undo: try await submit([TypedInput(.undo(number))])
         case .restart: try await submit([TypedInput(.restart)])
         case .runTry: try await submit([TypedInput(ControlsForm.input(from: fields))])
+        case .code: try await submit([TypedInput(.exercise(number, fields["code"] ?? ""))])
         case .next: try await submit([TypedInput(.next)])
         case .solution: try await submit([TypedInput(.solution(run: false))])
         case .demonstrate: try await demonstrate()
@@ -98,6 +99,7 @@ struct LabAction: Sendable {
         case .giveUp: "#debrief"
         case .undo, .restart: "#tasks"
         case .runTry: "#controls"
+        case .code: "#editor-\(number)"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
         case .next, .start, .again, .resume, .replay, .newEdition, .exercise, nil: ""
@@ -107,7 +109,9 @@ struct LabAction: Sendable {
     private func type(_ line: String) async throws(HostingError) -> Outcome {
         let live = try await attempt.state(shownBy: version)
         let shown = live.shown
-        let typed = TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: live.openQuiz(at: version))
+        let typed = TypedLine(
+            line, quizzes: shown.session.step.quizzes.count, openQuiz: live.openQuiz(at: version),
+            openExercise: shown.session.openExercise)
         guard shown.session.hasLab || !typed.needsLab else {
             return try await reject("This command is only available in a lab. Type :help for a list.", typed: line)
         }

@@ -47,6 +47,8 @@ final class LabPage {
     var unsavedAnswer: TypedAnswer?
     /// The text in the command field.
     var draft = ""
+    /// What an editor shows instead of the code that ran last: a rejected text, or with nil the starter code.
+    var unsentCode: (number: Int, text: String?)?
     /// The browser already shows the inputs up to this number, so the log has only placeholders for them.
     var knownInputs = 0
     /// Set if a member of staff looks at a learner's attempt. The page is then read-only.
@@ -93,6 +95,7 @@ final class LabPage {
                 \(part(tasks))
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
+                \(EditorView.all(on: self))
                 \(StageView(page: self).markup())
                 \(part(TryTable(page: self).markup()))
                 \(shell)
@@ -130,6 +133,7 @@ final class LabPage {
               <a href="#text">Text</a>
               <a href="#tasks">\(address.isSandbox ? "Start" : "To do")\(if: !verdicts.isEmpty, count)</a>
               \(if: live.session.step.dashboard != nil, ##"<a href="#sandbox">Charts</a>"##)
+              \(if: earlierStep == nil && !live.session.step.exercises.isEmpty, ##"<a href="#editors">Editor</a>"##)
               <a href="#shell">Shell</a>
             </nav>
             """

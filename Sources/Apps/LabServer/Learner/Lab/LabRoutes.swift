@@ -84,6 +84,7 @@ struct LabRoutes: Sendable {
                 page.goal = goal
                 page.still = still
                 page.draft = query["line"] ?? ""
+                page.unsentCode = query.number("reset").map { ($0, nil) }
             }
         } catch {
             switch error {
@@ -100,7 +101,7 @@ struct LabRoutes: Sendable {
     private func act(_ visit: Visit, _ request: Request, _ context: SiteContext) async throws -> Response {
         let fields = try await forms.fields(of: request)
         // The page's script preserves the typed text itself.
-        let draft = request.isFetched ? "" : fields["line"] ?? ""
+        let draft = request.isFetched ? FormFields([]) : fields
         // If saving it fails, the error page has its text.
         let answer: TypedAnswer? = request.isFetched ? nil : TypedAnswer(form: fields)
         if case .failed(let failure) = context.delivery {
@@ -131,7 +132,9 @@ struct LabRoutes: Sendable {
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
                 (page.shownStep, page.unsavedAnswer) = (outcome.shownStep, outcome.unsavedAnswer)
-                if action.isStop { (page.draft, page.problem) = (draft, outcome.reply?.output.lines.first) }
+                if action.isStop {
+                    (page.draft, page.problem) = (draft["line"] ?? "", outcome.reply?.output.lines.first)
+                }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }
         } catch {
@@ -157,10 +160,11 @@ struct LabRoutes: Sendable {
         }
     }
 
-    private func page(_ live: LiveAttempt, _ visit: Visit, problem: SiteError, draft: String) async -> Response {
+    private func page(_ live: LiveAttempt, _ visit: Visit, problem: SiteError, draft: FormFields) async -> Response {
         await page(live, visit, status: problem.status) { page in
             page.problem = problem.message
-            page.draft = draft
+            page.draft = draft["line"] ?? ""
+            page.unsentCode = draft["code"].map { (draft.number("number") ?? 1, $0) }
         }
     }
 

@@ -4,6 +4,7 @@ import LabHosting
 import LabMarkup
 import LabShell
 import LabViews
+import Storage
 import Wording
 
 /// One line that says what the last input led to; screen readers read it out.
@@ -86,6 +87,7 @@ struct StatusLine {
         case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction recorded."
         case .undone(let inputs): Self.short("Undone: \(inputs.joined(separator: ", ")).")
         case .tried(let result, _): result.sentences
+        case .exercised(let result): page.limits.visible(result).advice.map(page.prose.plain) ?? result.summary
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
         case .revealed(let blank, _, _): "Filled in blank \(blank)."
         case .solution: "The solution is shown below the step's text."

@@ -84,7 +84,7 @@ struct StepText {
         if !step.words.isEmpty, let index = task ?? cards.lastIndex(where: \.isHandsOn) ?? cards.indices.last {
             contents[index] += methods
         }
-        return CardList(page: page, step: step, cards: cards).markup(contents)
+        return CardList(page: page, step: step, cards: cards, pins: cards.map(pins)).markup(contents)
     }
 
     private func node(_ node: PlannedNode) -> Markup {
@@ -100,9 +100,23 @@ struct StepText {
                 quiz, state: page.live.session.answers(ofStep: number)[quiz.number - 1])
         case .written(let question): WrittenBox(page: page, question: question).markup()
         case .controls(let block): ControlsForm(page: page, block: block, isCurrent: isCurrent).markup()
-        case .picture(let block): picture(block)
-        case .prose, .check, .goal: ""
+        case .exercise(let exercise): EditorView(page: page, exercise: exercise).card(inStep: number)
+        case .picture(let block): block.isPinned ? "" : picture(block)
+        case .prose, .check, .goal, .pin: ""
         }
+    }
+
+    /// What stays in view when its card is folded.
+    private func pins(of card: Card) -> Markup {
+        let pins = card.pieces.compactMap { piece -> Markup? in
+            switch piece {
+            case .node(.pin(let title, let text)):
+                "<h3>\(page.prose.title(title))</h3>\(page.prose.blocks(text.markdown))"
+            case .node(.picture(let block)) where block.isPinned: picture(block)
+            default: nil
+            }
+        }
+        return "\(pins.map { pin -> Markup in "<div class=\"pin\">\(pin)</div>" })"
     }
 
     private func given(_ source: String, summary: String?) -> Markup {

@@ -49,6 +49,7 @@ struct ViewCommands: Sendable {
                 link: ("Download submission", SubmissionRoutes.labPart))
         case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
         case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])
+        case "edit": .failure(":edit only works in shardlab run. Here, an exercise has its editor on the page.")
         case "svg": .failure(":svg writes files, so it only works in shardlab run.")
         case "wrong" where isPreview: .failure("Use the buttons above this page to play wrong answers.")
         case "wrong": .failure("Wrong answers can only be played in shardlab preview.")

@@ -56,6 +56,7 @@ struct SolutionSection {
             case .output(let text, let briefs):
                 OutputMarkup(maxLines: Self.maxOutputLines).markup(text, briefs: briefs)
             case .error(let error, let source): "<pre class=\"error\">\(error.rendered(source: source))</pre>"
+            case .exercised(let result): result.actual?.markup(title: "Result", hasMarks: false) ?? ""
             default: ""
             }
         }
@@ -68,11 +69,14 @@ struct SolutionSection {
     }
 
     private var mistakes: Markup? {
-        let rows = step.wrongs.map { wrong -> Markup in
+        var rows = step.wrongs.map { wrong -> Markup in
             let tasks = wrong.fails.enumerated().map { index, title -> Markup in
                 "\(if: index > 0, ", ")\u{201C}\(prose.title(title))\u{201D}"
             }
             return "<li><b>\(prose.marked(capitalised(wrong.name))):</b> fails \(tasks)</li>"
+        }
+        for exercise in step.exercises {
+            rows += exercise.wrongs.map { "<li><b>\(prose.title(exercise.title)):</b> \(prose.inline($0.title))</li>" }
         }
         return rows.isEmpty ? nil : "\(heading("Likely mistakes"))<ul class=\"mistakes\">\(rows)</ul>"
     }

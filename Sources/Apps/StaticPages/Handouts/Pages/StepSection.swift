@@ -80,6 +80,12 @@ struct StepSection {
         case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
         case .written(let question): return written(question)
         case .controls(let block): return controls(block)
+        case .exercise(let exercise):
+            let starter = [exercise.starter, exercise.test ?? ""].filter { !$0.isEmpty }.joined(separator: "\n")
+            return
+                "<p class=\"lead-in\"><b>Exercise:</b> \(prose.title(exercise.title))</p>\(if: !starter.isEmpty, Markup.listing(starter))"
+        case .pin(let title, let text):
+            return "<h3 class=\"label\">\(prose.title(title))</h3>\(prose.text(.prose(text)))"
         case .picture(let block): return picture(block)
         case .check, .goal: return ""
         }
@@ -144,7 +150,8 @@ struct StepSection {
         let checks = step.plan.checks.enumerated().map { index, check in
             task(check.title, points: check.points, note: note(onCheck: index))
         }
-        let rows = checks + step.plan.goals.map { task($0.title, points: $0.points, note: "Optional") }
+        let queries = step.plan.queryExercises.map { task($0.title, points: $0.points, note: nil) }
+        let rows = checks + queries + step.plan.goals.map { task($0.title, points: $0.points, note: "Optional") }
         guard !rows.isEmpty else { return nil }
         return "<div class=\"tasks\"><h3 class=\"label\">Tasks</h3><ul role=\"list\">\(rows)</ul></div>"
     }
@@ -184,7 +191,7 @@ struct StepSection {
 extension PlannedNode {
     fileprivate var isText: Bool {
         switch self {
-        case .prose, .code, .shell, .given, .fill, .controls: true
+        case .prose, .code, .shell, .given, .fill, .controls, .exercise, .pin: true
         case .quiz, .written, .check, .goal, .picture: false
         }
     }

@@ -41,7 +41,7 @@ struct WorkedStep {
         let effects = session.handle(input)
         readFeedback(in: session)
         switch input {
-        case .command(let text): commands.append(Command(text: text, effects: effects))
+        case .command(let text), .exercise(_, let text): commands.append(Command(text: text, effects: effects))
         case .answer(let number, let text): answers[number] = text
         case .fill(let number, let text):
             blanks[number] = text

@@ -29,7 +29,8 @@ enum BlanksInProse: LabRule {
                 report(in: linted.source.line(block.line), linted)
                 if let quantity = block.quantity { report(in: linted.source.block(at: quantity.line), linted) }
             case .given(let block): report(in: linted.source.line(block.line), linted)
-            case .prose, .shell, .goal, .fill, .code: break
+            case .exercise(let block): report(in: linted.source.line(block.line), linted)
+            case .prose, .shell, .goal, .fill, .code, .pin: break
             }
         }
     }

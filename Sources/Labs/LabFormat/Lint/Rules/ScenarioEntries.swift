@@ -103,6 +103,7 @@ extension Step {
     var code: [String] {
         var texts: [String] = (setup + given + shells).map(\.fragment.filled)
         texts += solutions.map(\.source.text) + wrongs.map(\.source.text)
+        texts += exercises.flatMap(\.parts).map(\.fragment.filled)
         return texts + (controls?.code ?? [])
     }
 }

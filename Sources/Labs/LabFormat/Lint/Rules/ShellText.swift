@@ -58,6 +58,11 @@ private struct ShellReader {
         let known: Set<String> = before.subtracting(linted.lab.secretNames)
         for block in step.solutions { solved.formUnion(program(MappedText(block.fragment), declared: known)) }
         for block in step.wrongs { _ = program(MappedText(block.fragment), declared: known) }
+        for block in step.exercises {
+            // Starter code may be incomplete, so it is not checked.
+            for part in block.parts { _ = program(MappedText(part.fragment), declared: declared) }
+            if let test = block.test { _ = program(MappedText(test, in: linted.source), declared: solved) }
+        }
         for block in step.checks { check(block) }
         for block in step.claims { _ = script(block.source, of: .claim, atLine: block.line) }
         for block in step.goals { expression(block.value, declared: prepared) }

@@ -13,6 +13,8 @@ enum StepTitles: LabRule {
             let goals = step.goals.map { Title(text: $0.title, position: column($0.line, 1)) }
             let checks = step.checks.map { Title(text: $0.title, position: $0.titlePosition) }
             report((checks + goals).sorted { $0.position.line < $1.position.line }, "check or goal", linted.findings)
+            report(
+                step.exercises.map { Title(text: $0.title, position: column($0.line, 1)) }, "exercise", linted.findings)
             let wrongs = step.wrongs.map { Title(text: $0.name, position: column($0.line, 1), cases: $0.cases) }
             report(wrongs, "wrong answer", linted.findings)
             let solutions = step.solutions.map {

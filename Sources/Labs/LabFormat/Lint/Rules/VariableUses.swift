@@ -103,6 +103,11 @@ struct VariableUses {
             case .written(let block): question(at: block.line, showing: [block.ask])
             case .fill(let block): fill(block)
             case .controls(let block): controls(block)
+            case .exercise(let block):
+                for line in [block.line] + block.parts.map(\.line) { plain(linted.source.line(line)) }
+                shell(block.starter)
+                for part in block.parts { hidden { $0.shell(part.fragment) } }
+            case .pin(_, let text): plain(linted.source.line(text.line - 1))
             case .view(let block): self.block(block.line)
             // The code of `given` is read with the step's set-up, and prose with the lab's texts.
             case .given, .prose, .code: break

@@ -11,6 +11,8 @@ struct CardList {
     let page: LabPage
     let step: StepPlan
     let cards: [Card]
+    /// The pinned facts of each card.
+    let pins: [Markup]
 
     private var session: Session { page.live.shown.session }
     /// A sandbox copy settles no predictions, so these always come from the attempt itself.
@@ -44,7 +46,7 @@ struct CardList {
             "\(if: !revealed.isEmpty, " data-reveals=\"\(revealed)\"")",
         ]
         return frame(
-            id: "card-\(index + 1)", kind: progress.kind.rawValue, marks: "\(marks)",
+            id: "card-\(index + 1)", kind: progress.kind.rawValue, marks: "\(marks)", pins: pins[index],
             "\(if: card.pieces.isEmpty && isCurrent, "<p class=\"prompt-text\">Now solve the tasks below.</p>")\(content)"
         )
     }
@@ -59,6 +61,10 @@ struct CardList {
             return isToRead ? replies.map(\.input).max() : nil
         case .controls where !session.state.tries.results.isEmpty:
             return session.journal.lines.last { if case .runTry = $0.input { true } else { false } }?.n
+        case .exercise(let exercise) where session.lastResult(of: exercise) != nil:
+            return session.journal.lines.last {
+                if case .exercise(exercise.number, _) = $0.input { true } else { false }
+            }?.n
         default: return nil
         }
     }
@@ -112,10 +118,10 @@ struct CardList {
     }
 
     /// The script fills the two empty elements.
-    private func frame(id: String, kind: String, marks: Markup, _ content: Markup) -> Markup {
+    private func frame(id: String, kind: String, marks: Markup, pins: Markup = "", _ content: Markup) -> Markup {
         """
         <div class="step-card" id="\(id)" data-kind="\(kind)"\(marks)><div class="card-fold" data-keep></div>
-          <div class="card-body">\(content)</div><div class="card-actions" data-keep></div></div>
+          <div class="card-body">\(content)</div>\(pins)<div class="card-actions" data-keep></div></div>
         """
     }
 }

@@ -41,6 +41,7 @@ struct EffectMarkup {
         case .settled: ""
         // The table of tries shows it once the playback has ended.
         case .tried: ""
+        case .exercised(let result): result.hasError ? "" : "<p>\(result.summary)</p>"
         case .broken(let title, let reasons):
             """
             <p class="error">Requirement no longer met: \(prose.title(title)). Press Undo to revert the last input.</p>

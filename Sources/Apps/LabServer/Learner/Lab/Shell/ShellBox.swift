@@ -36,6 +36,8 @@ struct ShellBox {
     private func shownEffects(of exchange: Exchange) -> [Effect] {
         let effects: [Effect] = Array(exchange.effects.dropFirst(exchange.echo == nil ? 0 : 1))
         guard !showsInput(of: exchange) else { return effects }
+        // The editor shows the output and the error of its code.
+        if effects.last?.exerciseResult != nil { return [] }
         return effects.compactMap { effect -> Effect? in
             switch effect {
             case .output, .error, .failed, .refused, .echo, .broken, .undone, .filled(_, _, .some): effect

@@ -1,0 +1,110 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabMarkup
+import LabShell
+import LabViews
+import Storage
+
+/// An exercise's editor, with the result of its last run. A page has all editors of its step, and shows one at a time.
+struct EditorView {
+    let page: LabPage
+    let exercise: ExercisePlan
+
+    private var session: Session { page.live.shown.session }
+    private var number: Int { exercise.number }
+
+    static func all(on page: LabPage) -> Markup? {
+        let exercises = page.live.session.step.exercises
+        guard !exercises.isEmpty, page.earlierStep == nil else { return nil }
+        return "<div id=\"editors\">\(exercises.map { page.part(EditorView(page: page, exercise: $0).markup()) })</div>"
+    }
+
+    /// What the exercise's card shows: a link to the editor, or in an earlier step the learner's code.
+    func card(inStep step: Int) -> Markup {
+        let title: Markup = "<b>\(page.prose.title(exercise.title))</b>"
+        guard step == session.stepNumber else {
+            return "<p>\(title)</p>\(ProseMarkup.code(session.code(of: exercise, inStep: step), language: "mongosh"))"
+        }
+        return "<p class=\"editor-link\">\(title) <a href=\"#editor-\(number)\">Go to the editor</a></p>"
+    }
+
+    /// The exercise to show unless the address or the page's script chooses another.
+    private var current: Int {
+        if let unsent = page.unsentCode { return unsent.number }
+        if case .exercise(let number, _)? = session.journal.lines.last?.input,
+            (1...session.step.exercises.count).contains(number)
+        {
+            return number
+        }
+        return session.openExercise
+    }
+
+    private func markup() -> Markup {
+        let result = session.lastResult(of: exercise).map(page.limits.visible)
+        let state = result.map { $0.isCorrect ? "correct" : $0.hasError ? "error" : "wrong" } ?? "new"
+        let notes: [Markup] = (result?.notes ?? []).map { "<p class=\"result-note\">\($0)</p>" }
+        return """
+            <section class="editor" id="editor-\(number)" aria-labelledby="code-label-\(number)" data-state="\(state)"
+              data-kind="\(exercise.isQuery ? "query" : "function")"\(if: number == current, " data-current")>
+            \(form(errorLine: result?.errorLine))
+            <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs)</div>
+            <div class="result-notes">\(notes)</div>
+            <div class="result-body">\(output(result?.output ?? ""))\(tables(result))</div>
+            </section>
+            """
+    }
+
+    private func form(errorLine: Int?) -> Markup {
+        let unsent = page.unsentCode.flatMap { $0.number == number ? $0.text ?? exercise.starter : nil }
+        let code = unsent ?? session.code(of: exercise, inStep: session.stepNumber)
+        let rows = min(max(code.utf8.count { $0 == 0x0A } + 2, 4), 14)
+        let buttons: Markup = """
+            <div class="editor-buttons"><button name="do" value="code" class="small">Run code</button>
+            \(exercise.test.map { "<span class=\"test\">Restarts the step, and runs <code>\($0)</code></span>" })
+            <a class="reset" href="\(url: page.address.path("", [("reset", String(number))]))#editor-\(number)">Reset</a></div>
+            """
+        // Browsers drop a line break at the start of a text area.
+        return page.form(
+            number: number, style: "editor-form",
+            """
+            <label for="code-\(number)" id="code-label-\(number)"><span class="visually-hidden">Code: </span>\(page.prose.plain(exercise.title))</label>
+            <div class="code-field"><div class="code-layers" data-keep></div>
+            <textarea id="code-\(number)" name="code" rows="\(rows)" autocomplete="off" autocapitalize="off" autocorrect="off"
+              spellcheck="false" translate="no" aria-describedby="verdict-\(number)" data-starter="\(exercise.starter)"
+              \(errorLine.map { " data-error-line=\"\($0)\"" })>\("\n" + code)</textarea></div>
+            \(if: !page.isReadOnly, buttons)
+            """)
+    }
+
+    private func verdict(_ result: ExerciseResult?) -> Markup {
+        if let result { return result.advice.map(page.prose.inline) ?? .text(result.summary) }
+        if case .exercise(number, _)? = session.journal.lines.last?.input,
+            case .refused(let refusal)? = page.live.shown.exchanges.last?.effects.last
+        {
+            return .text(refusal.pageText)
+        }
+        return "Run your code as often as you like. It costs no points."
+    }
+
+    private var tabs: Markup {
+        """
+        <div class="result-tabs" role="radiogroup" aria-label="View" data-keep>
+        <label><input type="radio" name="view-\(number)" value="result" checked>Result</label>
+        <label><input type="radio" name="view-\(number)" value="cluster">Cluster</label>
+        </div>
+        """
+    }
+
+    private func output(_ text: String) -> Markup? {
+        guard !text.isEmpty else { return nil }
+        return """
+            <pre class="result-output" role="group" aria-label="Output" tabindex="0" translate="no">\(text.abridged(maxBytes: 8_000))</pre>
+            """
+    }
+
+    private func tables(_ result: ExerciseResult?) -> Markup {
+        let expected = result?.expected ?? (page.limits.allowsExpectedRows ? session.expectedTable(of: exercise) : nil)
+        return "\(result?.actual?.markup(title: "Your result"))\(expected?.markup(title: "Expected"))"
+    }
+}

@@ -1,0 +1,42 @@
+import LabEngine
+import LabViews
+
+/// An exercise and its results, as lines.
+struct ExerciseText {
+    let prose: ProseView
+
+    private var surface: Surface { prose.surface }
+
+    func lines(_ exercise: ExercisePlan, canRun: Bool) -> [String] {
+        let number = exercise.number
+        var lines = prose.wrapped(exercise.title, first: surface.paintWords("Exercise \(number):", .bold) + " ")
+        if !exercise.starter.isEmpty { lines += prose.code(exercise.starter, language: "mongosh") }
+        guard canRun else { return lines }
+        let test =
+            exercise.test.map { " Each run restarts the step, and ends with \(TerminalText.cleanLine($0))." } ?? ""
+        return lines + surface.sentence("Type :edit \(number) to open your editor, or :code \(number) CODE.\(test)")
+    }
+
+    /// The verdict comes last, so that long tables do not push it out of the window.
+    func lines(_ result: ExerciseResult) -> [String] {
+        guard !result.hasError else { return [] }
+        let paint: Paint = result.isCorrect ? .boldGreen : .boldRed
+        return lines(result.actual, title: "Your result", hasMarks: !result.isCorrect)
+            + lines(result.isCorrect ? nil : result.expected, title: "Expected", hasMarks: true)
+            + result.notes.flatMap { surface.sentence(TerminalText.cleanLine($0)) }
+            + surface.sentence(surface.paintWords(TerminalText.cleanLine(result.summary), paint))
+            + (result.advice.map { prose.wrapped($0) } ?? [])
+    }
+
+    private func lines(_ result: ResultTable?, title: String, hasMarks: Bool) -> [String] {
+        guard let result else { return [] }
+        let hasMarks = hasMarks && result.rows.contains { $0.mark != nil }
+        let names = (hasMarks ? ["row"] : []) + result.columns.map { TerminalText.cleanLine($0.text) }
+        var table = TextTable(names.map { TextTable.Column($0) })
+        for row in result.rows {
+            table.append(
+                (hasMarks ? [row.mark?.rawValue ?? ""] : []) + row.cells.map { TerminalText.cleanLine($0.text) })
+        }
+        return [surface.paint("\(title):", .bold) + " \(result.size)"] + (names.isEmpty ? [] : table.lines(on: surface))
+    }
+}

@@ -1,0 +1,68 @@
+import LabFormat
+
+/// An `exercise` block with its variables replaced.
+package struct ExercisePlan: Sendable, Hashable {
+    package struct Part: Sendable, Hashable {
+        package let title: String
+        package let code: String
+        let line: Int
+    }
+
+    /// The exercise's number in its step, from 1.
+    package let number: Int
+    package let title: String
+    package let starter: String
+    /// The command that tests a function; nil for a query.
+    package let test: String?
+    package let answers: [Part]
+    package let wrongs: [Part]
+    let variants: [Part]
+    let block: ExerciseBlock
+
+    init(_ block: ExerciseBlock, number: Int, words: Substitution) {
+        func part(_ part: ExerciseBlock.Part) -> Part {
+            Part(title: words.text(part.title), code: words.shell(part.fragment.filled).trimmed, line: part.line)
+        }
+        self.block = block
+        self.number = number
+        title = words.text(block.title)
+        starter = words.shell(block.starter.filled).trimmed
+        test = block.test.map { words.shell($0.text) }
+        answers = block.answers.map(part)
+        wrongs = block.wrongs.map(part)
+        variants = block.variants.map(part)
+    }
+
+    package var points: Int { block.points }
+    package var isQuery: Bool { test == nil }
+    /// The id of a query's verdict.
+    package var taskID: String { "exercise-\(number)" }
+    /// The answer that gives the expected result.
+    var answer: String { answers.first?.code ?? "" }
+    var usesLabData: Bool { isQuery && !block.usesSandbox }
+
+    /// The editor's text for a solution that ends with this exercise's test; nil for any other.
+    func code(of solution: Route) -> String? {
+        guard let test, case let text = solution.text.trimmed, text.hasSuffix("\n" + test) else { return nil }
+        return text.dropLast(test.count).trimmed
+    }
+}
+
+extension StepPlan {
+    package var exercises: [ExercisePlan] {
+        nodes.compactMap { if case .exercise(let plan) = $0 { plan } else { nil } }
+    }
+    package var queryExercises: [ExercisePlan] { exercises.filter(\.isQuery) }
+    var functionExercise: ExercisePlan? { exercises.first { !$0.isQuery } }
+
+    /// The starter code, the answers and the wrong answers of all exercises.
+    package var exerciseCode: [String] { exercises.flatMap { [$0.starter] + ($0.answers + $0.wrongs).map(\.code) } }
+
+    /// What a learner is shown as the solution: up to `limit` routes, and the answer of each query.
+    func shownSolutions(limit: Int = .max) -> [NamedSolution] {
+        let answers = queryExercises.map { NamedSolution(name: $0.title, text: $0.answer) }
+        // If the queries are the only tasks, the shown commands are examples.
+        let routes = answers.isEmpty || !checks.isEmpty ? solutions : solutions.filter { !$0.isOwn }
+        return routes.prefix(limit).map { NamedSolution(name: $0.name, text: $0.text) } + answers
+    }
+}

@@ -1,0 +1,47 @@
+import LabShell
+import ShellSyntax
+
+/// What one run of an exercise has shown.
+package struct ExerciseResult: Sendable, Hashable {
+    package let number: Int
+    package internal(set) var isCorrect: Bool = false
+    /// The verdict as plain text. It contains no expected value.
+    package internal(set) var summary: String = ""
+    /// The title of the wrong answer that gives the same result, as Markdown.
+    package internal(set) var advice: String?
+    package internal(set) var hasError: Bool = false
+    /// The line of the learner's code at which the error occurred, from 1.
+    package internal(set) var errorLine: Int?
+    /// What the code and its test printed.
+    package internal(set) var output: String = ""
+    /// Sentences about where the query ran.
+    package internal(set) var notes: [String] = []
+    package internal(set) var actual: ResultTable?
+    package internal(set) var expected: ResultTable?
+    /// `actual` without anything that the comparison added.
+    var unmarked: ResultTable?
+    /// What a check would find after a function's test.
+    var verdicts: [Verdict]?
+
+    /// The result for exams and expert mode.
+    package var withoutExpected: ExerciseResult {
+        var result = self
+        result.advice = nil
+        result.actual = unmarked
+        result.expected = nil
+        return result
+    }
+
+    /// - Parameter code: Nil if the error is not in the learner's code.
+    mutating func fail(with error: ShellError, in code: String?) {
+        if let code, let span = error.span, span.start <= code.utf8.count {
+            errorLine = SourceText(code).line(of: span.start)
+        }
+        hasError = true
+        summary = (errorLine.map { "Line \($0): " } ?? "") + error.text.abridged(maxBytes: 1_000)
+    }
+}
+
+extension Effect {
+    package var exerciseResult: ExerciseResult? { if case .exercised(let result) = self { result } else { nil } }
+}

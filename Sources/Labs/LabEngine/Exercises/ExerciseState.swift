@@ -1,0 +1,46 @@
+import LabFormat
+import LabSandbox
+import LabShell
+import SimKernel
+
+/// The data and the last results of the current step's exercises, by their numbers.
+struct ExerciseState: Sendable {
+    /// Only for the exercises that use the lab's data.
+    private(set) var graders: [Int: QueryGrader] = [:]
+    var results: [Int: ExerciseResult] = [:]
+    /// The copy on which the last query ran, and the position of its input in the journal.
+    var lastRun: (input: Int, sandbox: CopyOnWrite<Sandbox>)?
+    /// What the setups and shown commands of the lab's first steps make, without any input of the learner.
+    private var labData: (steps: Int, state: SessionState)?
+
+    /// The state for the step with this index, which the session is about to enter.
+    func entering(_ index: Int, of session: Session) throws(SessionError) -> ExerciseState {
+        var next = ExerciseState()
+        next.labData = labData
+        let plan = session.plan
+        guard plan.steps[index].exercises.contains(where: \.usesLabData) else { return next }
+        var (first, state) = (0, session.state)
+        if let labData, labData.steps <= index {
+            (first, state) = labData
+        } else if index > 0 {
+            let rules = InputRules(behaviour: session.journal.header.behaviour).simulation(for: plan.lab)
+            state = try SessionState(plan, seed: state.historyBox.value.seed, rules: rules)
+        }
+        for step in plan.steps[first...index] {
+            try state.prepare(step, of: plan.lab)
+            state.invariants = InvariantMonitor([])
+            let start = state
+            for node in step.nodes {
+                if case .shell(let shell) = node {
+                    state.shell.runsLabCode = true
+                    for command in shell.solution { _ = state.run(command, stepStart: start) }
+                    state.shell.runsLabCode = false
+                } else if case .exercise(let exercise) = node, exercise.usesLabData, step.number == index + 1 {
+                    next.graders[exercise.number] = QueryGrader(exercise, on: state)
+                }
+            }
+        }
+        next.labData = (index + 1, state)
+        return next
+    }
+}

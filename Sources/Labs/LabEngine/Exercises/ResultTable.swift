@@ -1,0 +1,85 @@
+import BSON
+import LabFormat
+import Wording
+
+/// The rows of a result as text. If there are too many rows or columns, it keeps those that differ.
+package struct ResultTable: Sendable, Hashable, Encodable {
+    package enum Mark: String, Sendable, Encodable {
+        case same, differs, extra, missing, misplaced
+    }
+
+    package struct Cell: Sendable, Hashable, Encodable {
+        package let text: String
+        package let isWrong: Bool
+    }
+
+    package struct Row: Sendable, Hashable, Encodable {
+        package let mark: Mark?
+        package let cells: [Cell]
+    }
+
+    static let maxRows: Int = TableRows.maxRows
+    static let maxColumns: Int = TableRows.maxColumns
+    private static let maxCellLength: Int = 200
+
+    package let columns: [Cell]
+    package let rows: [Row]
+    /// Such as "3 documents" or "50 of 120 documents".
+    package let size: String
+
+    init(_ side: ResultComparison.Side) {
+        let shown = Self.indices(side.rows.indices, limit: Self.maxRows) { side.marks[$0] != .same }
+        let hasValues = shown.contains { side.rows[$0].document == nil } && !side.fields.contains("value")
+        let fields = side.fields + (hasValues ? ["value"] : [])
+        let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] })
+        let names = Self.indices(fields.indices, limit: Self.maxColumns) { wrong.contains(fields[$0]) }.map {
+            fields[$0]
+        }
+        columns = names.map { Cell(text: Self.shortened($0), isWrong: side.ownFields.contains($0)) }
+        rows = shown.map { index in
+            let row = side.rows[index].asRow
+            let cells = names.map { name in
+                Cell(
+                    text: row[name].map(Self.cell) ?? "",
+                    isWrong: side.ownFields.contains(name) || side.wrongFields[index]?.contains(name) == true)
+            }
+            return Row(mark: side.marks[index], cells: cells)
+        }
+        let total = counted(side.rows.count, hasValues ? "value" : "document")
+        size =
+            (shown.count < side.rows.count ? "\(shown.count) of \(total)" : total)
+            + (names.count < fields.count ? ", \(names.count) of \(fields.count) fields" : "")
+    }
+
+    private static func indices(_ all: Range<Int>, limit: Int, preferring isPreferred: (Int) -> Bool) -> [Int] {
+        (all.filter(isPreferred) + all.filter { !isPreferred($0) }).prefix(limit).sorted()
+    }
+
+    static func shortened(_ text: String) -> String {
+        let start = String(text.unicodeScalars.prefix(maxCellLength))
+        return start.utf8.count < text.utf8.count ? start + "…" : start
+    }
+
+    /// A string has quotes only if it could be mistaken for another value.
+    private static func cell(_ value: BSONValue) -> String {
+        guard let string = value.string.map(shortened), string.first?.isLetter == true, string == string.trimmed,
+            !["true", "false", "null"].contains(string)
+        else { return shortened(text(value)) }
+        return string
+    }
+
+    private static func text(_ value: BSONValue) -> String {
+        switch value {
+        case .array(let values): return "[" + values.prefix(maxCellLength).map(text).joined(separator: ", ") + "]"
+        case .document(let fields):
+            return "{ " + fields.prefix(maxCellLength).map { "\($0.key): \(text($0.value))" }.joined(separator: ", ")
+                + " }"
+        case .objectID(let id): return "ObjectId(\(id.hex))"
+        case .date:
+            let json = ExtendedJSON.relaxed(value)
+            let parts = json.split(separator: "\"")
+            return parts.count == 5 ? String(parts[3]).replacing("T00:00:00Z", with: "") : json
+        default: return value.int64?.description ?? value.double?.description ?? ExtendedJSON.relaxed(value)
+        }
+    }
+}

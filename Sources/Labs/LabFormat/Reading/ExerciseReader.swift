@@ -1,0 +1,41 @@
+extension BlockReader {
+    func exercise(_ fence: Fence, _ info: BlockInfo) -> ExerciseBlock {
+        func attribute(_ key: String) -> InfoString.Word? { fence.info.attributes.first { $0.key.text == key }?.value }
+        func fields(_ key: String) -> [String] { attribute(key)?.text.split(separator: ",").map(\.trimmed) ?? [] }
+
+        if let data = attribute("data"), !["lab", "sandbox"].contains(data.text) {
+            findings.report(
+                .value, at: data.offset, "`\(data.text)` is not a valid value for `data`", "Use `lab` or `sandbox`")
+        }
+        let test = attribute("test").map { Excerpt(text: $0.text, offset: $0.offset, line: fence.firstLine) }
+        if test != nil, let other = fence.info.attributes.first(where: { $0.key.text != "test" })?.key {
+            findings.report(
+                .unknownAttribute, at: other.offset, "An exercise with `test=` cannot have `\(other.text)=`",
+                "Remove it: the step's checks grade this exercise")
+        }
+        let (starter, _) = FragmentReader.read(fence.content, blanks: false, notes: false, findings: findings)
+        return ExerciseBlock(
+            title: info.title?.text ?? "", starter: starter, points: info.points ?? 0, declaredPoints: info.points,
+            test: test, order: fields("order"), unordered: fields("unordered"),
+            usesSandbox: attribute("data")?.text == "sandbox", line: fence.firstLine)
+    }
+
+    /// Adds an answer, a wrong answer or a variant to the last exercise among the nodes.
+    func addExercisePart(_ fence: Fence, _ info: BlockInfo, to nodes: inout [LabNode]) {
+        for index in nodes.indices.reversed() {
+            guard case .exercise(var exercise) = nodes[index] else { continue }
+            let part = ExerciseBlock.Part(
+                title: info.title?.text ?? "", fragment: shell(fence, info.kind).fragment, line: fence.firstLine)
+            switch info.kind {
+            case .exerciseAnswer: exercise.answers.append(part)
+            case .exerciseWrong: exercise.wrongs.append(part)
+            default: exercise.variants.append(part)
+            }
+            nodes[index] = .exercise(exercise)
+            return
+        }
+        findings.report(
+            .blockPlace, at: fence.offset, "This `\(info.kind.rawValue)` block has no exercise above it",
+            "Add an `exercise \"title\"` block with the starter code")
+    }
+}

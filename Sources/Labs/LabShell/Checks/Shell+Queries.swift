@@ -1,0 +1,51 @@
+import BSON
+package import LabSandbox
+import ShellSyntax
+
+extension Shell {
+    package static let maxResultRows: Int = 100_000
+
+    /// Runs code on a copy of this shell for its last value, which is not printed. A cursor is read to its end.
+    ///
+    /// The result has either a value or an error.
+    package func query(_ source: String, on sandbox: inout Sandbox) -> ShellResult {
+        let program: Program
+        do { program = try Parser.parse(source).get() } catch { return ShellResult(error: ShellError(error)) }
+        var shell = self
+        var value: BSONValue?
+        var result = shell.evaluate(on: &sandbox, start: nil, limits: .check) { (machine) throws(Interruption) in
+            _ = try machine.run(program.statements)
+            value = try machine.lastValue(at: program.statements.last?.span ?? SourceSpan(start: 0, end: 0))
+            return .undefined
+        }
+        result.value = value
+        return result
+    }
+}
+
+extension Machine {
+    fileprivate mutating func lastValue(at span: SourceSpan) throws(Interruption) -> BSONValue {
+        let noValue = ShellError(
+            "", "The code has no result.", remedy: "End it with a query, without assigning or printing it.")
+        let tooLarge = ShellError(
+            "", "The result has more than \(Shell.maxResultRows) documents.", remedy: "Filter or group them.")
+        let last = completion
+        if case .undefined = last { throw .error(noValue) }
+        if case .object(let reference) = last {
+            switch state.heap[reference] {
+            case .cursor:
+                var rows: [BSONValue] = []
+                while let row = try nextValue(of: reference, at: span) {
+                    guard rows.count < Shell.maxResultRows else { throw .error(tooLarge) }
+                    rows.append(try bson(of: row, at: span))
+                }
+                return .array(rows)
+            case .array(let rows) where rows.count > Shell.maxResultRows: throw .error(tooLarge)
+            case .function, .method, .collection, .database:
+                throw .error(ShellError("", noValue.message, at: span, remedy: "End it with a call, such as find()."))
+            default: break
+            }
+        }
+        return try bson(of: last, at: span)
+    }
+}

@@ -1,0 +1,230 @@
+import LabFormat
+import Testing
+
+@testable import LabEngine
+
+@Suite struct ExerciseTests {
+    static let answer = "db.orders.find({ paid: true })"
+
+    static func query(_ answer: String = answer, attributes: String = "", starter: String = "", title: String = "Paid")
+        -> String
+    {
+        "```exercise points=3 \(attributes) \"\(title)\"\n\(starter)\n```\n\n```exercise answer\n\(answer)\n```\n\n"
+    }
+
+    static let parts = """
+        ```exercise wrong "Filter by `paid`."
+        db.orders.find()
+        ```
+
+        ```exercise variant "with a new order"
+        const hidden = 99
+        db.orders.insertOne({ _id: hidden, paid: true, total: 1 })
+        ```
+
+        """
+
+    static let function = """
+        ```exercise test="add(7)" "Add an order"
+        function add(id) {}
+        ```
+
+        ```check "Added"
+        db.orders.countDocuments() == 4   // No order was added. Insert one.
+        ```
+
+        ```shell solution
+        const add = id => db.orders.insertOne({ _id: id })
+        add(7)
+        ```
+
+        """
+
+    static func text(_ blocks: String) -> String {
+        """
+        ---
+        title: Orders
+        difficulty: beginner
+        minutes: 5
+        sandbox: { shards: 2 }
+        ---
+
+        ```shell setup
+        db.orders.insertMany([{ _id: 1, paid: true, total: 5 }, { _id: 2, paid: false, total: 5 }, { _id: 3, paid: true, total: 2 }])
+        ```
+
+        ## Query
+
+        \(blocks)
+        """
+    }
+
+    func session(_ blocks: String = query() + parts, mode: Mode = .lab) throws -> Session {
+        try Session(
+            Sample.lab(Self.text(blocks)), identity: SessionIdentity(lab: "sample/sample", learner: "ann"), mode: mode)
+    }
+
+    func run(_ code: String, in session: inout Session, number: Int = 1) throws -> ExerciseResult {
+        let effects = session.handle(.exercise(number, code))
+        return try #require(effects.last?.exerciseResult, "\(effects)")
+    }
+
+    @Test("Runs are free, a solved exercise stays solved, and a replay gives the same points")
+    func solving() throws {
+        var session = try session()
+        let wrong = try run("db.orders.find({})", in: &session)
+        #expect(wrong.summary == "1 extra document.")
+        #expect(wrong.advice == "Filter by `paid`.")
+        session.type(.check)
+        #expect(session.points == 0)
+        #expect(try run("db.orders.find().toArray().filter(o => o.paid).reverse()", in: &session).isCorrect)
+        session.type(.exercise(1, "5"), .command("db.orders.drop()"), .undo(1), .check)
+        #expect(session.points == 3)
+        let replayed = try Replay.session(
+            session.plan.lab, header: session.journal.header, lines: session.journal.lines, explains: false)
+        #expect(replayed.points == 3)
+        #expect(replayed.code(of: replayed.step.exercises[0], inStep: 1) == "5")
+    }
+
+    @Test(
+        "Wrong code gets its message, and changes nothing",
+        arguments: [
+            ("[{ _id: 1, paid: true, total: 5 }, { _id: 3, paid: true, total: 2 }]", "does not read the data"),
+            ("db.orders.find({ _id: { $in: [1, 3] } })", "with a new order"),
+            ("db.orders.find({ _id: { $in: [1, 3, typeof hidden == 'number' ? hidden : 0] } })", "with a new order"),
+            ("db.orders.deleteMany({}); db.orders.find()", "found nothing"),
+            ("db = db.getSiblingDB('other'); db.orders.find()", "found nothing"),
+            ("1\ndb.orders.find({ paid true })", "Line 2: "), ("while (true) {}", "steps"),
+            ("const a = db.orders.find()", "no result"), ("", "no result"), ("db.orders.find", "with a call"),
+            ("Array(100001).fill(0)", "more than 100000"),
+        ])
+    func wrongCode(code: String, words: String) throws {
+        var session = try session()
+        let before = session.stateHash()
+        let result = try run(code, in: &session)
+        #expect(result.summary.contains(words))
+        #expect(session.currentVerdicts.map(\.holds) == [false])
+        #expect(session.stateHash() == before)
+        #expect(try run(Self.answer, in: &session).isCorrect)
+    }
+
+    @Test("The data comes from the setups and the shown commands above, whatever the learner has done")
+    func labData() throws {
+        let insert = { (id: Int) in "```shell\ndb.orders.insertOne({ _id: \(id), paid: true })\n```\n\n" }
+        var session = try session(
+            "```step\npoints: 0\n```\n\n" + insert(4) + "## Next\n\n" + insert(5) + Self.query() + insert(6))
+        session.type(.command("db.orders.drop()"), .next)
+        let result = try run(Self.answer, in: &session)
+        #expect(result.isCorrect)
+        #expect(result.actual?.rows.map { $0.cells[0].text } == ["1", "3", "4", "5"])
+        #expect(result.notes.joined().contains("your own data"))
+    }
+
+    @Test("With data=sandbox, the learner's data counts, and must not be empty")
+    func ownData() throws {
+        var session = try session(Self.query(attributes: "data=sandbox"))
+        let refused = session.type(.command("db.orders.drop()"), .exercise(1, "[]"))
+        #expect(refused.errors == ["Your sandbox does not have the data for this exercise yet."])
+        session.type(.command("db.orders.insertOne({ _id: 8, paid: true })"))
+        #expect(try run(Self.answer, in: &session).expected?.size == "1 document")
+    }
+
+    @Test("Expert mode gives only names and counts")
+    func expertMode() throws {
+        var session = try session(mode: .expert)
+        let result = try run("db.orders.find()", in: &session)
+        #expect(result.expected == nil)
+        #expect(result.advice == nil)
+        #expect(result.actual?.rows.map(\.mark) == [nil, nil, nil])
+        #expect(session.expectedTable(of: session.step.exercises[0]) == nil)
+    }
+
+    @Test("The next hint is that of the open exercise")
+    func hints() throws {
+        var session = try session(
+            Self.query() + "```hint\nFirst\n```\n\n" + Self.query(title: "Again") + "```hint\nSecond\n```")
+        session.type(.exercise(1, Self.answer), .hint, .hint)
+        #expect(session.hintsShown.map(\.trimmed) == ["Second", "First"])
+    }
+
+    @Test("The answer is the solution")
+    func solution() throws {
+        var (solved, givenUp) = (try session(), try session())
+        solved.type(.solution(run: true), .check)
+        #expect(solved.points == 1)
+        givenUp.type(.giveUp)
+        #expect(givenUp.debrief(ofStep: 1, allowsSolutions: true)?.solutions.map(\.text) == [Self.answer])
+    }
+
+    @Test("A regrade follows an exercise that has moved, and applies a new variant")
+    func regrading() throws {
+        var session = try session(Self.query())
+        session.type(.exercise(1, "db.orders.find({ _id: { $in: [1, 3] } })"), .check)
+        for (blocks, points) in [
+            (Self.query("db.orders.find()", title: "All") + Self.query(), 3), (Self.query() + Self.parts, 0),
+        ] {
+            let lab = try Sample.lab(Self.text(blocks))
+            #expect(LabDigest.logic(lab) != session.journal.header.logic)
+            let regraded = try Replay.regraded(
+                in: lab, from: session.plan.lab, header: session.journal.header, lines: session.journal.lines)
+            #expect(regraded.points == points)
+        }
+    }
+
+    @Test("A function runs from the step's start, as one input to undo")
+    func functionExercise() throws {
+        var session = try session(Self.function)
+        let code = "const add = id => db.orders.insertOne({ _id: id })"
+        #expect(try run("function add() {}", in: &session).summary == "No order was added.")
+        session.type(.command("db.orders.drop()"))
+        #expect(try run(code, in: &session).isCorrect)
+        #expect(try run(code, in: &session).isCorrect)
+        #expect(try run("db.orders.drop()\nnothing()", in: &session).errorLine == 2)
+        #expect(session.holdsAllChecks)
+        session.type(.undo(2))
+        #expect(!session.holdsAllChecks)
+        #expect(session.lastResult(of: session.step.exercises[0]) == nil)
+        #expect(try self.session(Self.function, mode: .demo).demonstration == [.exercise(1, code)])
+    }
+
+    @Test("The line of an input gives that input", arguments: ["db.a.find()", "2 + 2", "a = 1\n{\nb\n}"])
+    func typedLine(code: String) {
+        #expect(TypedLine(Input.exercise(2, code).line()) == .input(.exercise(2, code)))
+    }
+
+    static let plantedFaults: [(String, String?)] = [
+        (query() + parts, nil), (function, nil),
+        (query("db.orders.find().sort({ total: -1 }).limit(2)", attributes: "order=total"), nil),
+        (query(starter: answer), "already passes"), (query("db.orders.find({ $x: 1 })"), "The answer fails"),
+        (query() + "```exercise answer\ndb.orders.find()\n```", "disagrees"),
+        (query() + "```exercise wrong \"Ids\"\ndb.orders.find({ _id: { $ne: 2 } })\n```", "wrong answer passes"),
+        (query() + "```exercise variant \"again\"\ndb.orders.insertOne({ _id: 1 })\n```", "The variant fails"),
+        (query("db.orders.find().limit(1)"), "depends on the order"),
+        (
+            query(
+                "db.orders.aggregate([{ $group: { _id: '$paid', n: { $max: '$total' } } }, { $sort: { n: 1 } }, { $limit: 1 }])"
+            ), "depends on the order"
+        ),
+        (query(attributes: "order=price"), "no field `price`"), (query("db.orders.find({ paid: 5 })"), "finds nothing"),
+    ]
+
+    @Test("The lab test finds planted faults", arguments: plantedFaults)
+    func proofs(blocks: String, words: String?) throws {
+        let proof = StepProof(entry: try session(blocks))
+        let results =
+            proof.exerciseErrors() + proof.exercises(solvedAt: proof.solution(proof.routes[0]).end, isStrict: true)
+        let finding = results.compactMap { $0.failure ?? $0.warning }.first
+        #expect(words.map { finding?.contains($0) == true } ?? (finding == nil), "\(finding ?? "")")
+    }
+
+    @Test(
+        "Lint names a misplaced or missing block",
+        arguments: [
+            ("```exercise \"Paid\"\n```", "has no answer"), (parts + query(), "no exercise above"),
+            (function + parts, "cannot have answers"), (query(attributes: "data=mine"), "not a valid value"),
+            ("```exercise\nold\n```\n\n" + query(), "has no title"), (query("db.orders.fnd()"), "fnd"),
+        ])
+    func lint(blocks: String, words: String) {
+        #expect(ScenarioLab.lint(Self.text(blocks)).map(\.message).joined().contains(words))
+    }
+}
