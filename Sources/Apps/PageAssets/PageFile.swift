@@ -14,10 +14,10 @@ package struct PageFile: Sendable {
         "site.css": [
             "base", "header", "layout", "prose", "images", "step", "cards", "tasks", "tries", "written", "shell",
             "charts", "stage", "exercises", "sandbox", "catalogue", "account", "grade", "help", "phone", "board",
-            "review", "tiles", "growing",
+            "review", "tiles", "growing", "editor", "results",
         ],
         "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions"],
-        "handout.css": ["base", "prose", "images", "charts", "handout", "summary", "handout-print"],
+        "handout.css": ["base", "prose", "images", "charts", "results", "handout", "summary", "handout-print"],
         "summary.css": ["summary", "cheat-sheet"],
         "lab-picker.css": ["lab-picker"],
         "live-sandbox.css": ["live-sandbox"],

@@ -51,8 +51,8 @@ function title(card, isFolded) {
   }
   if (!isFolded && card.querySelector('.question')) return card.querySelector('[data-predict]') ? 'a prediction' : 'a question'
   const answer = [...card.querySelectorAll('[data-answer]')].map(line).join('\n') || null
-  return answer ?? words('.prose > :is(h3, h4)') ?? words('.ask') ?? words('legend')
-    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('#controls .try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? words('') ?? ''
+  return answer ?? words('.editor-link b') ?? words('.prose > :is(h3, h4)') ?? words('.ask') ?? words('legend')
+    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('#controls .try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? line(card.querySelector('.pin :is(h3, figcaption)')) ?? words('') ?? ''
 }
 
 // A tick, a cross, or neither for a card that was skipped and for a prediction without a result.
@@ -75,7 +75,7 @@ function setButtons(container, buttons) {
 function showCard(card, view) {
   if (view === 'folded' && step.reopened.has(card.id)) view = 'reopened'
   card.dataset.view = view
-  const [fold, , actions] = card.children
+  const [fold, actions] = [card.firstElementChild, card.lastElementChild]
   const isFoldable = !showsAll && ['folded', 'reopened'].includes(view)
   setButtons(fold, isFoldable ? [['fold', ('failed' in card.dataset ? 'Failed: ' : '') + title(card, true), mark(card)]] : [])
   fold.firstChild?.setAttribute('aria-expanded', view === 'reopened')
@@ -140,7 +140,7 @@ function update() {
     showCard(card, card === step.current ? 'current' : card === context || isOwed || card === writingCard() ? 'context' : isPast ? 'folded' : 'later')
     // The line of a result also stands for its prediction.
     const result = byId(card.querySelector('.question')?.id.replace('question-', 'result-'))
-    const isReplaced = !showsAll && card.dataset.view === 'folded' && result && isResult(result) && !isAhead(result) && !card.querySelector('.card-body > .prose')
+    const isReplaced = !showsAll && card.dataset.view === 'folded' && result && isResult(result) && !isAhead(result) && !card.querySelector('.card-body > .prose, .pin')
     card.hidden = isAhead(card) || Boolean(isReplaced)
   }
   text.toggleAttribute('data-all', showsAll)
@@ -230,9 +230,10 @@ const actions = {
   },
 }
 
-// A link can lead into any card.
+// A link can lead into any card. One to an editor opens the card of its exercise.
 function openTarget(fragment) {
-  const card = byId(decodeURIComponent(fragment.slice(1)))?.closest('#text[data-cards] .step-card')
+  const editorLink = [...document.querySelectorAll('.editor-link a')].find((link) => link.hash === fragment)
+  const card = (editorLink ?? byId(decodeURIComponent(fragment.slice(1))))?.closest('#text[data-cards] .step-card')
   if (!card || card === step.current) return
   if (card.dataset.view === 'later') step.order.leave(cards().slice(0, cards().indexOf(card)))
   else step.reopened.add(card.id)

@@ -1,7 +1,8 @@
 // The command field: its keys, its history, and a draft that survives links and reloads in the same tab.
 import { openMark } from './open-input.js'
 import { fitShell } from './shell-size.js'
-import { closeSuggestions, handleSuggestionKey } from './suggestions.js'
+import { closeSuggestions, handleSuggestionKey, offerSuggestions } from './suggestions.js'
+import { isInputMethodKey } from './text-field.js'
 
 const field = document.getElementById('command')
 const content = document.getElementById('content')
@@ -84,9 +85,6 @@ function restoreDraft() {
   }
 }
 
-// Safari ends a composition before it sends the key that confirmed it, which then has only this code.
-export const isInputMethodKey = (event) => event.isComposing || event.keyCode === 229
-
 function recall(event, index) {
   event.preventDefault()
   if (historyIndex === commands.length) unsentText = field.value
@@ -132,5 +130,6 @@ document.addEventListener('click', (event) => {
 document.addEventListener('command:edit', (event) => editCommand(event.detail))
 document.addEventListener('page:update', fitField)
 
+offerSuggestions(field, (list) => field.parentNode.append(list))
 restoreDraft()
 fitField()

@@ -48,7 +48,7 @@ document.addEventListener('click', (event) => {
 // A learner who changes a blank of a line that has run means to run it again.
 document.addEventListener('input', ({ target }) => target.closest('.line')?.querySelector('.again')?.setAttribute('open', ''))
 
-const runsCommand = (data) => ['play', 'try'].includes(data.get('do')) || /^\s*([^:\s]|:\d|:try\b)/.test(data.get('line') ?? '')
+const runsCommand = (data) => ['play', 'try', 'code'].includes(data.get('do')) || /^\s*([^:\s]|:\d|:(try|code)\b)/.test(data.get('line') ?? '')
 
 // The server adds the drafts of written answers to the attempt before these inputs.
 const commitsDrafts = (data) => ['check', 'next', 'give-up', 'commit'].includes(data.get('do'))
@@ -115,7 +115,7 @@ async function send({ action, data, typed, isSceneAction }) {
     // A reload must not return to an earlier step or fill the command field again.
     if (location.href !== action) history.replaceState(null, '', action)
     // On a phone the page scrolls.
-    const isWriting = document.activeElement.matches('[data-draft]')
+    const isWriting = document.activeElement.matches('[data-draft], .editor textarea')
     const hasOutput = typed !== undefined && (lastEntry() !== earlierEntry || earlierEntry?.id === '')
     if (response.ok && hasOutput && !isWriting) document.getElementById('shell').scrollIntoView({ block: 'nearest' })
     return response.ok

@@ -25,8 +25,8 @@ export function track(element, source = element.cloneNode(true)) {
 // A field keeps what was typed unless the server has a new value for it.
 export function copyAttributes(element, fresh) {
   for (const name of element.getAttributeNames()) {
-    // The style of a written answer's field is the size to which it was dragged.
-    const isLearners = clientAttributes.includes(name) || name === 'style' && element.matches('[data-draft]')
+    // The style of a written answer's field or of an editor is the size to which it was dragged.
+    const isLearners = clientAttributes.includes(name) || name === 'style' && element.matches('[data-draft], .code-field')
     if (!fresh.hasAttribute(name) && !isLearners) element.removeAttribute(name)
   }
   for (const { name, value } of fresh.attributes) {

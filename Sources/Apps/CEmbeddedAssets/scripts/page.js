@@ -22,7 +22,7 @@ export function show(text, { isSceneAction = false } = {}) {
   const fresh = page.getElementById('content')
   const isNewStep = ['attempt', 'step'].some((key) => content.dataset[key] !== fresh.dataset[key])
   const focusPath = ancestorIds(document.activeElement)
-  const isTyping = document.activeElement.matches('textarea') && document.activeElement.value !== ''
+  const isTyping = document.activeElement.matches('textarea:not([name=code])') && document.activeElement.value !== ''
   const isStepping = byId('inputs') !== null
   const feedback = new Set(feedbackParts().map((part) => part.id))
   const lastEntry = byId('entries').lastElementChild
@@ -31,6 +31,7 @@ export function show(text, { isSceneAction = false } = {}) {
   copyAttributes(byId('side'), page.getElementById('side'))
   if (isNewStep) byId('text').remove()
   for (const part of parts) morphChanged(part, page.getElementById(part.id))
+  updateEditors(page.getElementById('editors'), isNewStep)
   const status = page.getElementById('status')
   setStatus(status.textContent, status.classList.contains('shown'))
   document.title = page.title
@@ -47,6 +48,20 @@ export function show(text, { isSceneAction = false } = {}) {
   pollRunningInput()
   document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction } }))
   return true
+}
+
+// Only steps with exercises have editors, and load their script.
+function updateEditors(fresh, isNewStep) {
+  if (isNewStep || !fresh) byId('editors')?.remove()
+  if (!fresh) return
+  if (byId('editors')) return morphChanged(byId('editors'), fresh)
+  byId('side').prepend(document.importNode(fresh, true))
+  startEditors()
+}
+
+function startEditors() {
+  track(byId('editors'))
+  import('./editors.js')
 }
 
 // Hints, advice and explanations, which are scrolled into view when they appear.
@@ -109,5 +124,6 @@ export async function openTab(address) {
   else if (show(text)) history.replaceState(null, '', address.split('#')[0])
 }
 
+if (byId('editors')) startEditors()
 showLastEntry({ isInUse: false })
 pollRunningInput()

@@ -10,11 +10,12 @@ export function fetchScenes(address, options = {}) {
   return fetch(address, { ...options, headers })
 }
 
-/** Shows a wide scene's headlines in its footer whenever that makes the drawing larger, and tells tiles.css a tall one's shape. */
+/** Shows a wide scene's headlines in its footer whenever that makes the drawing larger, and tells the style sheets a tall one's shape. */
 export function keepFitted(panel) {
   const fit = () => {
     const tall = panel.querySelector('.scene.tall')?.viewBox.baseVal
     if (tall) document.documentElement.style.setProperty('--scene-ratio', tall.height / tall.width)
+    if (tall) document.documentElement.style.setProperty('--drawing-height', `${tall.height}px`)
     const footer = panel.querySelector('.scene > .footer')
     const svg = footer?.parentElement
     const scale = box => {

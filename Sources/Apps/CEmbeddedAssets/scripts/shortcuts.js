@@ -1,6 +1,6 @@
 // Keyboard shortcuts, which can be turned off in the menu.
-import { isInputMethodKey } from './command-field.js'
 import { toggleMenu } from './menu.js'
+import { isInputMethodKey } from './text-field.js'
 
 // With Alt, so that no stray letter costs points or leaves a step. Buttons are found by value, as labels get translated.
 const actions = { c: 'check', h: 'hint', n: 'next' }
@@ -46,6 +46,8 @@ function redirectKey(event) {
   } else if (/^\S$/u.test(event.key)) {
     if (event.key === '/') event.preventDefault()
     // The browser then types the character into the field.
-    document.getElementById('command').focus()
+    const editor = event.key !== '/' && document.querySelector('.editor[data-view] textarea')
+    const field = editor || document.getElementById('command')
+    field.focus()
   }
 }

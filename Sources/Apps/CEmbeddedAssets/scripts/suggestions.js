@@ -1,9 +1,15 @@
-// Completion in the command field.
-const field = document.getElementById('command')
+// Completion in the command field and in editors.
+import { replaceRange } from './text-field.js'
+
+// The text before the caret is sent in a URL, whose length is limited.
+const maxContextLength = 600
+
 const list = Object.assign(document.createElement('ul'), { id: 'suggestions', className: 'suggestions' })
 list.setAttribute('role', 'listbox')
 list.setAttribute('aria-label', 'Suggestions')
 
+// The field that was last typed in.
+let field = null
 let selected = 0
 let lastRequest = 0
 
@@ -11,13 +17,14 @@ export function closeSuggestions() {
   // Discards responses that are still in flight.
   lastRequest += 1
   list.remove()
-  field.removeAttribute('aria-activedescendant')
-  field.removeAttribute('aria-controls')
+  field?.removeAttribute('aria-activedescendant')
+  field?.removeAttribute('aria-controls')
 }
 
 // Returns whether the key was meant for the open list.
 export function handleSuggestionKey({ key, shiftKey }) {
   if (!list.isConnected) return false
+  if (['ArrowLeft', 'ArrowRight', 'Home', 'End'].includes(key)) closeSuggestions()
   const count = list.children.length
   if (key === 'Tab' && !shiftKey) accept(list.children[selected].textContent)
   else if (key === 'Escape') closeSuggestions()
@@ -36,17 +43,18 @@ function completionAddress(line) {
   return address
 }
 
-async function suggest() {
-  const line = field.value.slice(0, field.selectionStart)
+async function suggest(place) {
+  const caret = field.selectionStart
+  const line = field.value.slice(0, caret).slice(-maxContextLength)
   const request = ++lastRequest
   if (!/[\p{L}\p{N}_$.:]$/u.test(line)) return closeSuggestions()
   await new Promise((resolve) => setTimeout(resolve, 80))
   if (request !== lastRequest) return
   const words = await fetch(completionAddress(line)).then((response) => response.json()).catch(() => [])
   if (request !== lastRequest) return
-  if (!words.length) return closeSuggestions()
+  if (!words.length || field.selectionStart !== caret) return closeSuggestions()
   list.replaceChildren(...words.map(option))
-  field.parentNode.append(list)
+  place(list)
   field.setAttribute('aria-controls', list.id)
   select(0)
 }
@@ -71,12 +79,19 @@ function select(index) {
 function accept(word) {
   const before = field.value.slice(0, field.selectionStart)
   const typed = before.startsWith(':') ? before : before.match(/[\p{L}\p{N}_$]*$/u)[0]
-  field.setRangeText(word, before.length - typed.length, before.length, 'end')
-  field.dispatchEvent(new Event('input'))
+  replaceRange(field, word, before.length - typed.length, before.length)
   closeSuggestions()
 }
 
-field.setAttribute('aria-autocomplete', 'list')
-field.addEventListener('input', suggest)
-field.addEventListener('blur', closeSuggestions)
+// `place` adds the list to the page.
+export function offerSuggestions(target, place) {
+  target.setAttribute('aria-autocomplete', 'list')
+  target.addEventListener('input', () => {
+    if (document.activeElement !== target) return
+    field = target
+    suggest(place)
+  })
+  for (const type of ['blur', 'pointerdown']) target.addEventListener(type, closeSuggestions)
+}
+
 document.addEventListener('page:update', closeSuggestions)

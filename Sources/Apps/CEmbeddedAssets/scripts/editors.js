@@ -1,0 +1,109 @@
+// Shows the editor that the current card is about, or the one that the learner picks. It gets `data-view`.
+// page.js loads this module once a step has an exercise.
+import { CodeField } from './code-field.js'
+import { showLastEntry } from './shell-size.js'
+
+const byId = (id) => document.getElementById(id)
+const editors = () => [...document.querySelectorAll('.editor')]
+const linkedEditor = (link) => editors().find((editor) => `#${editor.id}` === link?.hash)
+const editorOf = (card) => linkedEditor(card?.querySelector('.editor-link a'))
+const shownEditor = () => document.querySelector('.editor[data-view]')
+const continueButton = () => document.querySelector('.card-actions [data-card=continue]')
+
+const fields = new WeakMap()
+// What the shown editor was chosen for: the current card, or without cards the editor that the server suggests.
+let subject = null
+// The editor whose code is running, and whether its card was already done.
+let run = null
+let sandboxKind = byId('side').className
+
+function show(editor) {
+  for (const other of editors()) other.toggleAttribute('data-view', other === editor)
+  byId('editors').dataset.view = editor ? 'editor' : 'scene'
+}
+
+function openTab(name) {
+  const tab = shownEditor()?.querySelector(`.result-tabs [value=${name}]`)
+  if (tab) tab.checked = true
+}
+
+// Text and predictions lead up to the next action. Questions, results and the debrief look back at the last one.
+function editorAbout(card) {
+  const cards = [...document.querySelectorAll('.step-card')]
+  const place = cards.includes(card) ? cards.indexOf(card) : cards.length
+  const hasAction = (other) => other.matches('[data-kind=lines], [data-kind=task], :has(.editor-link)')
+  const next = card.matches('[data-kind=read], [data-kind=prediction]') && cards.slice(place).find(hasAction)
+  const action = next || cards.slice(0, place + 1).findLast(hasAction)
+  if (!action?.matches('[data-kind=task]:not(:has(.editor-link, .line, #controls))')) return editorOf(action)
+  // A function's tasks can have a card of their own.
+  const earlier = cards.slice(0, cards.indexOf(action)).map(editorOf)
+  return earlier.find((editor) => editor?.dataset.kind === 'function')
+}
+
+function follow() {
+  if (!byId('editors')) return
+  const card = document.querySelector('#text [aria-current=step]')
+  const suggested = document.querySelector('.editor[data-current]')
+  if (subject === (card ?? suggested) && byId('editors').dataset.view) return
+  subject = card ?? suggested
+  // A response must not hide the field in which the learner is typing.
+  if (document.activeElement.matches('.editor[data-view] textarea')) return
+  show(card ? editorAbout(card) : suggested)
+  if (editorOf(card)) openTab('result')
+  else if (card?.matches('[data-kind=prediction], :has([data-spotlight])')) openTab('cluster')
+}
+
+function showVerdict({ editor, wasDone }) {
+  const field = fields.get(editor)
+  if (editor !== shownEditor() || !field.isUnchanged) return
+  showLastEntry({ isInUse: false })
+  field.revealError()
+  editor.querySelector('.result-bar').scrollIntoView({ block: 'nearest' })
+  if (wasDone || editor.dataset.state !== 'correct' || !editor.contains(document.activeElement)) return
+  if (editorOf(subject) !== editor) return
+  const button = [editor.querySelector('.onward'), continueButton()].find((button) => button?.offsetParent)
+  button?.focus()
+}
+
+function update() {
+  // Code that was tried on a copy stays when the learner returns to their sandbox.
+  const keepsText = sandboxKind !== byId('side').className
+  sandboxKind = byId('side').className
+  follow()
+  for (const editor of editors()) {
+    if (!fields.has(editor)) fields.set(editor, new CodeField(editor))
+    if (fields.get(editor).update({ keepsText }) && 'current' in editor.dataset) show(editor)
+  }
+}
+
+document.addEventListener('click', (event) => {
+  const { target } = event
+  if (!byId('editors') || !target.closest) return
+  const link = target.closest('a[href^="#editor"]')
+  const picked = link?.hash === '#editors' ? (shownEditor() ?? editors()[0]) : linkedEditor(link)
+  if (picked) {
+    event.preventDefault()
+    show(picked)
+    picked.querySelector('.editor-form').scrollIntoView({ block: 'nearest' })
+    if (link.hash !== '#editors') picked.querySelector('textarea').focus()
+  } else if (target.matches('.editor .onward')) {
+    continueButton()?.focus({ preventScroll: true })
+    continueButton()?.click()
+  } else if (target.closest('[data-spotlight]')) {
+    openTab('cluster')
+  }
+})
+
+document.addEventListener('submit', ({ target }) => {
+  const editor = target.closest('.editor')
+  if (editor) run = { editor, wasDone: continueButton() !== null }
+})
+document.addEventListener('page:idle', () => {
+  if (run) showVerdict(run)
+  run = null
+})
+document.addEventListener('card:change', follow)
+document.addEventListener('page:update', update)
+
+update()
+if (linkedEditor(location)) show(linkedEditor(location))
