@@ -95,12 +95,20 @@ struct TaskList {
         return """
             <li class="task \(style)" id="task-\(verdict.id)">
               <span class="mark" role="img" aria-label="\(word)">\(Markup.tick)</span>
-              <span class="title">\(page.prose.title(verdict.markdown))</span>
+              \(title(of: verdict))
               \(if: verdict.of > 0, points)
               \(verdict.quantity.map { quantity($0, of: verdict, showsAdvice: showsAdvice) } ?? note(on: verdict))
               \(advice)
             </li>
             """
+    }
+
+    private func title(of verdict: Verdict) -> Markup {
+        guard let exercise = session.step.exercises.first(where: { $0.taskID == verdict.id }) else {
+            return "<span class=\"title\">\(page.prose.title(verdict.markdown))</span>"
+        }
+        let title = page.prose.title(verdict.markdown, allowsLinks: false)
+        return "<a class=\"title\" href=\"#editor-\(exercise.number)\">\(title)</a>"
     }
 
     private func quantity(_ quantity: Quantity, of verdict: Verdict, showsAdvice: Bool) -> Markup {

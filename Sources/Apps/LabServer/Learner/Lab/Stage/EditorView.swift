@@ -48,7 +48,8 @@ struct EditorView {
             <section class="editor" id="editor-\(number)" aria-labelledby="code-label-\(number)" data-state="\(state)"
               data-kind="\(exercise.isQuery ? "query" : "function")"\(if: number == current, " data-current")>
             \(form(errorLine: result?.errorLine))
-            <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs)</div>
+            <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs)
+            \(if: !page.isReadOnly, #"<button type="button" class="main onward">Continue</button>"#)</div>
             <div class="result-notes">\(notes)</div>
             <div class="result-body">\(output(result?.output ?? ""))\(tables(result))</div>
             </section>
@@ -59,21 +60,23 @@ struct EditorView {
         let unsent = page.unsentCode.flatMap { $0.number == number ? $0.text ?? exercise.starter : nil }
         let code = unsent ?? session.code(of: exercise, inStep: session.stepNumber)
         let rows = min(max(code.utf8.count { $0 == 0x0A } + 2, 4), 14)
-        let buttons: Markup = """
-            <div class="editor-buttons"><button name="do" value="code" class="small">Run code</button>
-            \(exercise.test.map { "<span class=\"test\">Restarts the step, and runs <code>\($0)</code></span>" })
-            <a class="reset" href="\(url: page.address.path("", [("reset", String(number))]))#editor-\(number)">Reset</a></div>
-            """
+        let run: Markup = #"<button name="do" value="code" class="small main">Run code</button><kbd>Ctrl+Enter</kbd>"#
+        let resetPath = page.address.path("", [("reset", String(number))])
+        let reset: Markup = "<a class=\"reset\" href=\"\(url: resetPath)#editor-\(number)\">Reset</a>"
+        let test: Markup? = exercise.test.map {
+            "<span class=\"test\">Restarts the step, and runs <code>\($0)</code></span>"
+        }
         // Browsers drop a line break at the start of a text area.
         return page.form(
             number: number, style: "editor-form",
             """
-            <label for="code-\(number)" id="code-label-\(number)"><span class="visually-hidden">Code: </span>\(page.prose.plain(exercise.title))</label>
             <div class="code-field"><div class="code-layers" data-keep></div>
             <textarea id="code-\(number)" name="code" rows="\(rows)" autocomplete="off" autocapitalize="off" autocorrect="off"
               spellcheck="false" translate="no" aria-describedby="verdict-\(number)" data-starter="\(exercise.starter)"
               \(errorLine.map { " data-error-line=\"\($0)\"" })>\("\n" + code)</textarea></div>
-            \(if: !page.isReadOnly, buttons)
+            <div class="editor-buttons">\(if: !page.isReadOnly, run)<span class="about">
+            <label for="code-\(number)" id="code-label-\(number)"><span class="visually-hidden">Code: </span>\(page.prose.plain(exercise.title))</label>
+            \(test)</span>\(if: !page.isReadOnly, reset)</div>
             """)
     }
 
