@@ -4,7 +4,7 @@ import LabFormat
 package import LabLibrary
 import SystemIO
 
-/// Copies a lab for `shardlab new --from`. Enhancements and other labs are referred to, and not copied.
+/// Copies a lab or converts a tutorial for `shardlab new --from`. Enhancements and other labs are referred to, and not copied.
 package enum LabCopy {
     /// Creates `topic/name.md` and the files that it uses in a labs folder, and returns its path.
     package static func create(_ id: String, in folder: String, from original: String, library: LabSearchPath)
@@ -17,13 +17,43 @@ package enum LabCopy {
         guard let source = library.folder(ofLab: original) else { throw .library(library.unknownLab(original)) }
         let texts = try fromLibrary(library.texts(ofLab: original, in: source))
         let lab = try fromLibrary(PlayableLab.edition(texts)).lab
-        let files = source.files(besideFile: original)
+        var attachments = attachments(of: lab, in: source.files(besideFile: original))
+        attachments[copy.name + TestFile.suffix] = texts.tests
+        return try copy.write(relinked(texts.lab, of: lab, to: copy), attachments: attachments)
+    }
+
+    /// Creates `topic/name.md` from a Markdown file, with its images. The report says which commands run.
+    package static func convert(_ file: String, to id: String, in folder: String) throws(AuthoringError) -> (
+        path: String, report: [String]
+    ) {
+        let copy = try NewDocument(id, in: folder)
+        guard !copy.isCourse else { throw .cannotCopyCourse }
+        guard let tutorial = try fromLibrary(ConvertedTutorial.tutorial(at: file)),
+            !tutorial.looksLikeLab || tutorial.labKeys != nil
+        else {
+            throw .library(
+                PlainError("\(file) is already a lab. Check it with shardlab lint, or copy it with --from topic/name."))
+        }
+        let converted = try fromLibrary(
+            ConvertedTutorial(tutorial, at: file, as: id + ".md", index: try? copy.labs.library().index))
+        let files = converted.texts.parsedLab.lab.map { attachments(of: $0, in: LabFiles(besideFile: file)) }
+        let exercise = """
+            To turn a query into a graded exercise, change its ```shell to ```exercise answer, put an empty
+            ```exercise "Title" block above it, and remove {.reading} from the step's heading.
+            """
+        return (
+            try copy.write(converted.texts.lab, attachments: files ?? [:]),
+            converted.notes + [converted.summary, exercise]
+        )
+    }
+
+    /// Lint reports an image that is missing in the original for the copy too.
+    private static func attachments(of lab: Lab, in files: LabFiles) -> [String: [UInt8]] {
         var attachments: [String: [UInt8]] = [:]
-        // Lint reports an image that is missing in the original for the copy too.
         for path in (lab.imagePaths + lab.attachedFiles.map(\.path)).compactMap(LabFiles.normalized) {
             attachments[path] = try? files.read(path, maxBytes: AttachedFile.maxBytes).get()
         }
-        return try copy.write(relinked(texts.lab, of: lab, to: copy), attachments: attachments)
+        return attachments
     }
 
     /// Rewrites relative links and link definitions, so that they keep their targets. Links to the lab lead to the copy.

@@ -47,7 +47,7 @@ package enum LabPaths {
             }
             return found
         }
-        if name.hasSuffix(".md"), FileFacts(name) != nil { return [file(name, in: library)] }
+        if name.hasSuffix(".md"), FileFacts(name) != nil { return [file(labFile(for: name), in: library)] }
         let texts = try fromLibrary(library.texts(of: name))
         return [(texts.path, .success(texts))]
     }
@@ -58,6 +58,11 @@ package enum LabPaths {
 
     private static func file(_ path: String, in library: LabSearchPath) -> Found {
         (path, Result { () throws(PlainError) in try library.texts(of: path) })
+    }
+
+    /// The path itself, or for a test file that of its lab.
+    static func labFile(for path: String) -> String {
+        TestFile.lab(of: path, bytes: try? Library.file(path).get().bytes) ?? path
     }
 
     /// Nil unless the path has the file name of a pack.
@@ -83,7 +88,7 @@ package enum LabPaths {
                 return ids.compactMap { id in library.folder(ofLab: id)?.diskPath.map { "\($0)/\(id).md" } }
             }
             let files = LabFolderFiles(name).labs
-            return files.isEmpty ? [name] : files
+            return files.isEmpty ? [labFile(for: name)] : files
         }
         guard !found.isEmpty else { throw .cannotWatchBundledLabs }
         return found

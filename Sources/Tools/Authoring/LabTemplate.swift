@@ -1,7 +1,13 @@
+import LabEngine
 import Wording
 
 /// The lab that `shardlab new` creates. Its text explains each part.
 package enum LabTemplate {
+    /// Words that an author is meant to replace.
+    static let placeholders: [String] = [
+        "One line for the catalogue", "Introduce the lab here", "Describe the task here", "Explain here what",
+    ]
+
     /// Creates `topic/name.md` or `courses/name.md` in a labs folder without overwriting it, and returns its path.
     package static func create(_ id: String, in folder: String, warn: (String) -> Void = { _ in })
         throws(AuthoringError) -> String
@@ -16,7 +22,8 @@ package enum LabTemplate {
         """
         ---
         title: "\(title)"
-        description: One line for the catalogue that says what the learner does and learns.
+        shardlab: \(Release.version)
+        description: \(placeholders[0]) that says what the learner does and learns.
         difficulty: beginner
         sandbox: { shards: 2 }
         scenario: fixed
@@ -26,7 +33,7 @@ package enum LabTemplate {
           count: { pick: [3, 5, 8] }
         ---
 
-        Introduce the lab here. Variables, such as ${count}, get a different value for each learner.
+        \(placeholders[1]). Variables, such as ${count}, get a different value for each learner.
 
         ## Insert documents
 
@@ -34,7 +41,7 @@ package enum LabTemplate {
         minutes: 5
         ```
 
-        Describe the task here: insert ${count} documents into `items`. Watch them arrive in [the scene](scene:).
+        \(placeholders[2]): insert ${count} documents into `items`. Watch them arrive in [the scene](scene:).
 
         ```shell
         for (let i = 1; i <= {{${count} | how many documents}}; i++) db.items.insertOne({ _id: i })
@@ -56,12 +63,12 @@ package enum LabTemplate {
         `db.items.insertOne({ _id: 1 })` inserts one document.
         ```
 
-        ```shell wrong "one document" fails="The documents are there"
+        ```shell wrong "one document"
         db.items.insertOne({ _id: 1 })
         ```
 
         ```passed
-        Explain here what the learner has just seen: a collection that is not sharded stays on one shard.
+        \(placeholders[3]) the learner has just seen: a collection that is not sharded stays on one shard.
         ```
 
         ```claim "A collection that is not sharded stays on one shard"

@@ -42,10 +42,16 @@ package enum LintPaths {
     package static func diagnostics(
         ofFile path: String, contents: [UInt8], in library: LabSearchPath
     ) throws(AuthoringError) -> [Diagnostic] {
-        let file = Library.File(path: path, bytes: contents, files: LabFiles(besideFile: path))
+        let beside = LabFiles(besideFile: path)
+        var file = Library.File(path: path, bytes: contents, files: beside)
+        if let lab = TestFile.lab(of: path, bytes: contents).flatMap({ try? Library.file($0).get() }) {
+            let name = LabPath.name(of: path) + ".md"
+            let files = LabFiles { $0 == name ? contents : try? beside.read($0, maxBytes: AttachedFile.maxBytes).get() }
+            file = Library.File(path: lab.path, bytes: lab.bytes, files: files)
+        }
         guard let root = labsFolder(around: path, in: library) else { return lint(Library([file]), in: library) }
         let folder = (try? Library.load(root: root, unsaved: file)) ?? Library([file], isFolder: true)
-        return lint(folder, in: library) { $0 == path }
+        return lint(folder, in: library) { $0 == file.path }
     }
 
     private static func diagnostics(of name: String, in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic] {
@@ -58,7 +64,7 @@ package enum LintPaths {
         }
         guard LabFolderFiles.isFolder(name) else {
             try fromLibrary(LabFileName.check(name))
-            return try lint(files: [name], in: library)
+            return try lint(files: [LabPaths.labFile(for: name)], in: library)
         }
         let files = LabFolderFiles(name)
         let folder = try fromLibrary(Library.load(folder: files.root))

@@ -2,7 +2,9 @@ import Foundation
 package import LabEngine
 import LabFormat
 package import LabLibrary
+import LabViews
 import SystemIO
+import Wording
 
 /// Tests the labs that the arguments of `shardlab test` name, and prints the reports.
 package struct TestRun {
@@ -34,6 +36,21 @@ package struct TestRun {
         }
         try format.print(reports, arguments: paths, in: library)
         return reports
+    }
+
+    /// Records the actual results in the labs' `output` blocks. A lab that cannot be read is left to `run`.
+    package func updateOutputs() throws {
+        for (path, texts) in try LabPaths.labs(paths, in: library) {
+            guard let texts = try? texts.get(), let update = OutputUpdate(texts, options: options), update.count > 0
+            else { continue }
+            // A bundled or packed lab has no file, and an editor may have saved this one meanwhile.
+            guard FileManager.default.contents(atPath: path) == Data(texts.lab.utf8),
+                (try? OutputFile.write(update.text, to: path)) != nil
+            else { throw AuthoringError.cannotWrite(path) }
+            if format == .text {
+                try Console.print(TerminalText.clean("Updated \(counted(update.count, "output")) in \(path)."))
+            }
+        }
     }
 
     /// Lints and tests again whenever a file changes.

@@ -73,7 +73,7 @@ struct PreviewFindings {
     private func failure(_ result: ProofResult) -> Markup {
         """
         <li class="mistake">
-          <p class="place">line \(result.line)\(result.labCase.map { ", case \($0)" })</p>
+          <p class="place">\(result.path.map { "\($0), " })line \(result.line)\(result.labCase.map { ", case \($0)" })</p>
           <p>\(result.step.map { "\($0): " })\(result.kind.name) &quot;\(result.subject)&quot;</p>
           <p>\(Markup.prose(result.failure ?? ""))</p>
           \(play(result).map { "<p><a href=\"\(url: $0.path)\">Show it</a></p>" })
@@ -95,7 +95,7 @@ struct PreviewFindings {
         case .wrong:
             guard let wrongs, wrongs.indices.contains(step - 1) else { return nil }
             start.answer = wrongs[step - 1].wrongs.firstIndex { $0.name == result.subject }.map { .wrong($0 + 1) }
-        case .untouched, .blanks, .output, .leak, .scene, .controls, .shortcut, .exercise: break
+        case .untouched, .blanks, .output, .leak, .scene, .controls, .shortcut, .exercise, .command: break
         case .observation, .waiting, .otherCase, .allRemedies, .claim: break
         case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice: return nil
         }

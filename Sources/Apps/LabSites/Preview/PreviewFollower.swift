@@ -55,8 +55,10 @@ final class PreviewFollower: Sendable {
             return number
         }
         let texts: LogicTexts
+        let tutorial: LogicTexts?
         do throws(PlainError) {
-            texts = try library.texts(of: path)
+            tutorial = try ConvertedTutorial.ifNeeded(path)?.texts
+            if let tutorial { texts = tutorial } else { texts = try library.texts(of: path) }
         } catch {
             let mistake = Diagnostic(path: path, line: 1, column: 1, message: error.message, remedy: "", rule: "")
             feed.change { $0.note(mistakes: [mistake]) }
@@ -75,7 +77,7 @@ final class PreviewFollower: Sendable {
         Task {
             // Let the page reload first.
             try? await Task.sleep(for: Self.pause)
-            await pool.run(for: "author") { [self] in check(edition, number) }
+            await pool.run(for: "author") { [self] in check(edition, number, isTutorial: tutorial != nil) }
         }
     }
 
@@ -88,9 +90,11 @@ final class PreviewFollower: Sendable {
     }
 
     /// Lints and tests the lab, unless it is saved again meanwhile.
-    private func check(_ edition: LabEdition?, _ number: Int) {
+    private func check(_ edition: LabEdition?, _ number: Int, isTutorial: Bool) {
         let isWanted = { @Sendable [self] in newest.withLock { $0 == number } }
-        guard isWanted(), let findings = try? LintPaths.diagnostics(ofLab: path, in: library), isWanted() else {
+        guard isWanted(), let findings = isTutorial ? [] : try? LintPaths.diagnostics(ofLab: path, in: library),
+            isWanted()
+        else {
             return
         }
         feed.change { $0.note(findings: findings) }

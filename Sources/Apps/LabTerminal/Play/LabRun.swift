@@ -51,6 +51,7 @@ package struct LabRun {
     /// - Parameter driverPort: The value of `--driver-port`, for the command that resumes the attempt.
     package func play(with player: SessionPlayer, driverPort: Int?) throws -> PlayResult {
         let library = player.library
+        if let lab, let tutorial = try ConvertedTutorial.ifNeeded(lab) { return try play(tutorial, with: player) }
         // An unstored session only reads the store, and works without one.
         let store = try isStored ? data.store() : (try? data.storeToRead()) ?? DataStore()
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
@@ -101,6 +102,17 @@ package struct LabRun {
             try Console.printClean(guide(course).conclusion(of: edition.lab.id))
         }
         return result
+    }
+
+    /// A tutorial has no points, so it is played as practice.
+    private func play(_ tutorial: ConvertedTutorial, with player: SessionPlayer) throws -> PlayResult {
+        let edition = try PlayableLab.edition(tutorial.texts)
+        let identity = SessionIdentity(lab: edition.lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? 0)
+        var practice = self
+        practice.step = step ?? 1
+        if !player.isJSON { try Console.printClean([tutorial.summary]) }
+        let call = RunCall(lab: tutorial.texts.path, step: practice.step)
+        return try practice.playUnstored(edition, identity, player, call, limits: InputLimits())
     }
 
     /// Also finds a lab that was uploaded to the learner's class.

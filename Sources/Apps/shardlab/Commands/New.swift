@@ -6,7 +6,7 @@ import SystemIO
 
 struct New: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Create a lab or a course from a template, or copy a lab.",
+        abstract: "Create a lab or a course from a template, copy a lab, or convert a tutorial.",
         discussion: """
             The file is created in the nearest labs folder, or in a new one in the current directory. The template \
             passes lint and test.
@@ -17,7 +17,8 @@ struct New: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Copy this bundled, installed or own lab, with its images, data files and scripts.", valueName: "lab"),
+            "Copy this bundled, installed or own lab, with its images, data files and scripts, or convert this Markdown file.",
+            valueName: "lab"),
         completion: .labs)
     var from: String?
 
@@ -29,12 +30,16 @@ struct New: ParsableCommand {
         let folder = try LabSearchPath.folderForNewLab(labs: labs.path)
         let others = LabSearchPath(own: nil, packStores: InstalledPacks.searched(dataPath: data.path))
         var warnings: [String] = []
-        let path =
-            if let from {
-                try LabCopy.create(lab, in: folder, from: from, library: others)
-            } else {
-                try LabTemplate.create(lab, in: folder) { warnings.append($0) }
-            }
+        let path: String
+        if let from, [".md", ".mdx", ".markdown"].contains(where: from.lowercased().hasSuffix) {
+            let converted = try LabCopy.convert(from, to: lab, in: folder)
+            try Console.printClean(converted.report.flatMap { $0.split(separator: "\n").map(String.init) })
+            path = converted.path
+        } else if let from {
+            path = try LabCopy.create(lab, in: folder, from: from, library: others)
+        } else {
+            path = try LabTemplate.create(lab, in: folder) { warnings.append($0) }
+        }
         let course = String(lab.trimmingPrefix(LabsFolder.courses + "/"))
         let calls =
             course == lab

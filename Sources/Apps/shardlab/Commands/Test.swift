@@ -26,13 +26,16 @@ struct Test: ParsableCommand {
     var caseID: String?
 
     @Flag(
-        help: "Also remove each solution command and assertion in turn, and report those whose removal breaks nothing.")
+        help: "Also remove each solution command in turn, and report those whose removal breaks nothing.")
     var mutants = false
 
     @Flag(help: "Like --mutants, and also check shortcuts, controls, scenes, leaked answers and fully guided steps.")
     var strict = false
 
-    @Flag(help: "Also print the advice for each wrong answer and choice, and the advice that none of them reaches.")
+    @Flag(
+        help:
+            "Also print the advice for each wrong answer and choice, and the advice and conditions that none of them tests."
+    )
     var advice: Bool = false
 
     @Flag(help: "Do not stop at the first failure for each seed.")
@@ -40,6 +43,9 @@ struct Test: ParsableCommand {
 
     @Flag(help: "Lint and test again whenever a file changes.")
     var watch = false
+
+    @Flag(help: "First write the actual results into the output blocks that are empty or differ.")
+    var update: Bool = false
 
     private static let formats: [ReportFormat] = [.text, .github, .json]
 
@@ -86,6 +92,7 @@ struct Test: ParsableCommand {
             tests.options.keepsGoing = keepGoing
             tests.junit = junit
             tests.showsProgress = TerminalFacts.now().canRedraw(isPlain: false) && format == .text
+            if update { try tests.updateOutputs() }
             if watch { try tests.watch() }
             let reports = try tests.run()
             if !reports.isEmpty, reports.allSatisfy(\.isUntested) { throw ExitStatus.usageError }

@@ -61,7 +61,8 @@ extension LabDigest {
         case .shell(let block):
             digest.add("shell", CodeText.significant(block.fragment.filled))
             for blank in block.fragment.blanks { digest.add("blank", texts(blank)) }
-        case .given(let block): digest.add("given", CodeText.significant(block.fragment.filled))
+        case .given(let block):
+            digest.add("given", block.script?.file.hash ?? CodeText.significant(block.fragment.filled))
         case .fill(let block):
             let pieces = block.fragment.pieces.flatMap { piece in
                 switch piece {

@@ -68,7 +68,7 @@ package struct ResultTable: Sendable, Hashable, Encodable {
         return string
     }
 
-    private static func text(_ value: BSONValue) -> String {
+    static func text(_ value: BSONValue) -> String {
         switch value {
         case .array(let values): return "[" + values.prefix(maxCellLength).map(text).joined(separator: ", ") + "]"
         case .document(let fields):

@@ -5,8 +5,13 @@ package struct ExpectedOutput: Sendable, Hashable {
     /// The line of the `shell` block.
     let line: Int
 
+    package init(text: String, line: Int = 0) {
+        self.text = text
+        self.line = line
+    }
+
     /// White space at the ends of lines and empty lines at the end do not count.
-    func matches(_ printed: String) -> Bool {
+    func matchesAsText(_ printed: String) -> Bool {
         let parts = Self.tidy(text).split(separator: "...", omittingEmptySubsequences: false).map { Array($0.utf8) }
         let text = Array(Self.tidy(printed).utf8)
         guard let first = parts.first, let last = parts.last, text.starts(with: first) else { return false }

@@ -3,13 +3,15 @@ package import LabFormat
 /// Finding a lab and playing it both parse it, and the labs of a topic share their enhancements, so results are cached.
 extension LogicTexts {
     package var parsedLab: ParsedLab {
-        guard files.isEmpty else { return parseLab(text: lab, path: path, attached: files) }
-        return Self.parsedLab(text: lab, path: path)
+        guard files.isEmpty else { return parseLab(text: lab, path: path, attached: files, tests: tests) }
+        return Self.parsedLab(text: lab, path: path, tests: tests)
     }
 
     /// Parses a lab as if its data files and scripts were missing.
-    package static func parsedLab(text: String, path: String) -> ParsedLab {
-        labCache.result(for: text, path: path) { parseLab(text: text, path: path, attached: []) }
+    package static func parsedLab(text: String, path: String, tests: [UInt8]? = nil) -> ParsedLab {
+        labCache.result(for: text, path: path, tests: tests) {
+            parseLab(text: text, path: path, attached: [], tests: tests)
+        }
     }
 }
 
@@ -28,6 +30,7 @@ private struct ParseCache<Result: Sendable> {
     private struct Key: Hashable {
         let path: [UInt8]
         let text: [UInt8]
+        let tests: [UInt8]?
 
         func hash(into hasher: inout Hasher) {
             path.withUnsafeBytes { hasher.combine(bytes: $0) }
@@ -40,11 +43,11 @@ private struct ParseCache<Result: Sendable> {
 
     private let results = BoundedCache<Key, Result>(capacity: 2 << 20)
 
-    func result(for text: String, path: String, parse: () -> Result) -> Result {
-        let key = Key(path: Array(path.utf8), text: Array(text.utf8))
+    func result(for text: String, path: String, tests: [UInt8]? = nil, parse: () -> Result) -> Result {
+        let key = Key(path: Array(path.utf8), text: Array(text.utf8), tests: tests)
         if let known = results.value(for: key) { return known }
         let result: Result = parse()
-        results.insert(result, for: key, cost: Self.entryCost + key.text.count)
+        results.insert(result, for: key, cost: Self.entryCost + key.text.count + (tests?.count ?? 0))
         return result
     }
 }

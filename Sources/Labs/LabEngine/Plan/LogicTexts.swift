@@ -11,6 +11,8 @@ package struct LogicTexts: Sendable, Hashable, Codable {
         get { attached ?? [] }
         set { attached = newValue.isEmpty ? nil : newValue }
     }
+    /// The lab's test file. It is not part of the edition, and is not encoded.
+    package var tests: [UInt8]?
     /// Nil rather than empty, so that labs without files are encoded as in earlier releases.
     private var attached: [AttachedFile]?
 
@@ -29,11 +31,14 @@ package struct LogicTexts: Sendable, Hashable, Codable {
         }
     }
 
-    package init(path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = []) {
+    package init(
+        path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: [UInt8]? = nil
+    ) {
         self.path = path
         self.lab = lab
         self.enhancements = enhancements
         self.files = files
+        self.tests = tests
     }
 
     /// A copy with paths such as `labs/topic/name.md`, which reveal nothing about the learner's machine.
@@ -44,8 +49,8 @@ package struct LogicTexts: Sendable, Hashable, Codable {
             enhancements: enhancements.map { NamedText(path: shortened($0.path), text: $0.text) }, files: files)
     }
 
-    /// Where the data files and scripts are or would be, for a lab on disk.
-    package var filePaths: [String] { files.map { $0.path(besideLab: path) } }
+    /// Where the data files, the scripts and the test file are or would be, for a lab on disk.
+    package var filePaths: [String] { files.map { $0.path(besideLab: path) } + [TestFile.path(ofLab: path)] }
 
     /// The edition of a submission, with the contents of its files from `known`; nil if one is not among them.
     package func edition(withFilesOf known: [LabEdition]) -> LabEdition? {

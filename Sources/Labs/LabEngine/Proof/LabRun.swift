@@ -90,11 +90,9 @@ struct LabRun {
                 for end in sample(proof) { results += AdviceTest(proof: proof).missingFields(solvedAt: end) }
             }
             if options.listsAdvice { results += AdviceTest(proof: proof).listing() }
-            if options.mutants {
-                results += proof.commandMutants(failsLaterStep: LaterSteps().fail)
-                // Another case may be the one that needs an assertion.
-                if options.caseID == nil { results += proof.assertionMutants() }
-            }
+            // Another case may be the one that tests a condition.
+            if options.listsAdvice, options.caseID == nil { results += proof.untestedConditions() }
+            if options.mutants { results += proof.commandMutants(failsLaterStep: LaterSteps().fail) }
             // Each step has a run of its own.
             return []
         case .samples: return sample(proof)
@@ -111,7 +109,8 @@ struct LabRun {
             }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
-            if !shouldStop { results += proof.keeps() + proof.outputs() + proof.defaultTry() }
+            if !shouldStop { results += proof.keeps() + proof.shownBlocks() + proof.defaultTry() }
+            if index == 0 { results += proof.twinOptions() + proof.commandsInCode() }
             if !shouldStop, let end = ends.first { results += proof.remedies(solvedAt: end) }
         }
         if !shouldStop { results += proof.emptyBlanks() }

@@ -11,7 +11,7 @@ package struct LabTest: Sendable {
         package var caseID: String?
         /// Whether a learner's run continues after its first failure.
         package var keepsGoing = false
-        /// Whether commands and assertions are removed one at a time, to find those whose removal breaks nothing.
+        /// Whether commands are removed one at a time, to find those whose removal breaks nothing.
         package var mutants = false
         /// Whether the lab must leave its decisions to the learner.
         package var isStrict = false
@@ -86,12 +86,17 @@ package struct LabTest: Sendable {
             results[guided].warning = nil
             results[guided].subject = Self.guided
         }
-        // A command or an assertion that several cases share is needed if one of them needs it.
+        // A command that several cases share is needed if one of them needs it.
         let detected: Set<ProofResult.Mutation> = Set(results.filter(\.passed).compactMap(\.mutation))
         for index in results.indices where results[index].mutation.map(detected.contains) == true {
             results[index].failure = nil
         }
         if options.isStrict { results += FreeAdvice.leaks(in: results) }
+        for index in results.indices {
+            guard let tests = source.lab.testFile, let line = tests.line(results[index].line) else { continue }
+            results[index].path = tests.path
+            results[index].line = line
+        }
         let cases: [String] = learners.compactMap(\.caseID)
         return LabReport(
             lab: source.lab.id, path: source.lab.path, steps: source.lab.steps.count, seeds: options.seeds,

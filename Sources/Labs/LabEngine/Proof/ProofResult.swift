@@ -54,6 +54,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case risk
         /// The answers of an exercise pass in any storage order, and its starter code and wrong answers fail.
         case exercise
+        /// The commands that a step shows run without an unexpected error.
+        case command
 
         /// The name used in reports.
         package var name: String {
@@ -82,19 +84,20 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .allRemedies: "all remedies"
             case .claim: "claim"
             case .risk: "risk"
+            case .command: "shown command"
             case .exercise: "exercise"
             }
         }
     }
 
-    /// What a mutant lacks, in terms that are the same in every case.
-    enum Mutation: Sendable, Hashable {
-        case command(line: Int, index: Int)
-        case assertion(checkLine: Int, index: Int)
+    /// The command that a mutant lacks, in terms that are the same in every case.
+    struct Mutation: Sendable, Hashable {
+        let line: Int
+        let index: Int
     }
 
     private enum CodingKeys: String, CodingKey {
-        case kind, lab, step, stepNumber, subject, learner, mode, line, failure, warning, advice
+        case kind, lab, step, stepNumber, subject, learner, mode, path, line, failure, warning, advice
         case labCase = "case"
     }
 
@@ -111,6 +114,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     /// The id of the case that the seed draws.
     package var labCase: String?
     package var mode: String
+    /// The lab's test file, if `line` is in that file.
+    package var path: String?
     /// The line in the lab's file to look at.
     package var line: Int
     /// Nil if the test passed.

@@ -7,7 +7,7 @@ extension StepProof {
     }
 
     private func asNewTest(_ result: ProofResult) -> ProofResult {
-        entry.plan.lab.usesNewerKeys ? result : result.asWarning
+        result.asPresentationTest(of: entry.plan.lab)
     }
 
     private func pictures(after end: Session) -> [ProofResult] {
@@ -38,6 +38,16 @@ extension StepProof {
 }
 
 extension ProofResult {
+    /// Labs from before 0.4.0 get only warnings about their pictures and scenes.
+    package func asPresentationTest(of lab: Lab) -> ProofResult {
+        if lab.release != nil { return lab.isWritten(for: [0, 4, 0]) ? self : asWarning }
+        guard lab.usesNewerKeys else { return asWarning }
+        var result = self
+        result.failure? +=
+            " This is an error because keys such as `author` or `scene` suggest a recent lab. For a warning, add `shardlab: 0.3.0` to the front matter."
+        return result
+    }
+
     package var asWarning: ProofResult {
         var result = self
         (result.warning, result.failure) = (failure, nil)
@@ -47,7 +57,7 @@ extension ProofResult {
 
 extension Lab {
     /// A lab without these keys may have passed `test` in an earlier release, so newer tests only produce warnings.
-    package var usesNewerKeys: Bool {
+    fileprivate var usesNewerKeys: Bool {
         description != nil || scene != nil || language != nil || author != nil || !attachedFiles.isEmpty
             || steps.contains { step in
                 step.scene != nil || !step.parts.isEmpty || step.showsGoal || step.views.contains { $0.tab != nil }

@@ -1,4 +1,5 @@
 import LabFormat
+import SimKernel
 
 extension StepProof {
     /// Tests that a learner can get the feedback of each entry of a question's `wrong`.
@@ -9,6 +10,27 @@ extension StepProof {
             // The test of the solution reports a right answer without a value.
             guard case .success(let right) = session.expected(block.response) else { return [] }
             return quiz.feedback.mistakes.map { test($0, against: right, of: quiz, in: session) }
+        }
+    }
+
+    /// Finds options of a question that read the same for some values of the variables.
+    func twinOptions() -> [ProofResult] {
+        zip(1..., block?.quizzes ?? []).compactMap { number, quiz in
+            guard case .options(let options) = quiz.response else { return nil }
+            var generator = Generator(seed: 0)
+            for _ in 0..<(options.contains { $0.text.contains("${") } ? 500 : 1) {
+                guard let variables = try? VariableDraw.values(entry.plan.lab.variables, from: &generator) else {
+                    continue
+                }
+                var seen: Set<String> = []
+                let texts = options.map(\.text).map(Substitution(variables).text)
+                guard let twin = texts.first(where: { !seen.insert($0).inserted }) else { continue }
+                return newResult(
+                    .value, "question \(number)", line: quiz.line,
+                    failure:
+                        "Two options can both read \"\(twin)\". Change one of them, or the values of its variables.")
+            }
+            return nil
         }
     }
 

@@ -6,14 +6,17 @@ extension StepProof {
     /// Removes each command of the step's solutions in turn. `failsLaterStep` says whether later steps fail from a
     /// state.
     ///
-    /// Read-only commands and those with a `// mutant ok: reason` comment are exempt.
+    /// Read-only commands, shown ones without a blank, and those with a `// mutant ok: reason` comment are exempt.
     func commandMutants(failsLaterStep: (Session) -> Bool) -> [ProofResult] {
-        // Shown commands make the data of the exercises below them, whether or not the learner runs them.
-        let makesData = entry.plan.steps[entry.current...].flatMap(\.exercises).contains(where: \.usesLabData)
-        return step.solutions.filter { !($0.isOwn && makesData) }.flatMap { route -> [ProofResult] in
+        let shown = step.commands.filter(\.blanks.isEmpty)
+        return step.solutions.flatMap { route -> [ProofResult] in
             let commands = commands(of: route)
             let changes = changes(by: commands, of: route)
-            return commands.indices.filter { commands[$0].note == nil && changes[$0] != nil }.map { index in
+            let removable = commands.indices.filter {
+                commands[$0].note == nil && changes[$0] != nil
+                    && !shown.contains(where: CommandSpelling(commands[$0].text).matches)
+            }
+            return removable.map { index in
                 var moves = step.moves(route)
                 let places = moves.indices.filter { if case .command = moves[$0] { true } else { false } }
                 moves.remove(at: places[index])
@@ -25,7 +28,7 @@ extension StepProof {
                 var found: ProofResult = result(
                     .mutant, Self.shortened(commands[index].text), line: line,
                     failure: isDetected ? nil : "Nothing fails without this command. Remove it.")
-                found.mutation = .command(line: line, index: index)
+                found.mutation = ProofResult.Mutation(line: line, index: index)
                 if !isDetected, let check = check(closestTo: commands[index].text) {
                     found.line = check.line
                     found.failure =
@@ -72,33 +75,44 @@ extension StepProof {
         Set(text.split { !$0.isLetter && !$0.isNumber && $0 != "_" })
     }
 
-    /// Removes each assertion in turn from checks that have several, except `check each`, whose assertions earn points
-    /// of their own.
+    /// Lists the conditions of checks that nothing tests: assertions, and the operands of `&&` in them. Those of a
+    /// `check each` earn points of their own, and a comment `// mutant ok: reason` on the line above exempts one.
     ///
-    /// Without the assertion the check must hold where it should fail: before anything is done, or after a wrong answer
-    /// that names it. A comment `// mutant ok: reason` on the line above exempts the assertion.
-    func assertionMutants() -> [ProofResult] {
-        let checks: [CheckPlan] = step.checks.filter { $0.kind != .each && $0.script.assertions.count > 1 }
-        guard checks.contains(where: { !$0.mutants.isEmpty }) else { return [] }
+    /// A condition is tested if the check without it holds where it should fail: before anything is done, after a wrong
+    /// answer that names it, or after a shortcut.
+    func untestedConditions() -> [ProofResult] {
+        let checks = step.checks.filter { $0.kind != .each && !$0.mutants.isEmpty }
+        guard !checks.isEmpty else { return [] }
         let states = [(route: Route?.none, end: entry)] + step.wrongs.map { ($0, end(of: $0)) }
         let solved = step.solutions.first.map(end)
+        let shortcuts = [entry, solved].compactMap(\.self).flatMap { start in
+            Shortcut.all.compactMap { shortcut -> Session? in
+                var session = start
+                return session.take(shortcut).isEmpty ? nil : session
+            }
+        }
         return checks.flatMap { check in
             let failing = states.filter { $0.route?.fails.contains(check.title) ?? (check.kind != .keep) }
-            return check.mutants.enumerated().map { index, mutant in
+            return check.mutants.map { mutant in
                 // An assertion may have a side effect that a later one depends on.
-                let isNeeded = solved.map { !$0.holds(mutant.check) } ?? false
-                let isDetected =
-                    isNeeded
-                    || failing.contains { route, end in
-                        check.kind == .keep ? isKept(mutant.check, after: route) : end.holds(mutant.check)
+                let isTested =
+                    solved?.holds(mutant.check) == false
+                    || failing.contains {
+                        check.kind == .keep ? isKept(mutant.check, after: $0.route) : $0.end.holds(mutant.check)
                     }
-                var found: ProofResult = result(
-                    .mutant, Self.shortened(mutant.assertion), line: check.line,
-                    failure: isDetected
-                        ? nil
-                        : "The check \"\(check.title)\" gives the same results without this assertion. Add a wrong answer that only this assertion catches, or add `// mutant ok: reason` on the line above it."
-                )
-                found.mutation = .assertion(checkLine: check.line, index: index)
+                    || shortcuts.contains { $0.holds(mutant.check) && !$0.holds(check) }
+                let part = AdvicePart(
+                    line: check.line + check.script.source.line(of: mutant.condition.span.start),
+                    field: check.script.source.slice(mutant.condition.span))
+                let text = Self.shortened(part.field ?? "")
+                var found = result(
+                    isTested ? .mutant : .advice, isTested ? text : "not tested", line: part.line, failure: nil)
+                if isTested {
+                    found.reachedAdvice = [part]
+                } else {
+                    found.unreachedAdvice = part
+                    found.advice = ["\(check.title): no wrong answer fails only at \(text)"]
+                }
                 return found
             }
         }
@@ -120,7 +134,7 @@ extension StepProof {
     }
 
     /// Shortens a text to one line of at most 60 characters.
-    private static func shortened(_ text: String) -> String {
+    static func shortened(_ text: String) -> String {
         let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         return line.count > 60 ? line.prefix(57) + "..." : line
     }
@@ -137,13 +151,22 @@ extension CheckPlan {
     /// Its assertions as they are written.
     fileprivate var text: String { script.assertions.map(\.source).joined(separator: "\n") }
 
-    /// The check without one of its assertions, for each that has no note.
-    fileprivate var mutants: [(assertion: String, check: CheckPlan)] {
-        script.lines.indices.compactMap { index in
-            guard case .assertion(let assertion) = script.lines[index], !hasNote(above: index) else { return nil }
-            var rest = script
-            rest.lines.remove(at: index)
-            return (assertion.source, CheckPlan(kind: kind, title: title, points: points, script: rest, line: line))
+    /// The check without one of its conditions, for each that has no note. Empty if it has only one.
+    fileprivate var mutants: [(condition: Expression, check: CheckPlan)] {
+        guard script.assertions.flatMap(\.expression.conditions).count > 1 else { return [] }
+        return script.lines.indices.flatMap { index -> [(Expression, CheckPlan)] in
+            guard case .assertion(let assertion) = script.lines[index], !hasNote(above: index) else { return [] }
+            let conditions = assertion.expression.conditions
+            return conditions.map { removed in
+                var rest = script
+                let others = conditions.filter { $0.span != removed.span }.map { condition -> CheckScript.Line in
+                    var other = assertion
+                    other.expression = condition
+                    return .assertion(other)
+                }
+                rest.lines.replaceSubrange(index...index, with: others)
+                return (removed, CheckPlan(kind: kind, title: title, points: points, script: rest, line: line))
+            }
         }
     }
 
@@ -162,6 +185,17 @@ extension CheckScript.Line {
         switch self {
         case .constant(let statement), .action(let statement): statement.span.end
         case .assertion(let assertion): assertion.span.end
+        }
+    }
+}
+
+extension Expression {
+    /// The operands of `&&`, or else the expression itself.
+    fileprivate var conditions: [Expression] {
+        if case .logical(.and, let left, let right) = withoutParentheses.kind {
+            left.conditions + right.conditions
+        } else {
+            [self]
         }
     }
 }

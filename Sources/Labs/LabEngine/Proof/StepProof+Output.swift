@@ -1,35 +1,104 @@
+import LabFormat
 import LabShell
 
-extension StepProof {
-    /// Tests that each block prints its expected output. Shell and fill blocks run in file order.
-    func outputs() -> [ProofResult] {
-        guard step.shells.contains(where: { $0.expectedOutput != nil }) else { return [] }
-        var session = entry
-        var results: [ProofResult] = []
-        session.playEach(step.quizzes.filter(\.predict).map(Move.answer))
-        for node in step.nodes {
-            switch node {
-            case .fill(let fill): session.playEach(fill.blanks.map(Move.fill))
-            case .shell(let shell):
-                let texts = shell.solution.flatMap { session.handle(.command($0)) }.compactMap(Self.text)
-                guard let expected = shell.expectedOutput else { continue }
-                let printed = texts.joined(separator: "\n")
-                results.append(
-                    result(
-                        .output, "the output on line \(expected.line)", line: expected.line,
-                        failure: expected.matches(printed) ? nil : "The actual output is:\n\(printed)"))
-            default: break
+/// What the commands of a `shell` block did.
+struct BlockRun {
+    let expected: ExpectedOutput?
+    let commands: [RouteCommand]
+    let effects: [[Effect]]
+
+    var printed: String { Array(effects.joined()).printedText }
+
+    /// An `output` block may also have an error as the shell shows it, below its line of code.
+    var hasExpectedOutput: Bool {
+        let rendered = effects.joined().map { effect in
+            if case .error(let error, let source) = effect {
+                Effect.output(error.rendered(source: source))
+            } else {
+                effect
             }
         }
-        return results
+        return expected.map { $0.matches(rendered.printedText) || $0.matches(printed) } ?? true
     }
 
-    private static func text(_ effect: Effect) -> String? {
-        switch effect {
-        case .output(let text, _): text
-        case .error(let error, let source): error.rendered(source: source)
-        case .failed(let text): text
-        default: nil
+    var unexpectedError: (command: RouteCommand, text: String)? {
+        for (command, effects) in zip(commands, effects) {
+            if let text = effects.compactMap(\.failureText).first, !command.mayFail(with: text) {
+                return (command, text)
+            }
         }
+        return nil
+    }
+
+    var passes: Bool { unexpectedError == nil && hasExpectedOutput }
+}
+
+extension [Effect] {
+    /// The outputs and the errors, as an `output` block has them.
+    package var printedText: String {
+        compactMap { if case .output(let text, _) = $0 { text } else { $0.failureText } }.joined(separator: "\n")
+    }
+}
+
+extension StepProof {
+    /// One run for each `shell` block. A block that fails by itself may need the task above it to be solved.
+    var blockRuns: [BlockRun] {
+        guard !step.shells.isEmpty else { return [] }
+        func runs(solvesTasks: Bool) -> [BlockRun] {
+            var session = entry
+            var commands = shownCommands[...]
+            return zip(step.shells, session.playLesson(solvesTasks: solvesTasks)).map { shell, effects in
+                defer { commands = commands.dropFirst(effects.count) }
+                return BlockRun(
+                    expected: shell.expectedOutput, commands: Array(commands.prefix(effects.count)), effects: effects)
+            }
+        }
+        let alone = runs(solvesTasks: false)
+        return alone.allSatisfy(\.passes) ? alone : zip(alone, runs(solvesTasks: true)).map { $0.passes ? $0 : $1 }
+    }
+
+    /// Tests that each shown command runs, and that each block prints its expected output.
+    func shownBlocks() -> [ProofResult] {
+        // If the shown commands are a solution, its test reports their errors.
+        let isSolution = step.solutions.first?.isOwn == true
+        guard !isSolution || step.shells.contains(where: { $0.expectedOutput != nil }) else { return [] }
+        return blockRuns.flatMap { run -> [ProofResult] in
+            var results: [ProofResult] = []
+            if !isSolution, let command = run.unexpectedError?.command ?? run.commands.first {
+                let failure = run.unexpectedError.map { "It fails: \(Self.withRemedy($0.text))" }
+                results.append(
+                    newResult(.command, Self.shortened(command.text), line: command.lines.lowerBound, failure: failure))
+            }
+            guard let expected = run.expected else { return results }
+            let failure =
+                run.hasExpectedOutput
+                ? nil
+                : "The output differs (- expected, + actual). Record it with `shardlab test --update`.\n"
+                    + expected.diff(run.printed)
+            return results + [
+                result(.output, "the output on line \(expected.line)", line: expected.line, failure: failure)
+            ]
+        }
+    }
+
+    /// Warns of a lab whose commands are all in ordinary code blocks, so that no test runs them.
+    func commandsInCode() -> [ProofResult] {
+        let lab = entry.plan.lab
+        guard step.number == 1, entry.plan.steps.allSatisfy({ $0.solutions.isEmpty && $0.exercises.isEmpty }) else {
+            return []
+        }
+        for case .code(let code) in lab.intro + lab.steps.flatMap(\.nodes)
+        where code.text.contains(/\b(db|sh)\.\w+[.(]/) {
+            let advice =
+                "No command of this lab runs. Use `shell` blocks, or convert it with `shardlab new topic/name --from FILE`."
+            return [result(.command, Self.shortened(code.text), line: code.line, failure: advice).asWarning]
+        }
+        return []
+    }
+
+    /// A command's error, and how to allow it.
+    static func withRemedy(_ error: String) -> String {
+        error + (error.last.map(".?!".contains) == true ? "" : ".")
+            + " If learners should see this error, add `// mutant ok: it fails` after the command."
     }
 }

@@ -149,7 +149,7 @@ extension Session {
     fileprivate var checkVerdicts: [Verdict] { step.checks.map { verdict($0, explains: false) } }
 
     /// Runs a shortcut's commands, except those that fail or that the scenario's watch notices. Returns those that ran.
-    fileprivate mutating func take(_ shortcut: Shortcut) -> [Input] {
+    mutating func take(_ shortcut: Shortcut) -> [Input] {
         var taken: [Input] = []
         for command in shortcut.commands(in: state) {
             var next: Session = self

@@ -50,12 +50,10 @@ struct StepProof {
             let text =
                 "These tasks fail: "
                 + zip(missing, failures).map { "\"\($0.title)\" (\($1.text))" }.joined(separator: "; ")
-            return ((line ?? failures.first?.line, text + (Self.firstError(errors, commands) ?? "")), session)
+            return ((line ?? failures.first?.line, text + (firstError(errors, commands) ?? "")), session)
         }
         guard let line, let error = errors.first else { return (nil, session) }
-        let remedy = "If learners should see this error, add `// mutant ok: it fails` after the command."
-        let text = error.text + (error.text.last.map(".?!".contains) == true ? "" : ".")
-        return ((line, "The command on line \(line) fails: \(text) \(remedy)"), session)
+        return ((line, "The command on line \(line) fails: \(Self.withRemedy(error.text))"), session)
     }
 
     private func isExpected(_ failure: MoveFailure, _ commands: [RouteCommand]) -> Bool {
@@ -77,7 +75,8 @@ struct StepProof {
             let holding = session.state.evaluator(session.stepStart).run(check.script).outcomes.count(where: \.holds)
             var failure: String?
             if verdict.holds {
-                failure = "The check passes before the learner has done anything. Make it test the result of the step."
+                failure =
+                    "The check passes before the learner has done anything. Make it test the result of the step, or use `check keep` for what must stay true."
             } else if check.kind == .each, holding > 0 {
                 failure =
                     "\(holding) of its \(assertions) assertions pass before the learner has done anything. All of them must fail at that point."
@@ -100,7 +99,7 @@ struct StepProof {
         if Set(failing) != Set(route.fails) {
             failure =
                 "It should fail \(Self.list(route.fails)), but fails \(Self.list(failing))"
-                + (Self.firstError(errors, commands(of: route)) ?? ".")
+                + (firstError(errors, commands(of: route)) ?? ".")
         } else {
             failure = missingWords(of: route, in: verdicts.flatMap(self.advice(in:)))
         }
@@ -116,7 +115,10 @@ struct StepProof {
     func advice(in verdict: Verdict) -> [String] { verdict.reasons.compactMap(\.message).map(entry.plan.values.plain) }
 
     private func missingWords(of route: Route, in advice: [String]) -> String? {
-        guard let words = route.says.first(where: { words in !advice.contains { $0.contains(words) } }) else {
+        // Figures are joined to their units by no-break spaces.
+        let spaced = { (text: String) in String(text.map { $0.isWhitespace ? " " : $0 }) }
+        guard let words = route.says.first(where: { words in !advice.contains { spaced($0).contains(spaced(words)) } })
+        else {
             return nil
         }
         let found = advice.isEmpty ? "there is none." : "is: " + advice.joined(separator: " ")
@@ -171,11 +173,18 @@ struct StepProof {
         return entry.plan.lab.fixesScenario ? found : found.asWarning
     }
 
+    /// The result of a test that 0.9.0 added, which is only a warning for a lab that was written before.
+    func newResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String?) -> ProofResult {
+        let found = result(kind, subject, line: line, failure: failure)
+        return entry.plan.lab.isWritten(for: [0, 9, 0]) ? found : found.asWarning
+    }
+
     /// The first command that failed, for the end of a message.
-    private static func firstError(_ errors: [MoveFailure], _ commands: [RouteCommand]) -> String? {
+    private func firstError(_ errors: [MoveFailure], _ commands: [RouteCommand]) -> String? {
         guard let error = errors.first else { return nil }
         let place = error.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
-        return ". First error\(place.map { ", on line \($0)" } ?? ""): \(error.text)"
+        return
+            ". First error\(place.map { ", on line \(entry.plan.lab.testFile?.line($0) ?? $0)" } ?? ""): \(error.text)"
     }
 
     private static func list(_ titles: [String]) -> String {

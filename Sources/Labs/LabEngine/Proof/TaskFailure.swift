@@ -24,6 +24,10 @@ struct TaskFailure {
         guard let (first, _) = failures.first else { return nil }
         self.init(failures.map { Reason(assertion: $1.source, notes: $1.findings) })
         line = fence + script.line(of: first)
+        if text.contains("replSet"), text.contains("mongos") || text.contains("no such c") {
+            text +=
+                ". A check starts on the router: write `void (db = connect(\"shard-01-a/admin\"))` before `rs` methods"
+        }
         if !run.constants.isEmpty { text += "; constants: " + run.constants.joined(separator: ", ") }
     }
 

@@ -3,6 +3,9 @@ extension KeySet {
         "the front matter",
         [
             .title("The lab's name."),
+            YAMLKey(
+                "shardlab", .pattern(Lab.releasePattern),
+                "The release for which the lab was written, such as 0.9.0. Newer tests only warn."),
             YAMLKey("difficulty", .cases(of: Difficulty.self), "How much a learner should know; by default beginner."),
             YAMLKey("minutes", .count(0...10_000), "How long a learner needs: the sum of the steps' minutes."),
             YAMLKey("tags", .list(.text), "Search keywords."),

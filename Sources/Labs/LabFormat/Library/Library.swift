@@ -41,7 +41,11 @@ package struct Library: Sendable {
     }
 
     package init(_ files: [File], unreadable: [Diagnostic] = [], isFolder: Bool = false) {
-        let files = files.sorted { $0.path < $1.path }
+        // A test file is read with its lab. Without one, it is reported like any file that is not a lab.
+        let ids = Set(files.map { LabPath.id(of: $0.path) })
+        let files = files.filter {
+            TestFile.lab(of: $0.path, bytes: $0.bytes).map { !ids.contains(LabPath.id(of: $0)) } ?? true
+        }.sorted { $0.path < $1.path }
         func of(_ kind: File.Kind) -> [File] { files.filter { $0.kind == kind } }
         labs = of(.lab).map { parseLab(bytes: $0.bytes, path: $0.path, files: $0.files) }
         enhancementFiles = of(.enhancements).map { parseEnhancements(bytes: $0.bytes, path: $0.path, files: $0.files) }

@@ -10,7 +10,7 @@ package struct DataEntry: Sendable, Hashable {
     package internal(set) var options: DataOptions
 }
 
-/// The `file=` of a `shell setup` block.
+/// The `file=` of a `shell setup` or `shell given` block.
 package struct SetupScript: Sendable, Hashable {
     package internal(set) var file: AttachedFile
     let position: SourcePosition
@@ -19,7 +19,7 @@ package struct SetupScript: Sendable, Hashable {
 extension Lab {
     /// The data files and scripts that the edition depends on, each once, including those that cannot be read.
     package var attachedFiles: [AttachedFile] {
-        let scripts: [AttachedFile] = (setup + steps.flatMap(\.setup)).compactMap(\.script?.file)
+        let scripts: [AttachedFile] = (setup + steps.flatMap { $0.setup + $0.given }).compactMap(\.script?.file)
         var paths: Set<String> = []
         return (allData.map(\.file) + scripts).filter { paths.insert($0.path).inserted }
     }

@@ -2,6 +2,7 @@
 package struct Lab: Sendable, Hashable {
     /// Increases only when a lab written for the previous version needs changes.
     package static let formatVersion = 1
+    static let releasePattern: String = #"^[0-9]+\.[0-9]+\.[0-9]+$"#
 
     /// `topic/name`, from the file's path.
     package let id: String
@@ -12,6 +13,9 @@ package struct Lab: Sendable, Hashable {
     /// The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.
     package internal(set) var language: String?
     package internal(set) var author: String?
+    /// The parts of the version in the front matter's `shardlab`.
+    package internal(set) var release: [Int]?
+    package internal(set) var testFile: TestFile?
     /// The default scene, for steps that name none.
     package internal(set) var scene: LabReference?
     package internal(set) var difficulty: Difficulty = .beginner
@@ -45,6 +49,9 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var steps: [Step] = []
 
     package var points: Int { steps.reduce(0) { $0 + $1.points } }
+
+    /// Whether the lab names this release or a later one, so that the tests which that release added can fail it.
+    package func isWritten(for version: [Int]) -> Bool { release?.lexicographicallyPrecedes(version) == false }
 }
 
 /// A key of the front matter's `sandbox`; `SandboxConfiguration` validates it.

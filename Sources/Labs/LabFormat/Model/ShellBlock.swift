@@ -41,7 +41,7 @@ package struct SolutionBlock: Sendable, Hashable {
 package struct WrongBlock: Sendable, Hashable {
     package let name: String
     /// The titles of the checks that must fail.
-    package let fails: [LabReference]
+    package internal(set) var fails: [LabReference]
     /// Words that their advice must contain.
     package let says: [String]
     package let fragment: Fragment

@@ -57,8 +57,6 @@ package struct Step: Sendable, Hashable {
     package internal(set) var data: [DataEntry] = []
     /// In the order in which they run.
     package var setup: [ShellBlock] = []
-    /// The `shell given` blocks: functions and data that learners can use in every mode.
-    package var given: [ShellBlock] = []
     /// The `shell solution` blocks in file order.
     package var solutions: [SolutionBlock] = []
     package var wrongs: [WrongBlock] = []
@@ -86,6 +84,19 @@ extension Step {
 
     /// The texts that may contain `{{= values}}`, apart from those of checks and predictions.
     var textsWithValues: [Prose] { closingTexts + (alert.map { [$0] } ?? []) }
+
+    /// The `shell given` blocks: functions and data that learners can use in every mode.
+    package var given: [ShellBlock] {
+        nodes.compactMap { node in if case .given(let block) = node { block } else { nil } }
+    }
+
+    /// In a step with one check, a wrong answer without `fails=` fails that check.
+    mutating func completeWrongAnswers() {
+        guard checks.count == 1, let check = checks.first else { return }
+        for index in wrongs.indices where wrongs[index].fails.isEmpty {
+            wrongs[index].fails = [LabReference(name: check.title, position: check.titlePosition)]
+        }
+    }
 
     package var shells: [ShellBlock] {
         nodes.compactMap { node in if case .shell(let block) = node { block } else { nil } }

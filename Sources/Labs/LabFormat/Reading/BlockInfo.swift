@@ -98,9 +98,12 @@ private struct InfoReader {
         var seen: Set<String> = []
         for attribute in fence.info.attributes {
             let key = attribute.key.text
-            if kind != .setup, ["file", "src", "source", "path", "include", "import", "from"].contains(key) {
+            if !kind.attributes.contains("file"),
+                ["file", "src", "source", "path", "include", "import", "from"].contains(key)
+            {
                 findings.report(
-                    .unknownAttribute, at: attribute.key.offset, "Only a `shell setup` block can include a file",
+                    .unknownAttribute, at: attribute.key.offset,
+                    "Only a `shell setup` or `shell given` block can include a file",
                     "Paste the content into the block")
             } else if !kind.attributes.contains(key) {
                 let remedy =

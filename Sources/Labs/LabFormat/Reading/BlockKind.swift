@@ -52,6 +52,7 @@ enum BlockKind: String, CaseIterable, Sendable {
         case .exercise: ["points", "order", "unordered", "data", "test"]
         case .wrong: ["fails", "says", "case"]
         case .setup: ["file", "case"]
+        case .given: ["file"]
         case .solution, .hint, .passed, .claim: ["case"]
         default: []
         }

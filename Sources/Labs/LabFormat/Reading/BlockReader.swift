@@ -38,6 +38,7 @@ struct BlockReader {
         return ShellBlock(fragment: fragment, notes: notes, output: nil, line: fence.firstLine)
     }
 
+    /// Reads a `shell setup` or a `shell given` block.
     func setup(_ fence: Fence, _ info: BlockInfo) -> ShellBlock {
         var block = ShellBlock(
             fragment: Fragment(pieces: [], offsets: [], line: fence.firstLine), notes: [], line: fence.firstLine)
@@ -45,17 +46,18 @@ struct BlockReader {
             if !fence.content.text.allSatisfy(\.isWhitespace) {
                 findings.report(
                     .blockPlace, at: fence.content.offset, "A block with `file=` must be empty",
-                    "Move these commands to the file, or to another `shell setup` block")
+                    "Move these commands to the file, or to another `\(info.kind.rawValue)` block")
             }
             if !file.text.isEmpty {
                 block.script = SetupScript(
                     file: AttachedFile(named: file.text), position: findings.position(of: file.offset))
             }
         } else {
-            block = shell(fence, .setup)
+            block = shell(fence, info.kind)
         }
         block.runsBeforeData = info.flags.contains("before-data")
         block.cases = info.cases
+        block.summary = info.title?.text
         return block
     }
 

@@ -37,7 +37,7 @@ struct Document {
         guard source.isRule(1) else {
             findings.report(
                 .frontMatter, atLine: 1, "The file does not start with front matter",
-                "Put the keys between two `---` lines, or run `shardlab new topic/name` for a template")
+                "Put the keys between two `---` lines, or convert the file with `shardlab new topic/name --from FILE`")
             return nil
         }
         guard let end = source.frontMatterEnd else {

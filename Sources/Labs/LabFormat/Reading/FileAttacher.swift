@@ -23,6 +23,10 @@ struct FileAttacher {
             var data = lab.steps[index].data
             attacher.attach(&data, &lab.steps[index].setup)
             lab.steps[index].data = data
+            for case (let place, .given(var block)) in lab.steps[index].nodes.enumerated() {
+                attacher.attach(&block)
+                lab.steps[index].nodes[place] = .given(block)
+            }
         }
     }
 

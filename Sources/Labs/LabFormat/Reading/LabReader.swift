@@ -4,12 +4,17 @@ import Wording
 struct LabReader {
     private let document: Document
     private var lab: Lab
+    /// The `shell given` blocks of the introduction, which belong to the first step.
+    private var given: [ShellBlock] = []
 
     static func read(_ document: Document, id: String) -> Lab {
         var reader = LabReader(id: id, document: document)
         reader.readFrontMatter()
         reader.readIntro()
         reader.lab.steps = document.sections.map { StepReader.read($0, of: document, labModes: reader.lab.modes) }
+        if !reader.lab.steps.isEmpty {
+            reader.lab.steps[0].nodes.insert(contentsOf: reader.given.map(LabNode.given), at: 0)
+        }
         return reader.finished
     }
 
@@ -44,6 +49,7 @@ struct LabReader {
             lab.minutesPosition = document.findings.position(of: entry.value.offset)
         }
         lab.modes = fields.modes
+        lab.release = fields.text("shardlab").flatMap(release)
         lab.description = fields.line("description")
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
@@ -68,6 +74,15 @@ struct LabReader {
         lab.concepts = fields.records("concepts")?.compactMap(concept) ?? []
         lab.summary.rules = fields.texts("rules")?.map(\.text) ?? []
         lab.summary.commands = fields.records("commands")?.compactMap(command) ?? []
+    }
+
+    private func release(_ version: Excerpt) -> [Int]? {
+        let parts = version.text.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) ?? -1 }
+        if parts.count == 3, parts.allSatisfy({ $0 >= 0 }) { return parts }
+        document.findings.report(
+            .value, at: version.offset, "`\(version.text)` is not a valid version",
+            "Use three numbers, as `shardlab --version` prints them")
+        return nil
     }
 
     private func command(_ fields: Fields) -> LabSummary.Command? {
@@ -148,6 +163,8 @@ struct LabReader {
                 let info = BlockInfo(fence, kind: kind, findings: document.findings)
                 if kind == .setup {
                     lab.setup.append(blocks.setup(fence, info))
+                } else if kind == .given {
+                    given.append(blocks.setup(fence, info))
                 } else if ViewBlock.Kind(rawValue: kind.rawValue) != nil {
                     if let block = blocks.view(fence, kind) { lab.intro.append(.view(block)) }
                 } else {

@@ -118,7 +118,7 @@ extension BlockKind {
 
     /// What an author probably meant by an unknown language: `check` by `Check`, `chek` and `{check}`,
     /// `shell wrong` by `wrong` and `shell-wrong`.
-    fileprivate static func meant(by language: String) -> String? {
+    static func meant(by language: String) -> String? {
         guard !knownLanguages.contains(language) else { return nil }
         let word = language.lowercased()
         let letters = word.filter(\.isLetter)

@@ -28,29 +28,38 @@ package struct ParsedCourse: Sendable {
 
 /// Reads a lab; the id is `topic/name` by its path. Linear in the text's size.
 package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedLab {
-    parseLab(bytes: bytes, path: path, files: files, attaching: files.attachedFile)
+    parseLab(
+        bytes: bytes, path: path, files: files, tests: TestFile.bytes(besideLab: path, in: files),
+        attaching: files.attachedFile)
 }
 
 /// Reads a lab whose data files and scripts were read earlier.
-package func parseLab(text: String, path: String, attached: [AttachedFile]) -> ParsedLab {
-    parseLab(bytes: Array(text.utf8), path: path, files: .empty) { path in
+package func parseLab(text: String, path: String, attached: [AttachedFile], tests: [UInt8]? = nil) -> ParsedLab {
+    parseLab(bytes: Array(text.utf8), path: path, files: .empty, tests: tests) { path in
         attached.first { $0.path == path } ?? AttachedFile(path: path)
     }
 }
 
 private func parseLab(
-    bytes: [UInt8], path: String, files: LabFiles, attaching read: @escaping (String) -> AttachedFile
+    bytes: [UInt8], path: String, files: LabFiles, tests: [UInt8]?, attaching read: @escaping (String) -> AttachedFile
 ) -> ParsedLab {
     switch LabSource.read(bytes, path: path) {
     case .failure(let diagnostic): return ParsedLab(lab: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
+        var both: Findings?
         let lab = Document(source, findings: findings).map { document -> Lab in
             var lab = LabReader.read(document, id: LabPath.id(of: path))
             FileAttacher.attach(to: &lab, findings: findings, read: read)
+            switch tests.map({ LabSource.read($0, path: TestFile.path(ofLab: path)) }) {
+            case .success(let tests): both = TestFile.read(tests, into: &lab, of: source)
+            case .failure(let diagnostic): findings.add(diagnostic)
+            case nil: break
+            }
             return lab
         }
-        return ParsedLab(lab: lab, diagnostics: findings.diagnostics.sorted(), source: source, files: files)
+        let diagnostics = findings.diagnostics + (both?.diagnostics ?? [])
+        return ParsedLab(lab: lab, diagnostics: diagnostics.sorted(), source: both?.source ?? source, files: files)
     }
 }
 

@@ -16,6 +16,7 @@ struct StepReader {
         reader.reportHeading(items)
         for (index, item) in items.enumerated() { reader.read(item, isFirst: index == 0) }
         if reader.step.isReading { reader.finishReading() }
+        reader.step.completeWrongAnswers()
         PointShares.share(&reader.step, findings: document.findings)
         return reader.step
     }
@@ -120,7 +121,7 @@ struct StepReader {
         case .step: readMetadata(fence, isFirst: isFirst)
         case .shell: step.nodes.append(.shell(blocks.shell(fence, .shell)))
         case .setup: step.setup.append(blocks.setup(fence, info))
-        case .given: readGiven(fence, info)
+        case .given: step.nodes.append(.given(blocks.setup(fence, info)))
         case .solution: step.solutions.append(blocks.solution(fence, info))
         case .wrong: step.wrongs.append(blocks.wrong(fence, info))
         case .check: step.nodes.append(.check(blocks.check(fence, info)))
@@ -160,14 +161,6 @@ struct StepReader {
         findings.report(
             .points, at: fence.offset, "A written answer gets no share of its step's points",
             "Add `points=`, or `points=0` if it is not graded")
-    }
-
-    /// A `given` block is both run and shown to learners as code.
-    private mutating func readGiven(_ fence: Fence, _ info: BlockInfo) {
-        var block = blocks.shell(fence, .given)
-        block.summary = info.title?.text
-        step.given.append(block)
-        step.nodes.append(.given(block))
     }
 
     private mutating func readControls(_ fence: Fence) {

@@ -34,16 +34,18 @@ final class Findings {
 
     func report(_ rule: Rule, at offset: Int, _ message: String, _ remedy: String) {
         if isFull { return }
-        let place = position(of: offset)
-        diagnostics.append(.at(place.line, place.column, source.path, message, remedy, rule))
+        report(rule, at: position(of: offset), message, remedy)
     }
 
     func report(_ rule: Rule, at place: SourcePosition, _ message: String, _ remedy: String) {
         if isFull { return }
+        if let tests = source.testFile, let line = tests.line(place.line) {
+            return add(.at(line, place.column, tests.path, message, remedy, rule))
+        }
         diagnostics.append(.at(place.line, place.column, source.path, message, remedy, rule))
     }
 
-    /// Adds a diagnostic of a data file or script that this file uses.
+    /// Adds a diagnostic of a data file, script or test file that this file uses.
     func add(_ diagnostic: Diagnostic) {
         var diagnostic = diagnostic
         diagnostic.origin = source.path

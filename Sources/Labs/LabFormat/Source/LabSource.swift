@@ -7,6 +7,8 @@ package struct LabSource: Sendable {
     let bytes: [UInt8]
     /// The offset of each line's first byte; a final `\n` does not begin another line.
     let lineStarts: [Int]
+    /// Set if the lab's test file has been appended.
+    var testFile: TestFile?
 
     init(path: String, bytes: [UInt8]) {
         self.path = path

@@ -48,7 +48,8 @@ extension LabsFolder {
         _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
     ) throws(PlainError) -> LogicTexts {
         let lab = try text(file)
-        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file)).lab
+        let tests = TestFile.bytes(besideLab: file, in: files(besideFile: file))
+        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file), tests: tests).lab
         if parsed?.attachedFiles.isEmpty == false {
             parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
         }
@@ -62,7 +63,8 @@ extension LabsFolder {
             let isBeside = LabPath.id(of: linked) == LabPath.id(of: path(own)) && bytes(own) != nil
             choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
         }
-        return LogicTexts(path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [])
+        return LogicTexts(
+            path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [], tests: tests)
     }
 
     func text(_ file: String) throws(PlainError) -> String {

@@ -108,7 +108,7 @@ package struct LabsFolder: Sendable {
         }
     }
 
-    /// The Markdown files in a topic's folder, without their extension, sorted.
+    /// The Markdown files in a topic's folder, without their extension, sorted. Test files are left out.
     package func names(in topic: String) -> [String] {
         let files: [String]
         switch place {
@@ -116,7 +116,9 @@ package struct LabsFolder: Sendable {
         case .disk(let root):
             files = (try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: topic).path)) ?? []
         }
-        return files.filter { $0.hasSuffix(".md") && !$0.hasPrefix(".") }.map { String($0.dropLast(3)) }.sorted()
+        return files.filter {
+            $0.hasSuffix(".md") && !$0.hasPrefix(".") && TestFile.lab(of: $0, bytes: bytes("\(topic)/\($0)")) == nil
+        }.map { String($0.dropLast(3)) }.sorted()
     }
 
     /// The path that messages name, of a file such as `topic/name.md`.

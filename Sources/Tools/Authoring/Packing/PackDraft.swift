@@ -12,6 +12,8 @@ package struct PackDraft {
     package let bundledLabs: [String]
     /// Whether it has its topic's name by default, as a pack of the topic's other labs would.
     package let hasAmbiguousName: Bool
+    /// One for each lab that still has text of the template.
+    package let warnings: [String]
 
     /// - Parameter name: Defaults to the course's name.
     package init(_ argument: String?, name: String? = nil, in library: LabSearchPath) throws(AuthoringError) {
@@ -22,6 +24,12 @@ package struct PackDraft {
         let searchPath = LabSearchPath(folders: source.library.folders.filter { $0.origin != .pack(name) })
         let selection = try PackSelection(source.roots, of: source.folder, in: searchPath)
         bundledLabs = selection.bundledLabs.sorted()
+        warnings = selection.documents.sorted().compactMap { path in
+            let text = String(decoding: selection.files[path] ?? [], as: UTF8.self)
+            return LabTemplate.placeholders.first { text.contains($0) }.map {
+                "\(path) still has the template's placeholder text \"\($0)\". Replace it before you share the pack."
+            }
+        }
         hasAmbiguousName =
             !isNamed && source.folder.ids().contains { $0.hasPrefix(name + "/") && selection.files[$0 + ".md"] == nil }
         // Lint and the folder may spell the path to the folder differently.

@@ -40,6 +40,7 @@ struct PackSelection {
         if let lab = parsed.labs.first?.lab {
             references = lab.prerequisites.map(\.name) + lab.linkedFiles
             attachments = lab.imagePaths + lab.attachedFiles.map(\.path)
+            if lab.testFile != nil { attachments.append(LabPath.name(of: path) + TestFile.suffix) }
             addEnhancements(of: lab)
         } else if let course = parsed.courses.first?.course {
             (references, attachments) = (course.labs.map(\.lab.name) + course.linkedFiles, course.imagePaths)

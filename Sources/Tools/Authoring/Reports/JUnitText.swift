@@ -10,7 +10,9 @@ package enum JUnitText {
             let file = paths.shown(report.path)
             lines.append("  <testsuite\(attributes(["name": report.lab]))\(counts(report.tests))>")
             lines += report.tests.map { result in
-                element(result, file: file, finding: TestFinding(result, of: report, in: library, paths: paths))
+                element(
+                    result, file: result.path.map(paths.shown) ?? file,
+                    finding: TestFinding(result, of: report, in: library, paths: paths))
             }
             lines.append("  </testsuite>")
         }

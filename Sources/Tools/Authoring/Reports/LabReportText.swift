@@ -19,7 +19,7 @@ package enum LabReportText {
             guard let advice = result.advice else { return [] }
             let labCase = result.labCase.map { " (case \($0))" } ?? ""
             let heading =
-                "\(paths.shown(report.path)):\(result.line): \(result.step ?? ""): \(result.subject)\(labCase)"
+                "\(paths.shown(result.path ?? report.path)):\(result.line): \(result.step ?? ""): \(result.subject)\(labCase)"
             return [heading] + (advice.isEmpty ? ["All checks pass."] : advice).map { "  " + $0 }
         }
     }

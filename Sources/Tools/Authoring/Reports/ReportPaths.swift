@@ -55,6 +55,7 @@ package struct ReportPaths: Sendable {
     package func shown(_ report: LabReport) -> LabReport {
         var report = report
         report.path = shown(report.path)
+        for index in report.results.indices { report.results[index].path = report.results[index].path.map(shown) }
         return report
     }
 

@@ -16,7 +16,7 @@ struct TestFinding {
     init?(_ result: ProofResult, of report: LabReport, in library: LabSearchPath, paths: ReportPaths) {
         guard let message = result.failure ?? result.warning.map({ "Warning: \($0)" }) else { return nil }
         self.result = result
-        path = paths.shown(report.path)
+        path = paths.shown(result.path ?? report.path)
         let step = result.step.map { "\($0): " } ?? ""
         let learner: String = (result.labCase.map { "case \($0), " } ?? "") + result.learner
         let test = "\(step)\(result.kind.name) \"\(result.subject)\" (\(learner)): "
@@ -68,7 +68,8 @@ struct TestFinding {
         case .controls: return "\(call), then \(result.subject)"
         case .waiting: return "\(call), then \(result.subject) and :check"
         case .solution, .picture, .value, .risk: return "\(call), then :solution run"
-        case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .allRemedies, .claim, .exercise:
+        case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .allRemedies, .claim, .exercise,
+            .command:
             return call
         case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice: return nil
         }

@@ -98,7 +98,7 @@ struct PackCheck {
             var step: String = result.step.map { "Step \u{201C}\($0)\u{201D}, " } ?? ""
             if let id = result.labCase { step += "case \(id), " }
             return finding(
-                "\(step)\(result.kind.name) \u{201C}\(result.subject)\u{201D}: \(text)", at: report.path,
+                "\(step)\(result.kind.name) \u{201C}\(result.subject)\u{201D}: \(text)", at: result.path ?? report.path,
                 line: result.line, source: "test", isError: !result.passed)
         }
         let untested = Finding("The lab has nothing that can be tested.", file: relative(report.path))

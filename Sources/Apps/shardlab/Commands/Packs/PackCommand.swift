@@ -47,6 +47,7 @@ struct PackCommand: ParsableCommand {
         }
         let (path, bytes) = try pack.write(to: output)
         try Console.printClean(PackText.written(pack, to: path, bytes: bytes, bundledLabs: draft.bundledLabs))
+        for warning in draft.warnings { Console.warn(warning) }
         if draft.hasAmbiguousName {
             Console.warn(
                 """

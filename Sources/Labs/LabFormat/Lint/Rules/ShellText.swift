@@ -48,8 +48,7 @@ private struct ShellReader {
     }
 
     mutating func read(_ step: Step) {
-        for block in step.setup { setup(block) }
-        for block in step.given { prepare(program(MappedText(block.fragment), declared: declared), of: block) }
+        for block in step.setup + step.given { setup(block) }
         let before = declared
         for block in step.shells { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
         if let block = step.controls { controls(block) }
