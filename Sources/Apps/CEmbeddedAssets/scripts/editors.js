@@ -53,11 +53,19 @@ function follow() {
   else if (card?.matches('[data-kind=prediction], :has([data-spotlight])')) openTab('cluster')
 }
 
+function revealDifference(table) {
+  table.scrollTop = 0
+  const row = table.querySelector('[data-mark]:not([data-mark=same])')
+  const overhang = row ? row.getBoundingClientRect().bottom - table.getBoundingClientRect().bottom : 0
+  if (overhang > 0) table.scrollTop = overhang + table.clientHeight / 3
+}
+
 function showVerdict({ editor, wasDone }) {
   const field = fields.get(editor)
   if (editor !== shownEditor() || !field.isUnchanged) return
   showLastEntry({ isInUse: false })
   field.revealError()
+  for (const table of editor.querySelectorAll('.result-table')) revealDifference(table)
   editor.querySelector('.result-bar').scrollIntoView({ block: 'nearest' })
   if (wasDone || editor.dataset.state !== 'correct' || !editor.contains(document.activeElement)) return
   if (editorOf(subject) !== editor) return
