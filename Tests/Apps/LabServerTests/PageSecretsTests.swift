@@ -44,9 +44,10 @@ struct PageSecretsTests {
         for step in session.plan.steps {
             // Controls have the code of every option, so none of them stands out.
             let shown = told + step.commands.map { $0.text(entered: [:]) } + (step.controls?.code ?? [])
+            let solutions: [String] = step.solutions.flatMap(\.commands) + step.exercises.flatMap(\.answers).map(\.code)
             let secrets =
                 Self.texts(of: step).compactMap(Self.longestPart)
-                + step.solutions.flatMap(\.commands).filter { $0.count >= Self.minLength }
+                + solutions.filter { $0.count >= Self.minLength }
             for secret in secrets where !shown.contains(where: { $0.contains(secret) }) {
                 let isGivenAway = page.contains(Self.escaped(secret))
                 #expect(!isGivenAway, "Step \(step.number) gives away: \(secret)")
@@ -125,6 +126,7 @@ struct PageSecretsTests {
         step.nodes.flatMap { node -> [String] in
             switch node {
             case .prose(let prose): [prose.markdown]
+            case .exercise(let exercise): [exercise.starter]
             case .given(let text, _): [text]
             case .shell(let shell): shell.commands.map { $0.text(entered: [:]) }
             default: []
