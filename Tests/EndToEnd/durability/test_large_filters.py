@@ -1,38 +1,31 @@
 """Large filters are answered within a cap on memory. LargeFilterTests compares their answers and charged work."""
 
-import os
 import re
-import resource
-import subprocess
 from pathlib import Path
 
 import pytest
+from support.memory import run_capped
 
 GENERATOR = Path(__file__).with_name("large_filters.js").read_text()
+# Smaller growth may not show in the peak, because it reuses memory that the setup has freed.
+RESOLUTION_MIB = 4
 
 
-def run_capped(program, script):
+def run_script(program, script):
     """Returns the last line of the output, and the peak memory."""
-    process = program.start("shell", "--script", "-", stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-    with process:
-        for kind, limit in ((resource.RLIMIT_AS, 3 << 30), (resource.RLIMIT_CPU, 120)):
-            resource.prlimit(process.pid, kind, (limit, limit))
-        process.stdin.write(f"{GENERATOR}{script}\n")
-        process.stdin.close()
-        output = process.stdout.read()
-        _, status, usage = os.wait4(process.pid, 0)
-    assert status == 0, output[-500:]
-    return output.splitlines()[-1], usage.ru_maxrss
+    lines, peak = run_capped(program, "shell", "--script", "-", input=f"{GENERATOR}{script}\n")
+    return lines[-1], peak
 
 
 def test_memory_grows_linearly(program, sample):
     for seed in sample([0, 1, 2, 5, 11], range(18)):
         peaks = []
-        for size in (500, 5_000):
-            answers, peak = run_capped(program, f"prepare({seed}, 1e6); answers(largeFilter({seed}, {size}))")
+        for size in (5, 500, 5_000):
+            answers, peak = run_script(program, f"prepare({seed}, 1e6); answers(largeFilter({seed}, {size}))")
             assert re.fullmatch(r"\d+,\d", answers), f"seed {seed}"
             peaks.append(peak)
-        assert peaks[1] <= 15 * peaks[0], f"seed {seed}"
+        idle, small, large = peaks
+        assert large - idle <= 15 * max(small - idle, RESOLUTION_MIB), f"seed {seed}"
 
 
 @pytest.mark.parametrize("query", [
@@ -42,4 +35,4 @@ def test_memory_grows_linearly(program, sample):
 ])
 def test_combined_fields_do_not_multiply_large_values(program, query):
     script = f"sh.shardCollection('test.t', {{ a: 1, b: 1 }}); db.t.find({query}).sort({{ b: 1 }}).itcount()"
-    assert run_capped(program, script)[0] == "0"
+    assert run_script(program, script)[0] == "0"

@@ -8,11 +8,11 @@ import re
 import shutil
 import sqlite3
 import subprocess
-import sys
 import threading
 
 import pytest
 from support.learners import LAB, Learner
+from support.memory import run_capped
 from support.paths import RELEASED
 from support.visitor import Visitor
 from support.waiting import TIMEOUT, eventually
@@ -21,12 +21,6 @@ from .commands import tables
 
 # A personal link in the data folder from version 0.2.0.
 LINK = "/me/4EJUH39k-VcJBo7gn93p4g"
-# A process inherits its parent's peak memory, so the parent must be smaller than pytest.
-PRINT_PEAK_MIB = """
-import resource, subprocess, sys
-subprocess.run(sys.argv[2:], check=True, stdout=subprocess.DEVNULL, timeout=float(sys.argv[1]))
-print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10)
-"""
 
 
 def database_in(folder):
@@ -142,9 +136,7 @@ def test_large_rows_need_little_memory(program, url):
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 160) "
             "INSERT INTO lab_file SELECT i, randomblob(1 << 20) FROM n")
     for source, destination in (("data", url), (url, "back")):
-        copy = [program.path, "store", "copy", source, destination]
-        command = [sys.executable, "-c", PRINT_PEAK_MIB, str(TIMEOUT), *copy]
-        assert int(subprocess.check_output(command, cwd=program.folder, env=program.environment())) < 130
+        assert run_capped(program, "store", "copy", source, destination).peak_mib < 130
     with database_in(program.folder / "back") as database:
         database.execute("ATTACH ? AS original", [str(program.folder / "data/progress.sqlite")])
         same = "SELECT COUNT(*) FROM lab_file JOIN original.lab_file USING (hash, content)"
