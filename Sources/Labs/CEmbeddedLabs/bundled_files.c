@@ -283,6 +283,10 @@ static const unsigned char file_69[] = {
 #embed "released/0.7.0.tar.gz"
 };
 
+static const unsigned char file_70[] = {
+#embed "released/0.8.0.tar.gz"
+};
+
 static const struct bundled_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
@@ -354,6 +358,7 @@ static const struct bundled_file files[] = {
     {"released/0.5.0.tar.gz", file_67, sizeof file_67},
     {"released/0.6.0.tar.gz", file_68, sizeof file_68},
     {"released/0.7.0.tar.gz", file_69, sizeof file_69},
+    {"released/0.8.0.tar.gz", file_70, sizeof file_70},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
