@@ -18,7 +18,7 @@ package enum LabCopy {
         let texts = try fromLibrary(library.texts(ofLab: original, in: source))
         let lab = try fromLibrary(PlayableLab.edition(texts)).lab
         var attachments = attachments(of: lab, in: source.files(besideFile: original))
-        attachments[copy.name + TestFile.suffix] = texts.tests
+        attachments[copy.name + TestFile.suffix] = texts.tests.map { Array($0.utf8) }
         return try copy.write(relinked(texts.lab, of: lab, to: copy), attachments: attachments)
     }
 
@@ -37,13 +37,14 @@ package enum LabCopy {
         let converted = try fromLibrary(
             ConvertedTutorial(tutorial, at: file, as: id + ".md", index: try? copy.labs.library().index))
         let files = converted.texts.parsedLab.lab.map { attachments(of: $0, in: LabFiles(besideFile: file)) }
+        let hasCommands = converted.texts.parsedLab.lab?.steps.contains { !$0.shells.isEmpty } == true
         let exercise = """
             To turn a query into a graded exercise, change its ```shell to ```exercise answer, put an empty
-            ```exercise "Title" block above it, and remove {.reading} from the step's heading.
+            ```exercise "Title" block above it, and remove its output block and the step's {.reading}.
             """
         return (
             try copy.write(converted.texts.lab, attachments: files ?? [:]),
-            converted.notes + [converted.summary, exercise]
+            converted.notes + [converted.summary] + (hasCommands ? [exercise] : [])
         )
     }
 

@@ -5,7 +5,7 @@ extension LabSearchPath {
     /// The path of a lab's file, for a lab that its author can edit.
     package func editablePath(of lab: String) throws -> String {
         guard let folder = folder(ofLab: lab) else {
-            if !lab.hasSuffix(".md") || FileFacts(lab)?.kind != .file { _ = try texts(of: lab) }
+            if !ConvertedTutorial.isMarkdown(lab) || FileFacts(lab)?.kind != .file { _ = try texts(of: lab) }
             return lab
         }
         guard folder.diskPath != nil else {

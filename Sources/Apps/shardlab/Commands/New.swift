@@ -31,7 +31,7 @@ struct New: ParsableCommand {
         let others = LabSearchPath(own: nil, packStores: InstalledPacks.searched(dataPath: data.path))
         var warnings: [String] = []
         let path: String
-        if let from, [".md", ".mdx", ".markdown"].contains(where: from.lowercased().hasSuffix) {
+        if let from, ConvertedTutorial.isMarkdown(from) {
             let converted = try LabCopy.convert(from, to: lab, in: folder)
             try Console.printClean(converted.report.flatMap { $0.split(separator: "\n").map(String.init) })
             path = converted.path

@@ -8,7 +8,7 @@ extension LogicTexts {
     }
 
     /// Parses a lab as if its data files and scripts were missing.
-    package static func parsedLab(text: String, path: String, tests: [UInt8]? = nil) -> ParsedLab {
+    package static func parsedLab(text: String, path: String, tests: String? = nil) -> ParsedLab {
         labCache.result(for: text, path: path, tests: tests) {
             parseLab(text: text, path: path, attached: [], tests: tests)
         }
@@ -43,11 +43,11 @@ private struct ParseCache<Result: Sendable> {
 
     private let results = BoundedCache<Key, Result>(capacity: 2 << 20)
 
-    func result(for text: String, path: String, tests: [UInt8]? = nil, parse: () -> Result) -> Result {
-        let key = Key(path: Array(path.utf8), text: Array(text.utf8), tests: tests)
+    func result(for text: String, path: String, tests: String? = nil, parse: () -> Result) -> Result {
+        let key = Key(path: Array(path.utf8), text: Array(text.utf8), tests: tests.map { Array($0.utf8) })
         if let known = results.value(for: key) { return known }
         let result: Result = parse()
-        results.insert(result, for: key, cost: Self.entryCost + key.text.count + (tests?.count ?? 0))
+        results.insert(result, for: key, cost: Self.entryCost + key.text.count + (key.tests?.count ?? 0))
         return result
     }
 }

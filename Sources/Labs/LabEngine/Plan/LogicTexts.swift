@@ -11,13 +11,13 @@ package struct LogicTexts: Sendable, Hashable, Codable {
         get { attached ?? [] }
         set { attached = newValue.isEmpty ? nil : newValue }
     }
-    /// The lab's test file. It is not part of the edition, and is not encoded.
-    package var tests: [UInt8]?
+    /// The lab's test file. It is stored, because its wrong answers are no signs of copying, but it is not submitted.
+    package var tests: String?
     /// Nil rather than empty, so that labs without files are encoded as in earlier releases.
     private var attached: [AttachedFile]?
 
     private enum CodingKeys: String, CodingKey {
-        case path, lab, enhancements
+        case path, lab, enhancements, tests
         case attached = "files"
     }
 
@@ -32,7 +32,7 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     }
 
     package init(
-        path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: [UInt8]? = nil
+        path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: String? = nil
     ) {
         self.path = path
         self.lab = lab

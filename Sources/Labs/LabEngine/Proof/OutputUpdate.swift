@@ -22,6 +22,8 @@ package struct OutputUpdate {
         }
         texts.lab = lines.joined(separator: "\n")
         guard texts.parsedLab.isPlayable, let edition = texts.edition else { return nil }
+        var options = options
+        if !edition.lab.variables.isEmpty { options.seeds = max(options.seeds, 12) }
         let runs = Self.runs(of: LabTest(edition, options: options))
         for block in edition.lab.steps.flatMap(\.shells).reversed() {
             guard let output = block.output, case let end = output.line + output.text.utf8.count(where: { $0 == 0x0A }),
@@ -85,9 +87,9 @@ package struct OutputUpdate {
                     ? String(first[index]) : differing(lists.map { $0[index] })
             }
         }
-        let room = max((lists.map(\.count).min() ?? 0) - 1, 0)
-        let start = (0..<room).prefix { index in lists.allSatisfy { $0[index] == first[index] } }.count
-        let end = (0..<room - start).prefix { index in
+        let maxShared = max((lists.map(\.count).min() ?? 0) - 1, 0)
+        let start = (0..<maxShared).prefix { index in lists.allSatisfy { $0[index] == first[index] } }.count
+        let end = (0..<maxShared - start).prefix { index in
             lists.allSatisfy { $0[$0.count - 1 - index] == first[first.count - 1 - index] }
         }.count
         return (first.prefix(start) + ["..."] + first.suffix(end)).map(String.init)

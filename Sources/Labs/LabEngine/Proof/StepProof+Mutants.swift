@@ -111,7 +111,7 @@ extension StepProof {
                     found.reachedAdvice = [part]
                 } else {
                     found.unreachedAdvice = part
-                    found.advice = ["\(check.title): no wrong answer fails only at \(text)"]
+                    found.advice = ["\(check.title): no wrong answer tests the condition \(text)"]
                 }
                 return found
             }

@@ -73,7 +73,7 @@ extension StepProof {
             let failure =
                 run.hasExpectedOutput
                 ? nil
-                : "The output differs (- expected, + actual). Record it with `shardlab test --update`.\n"
+                : "The output differs (- expected, + actual). If the actual one is right, record it with `shardlab test --update`.\n"
                     + expected.diff(run.printed)
             return results + [
                 result(.output, "the output on line \(expected.line)", line: expected.line, failure: failure)

@@ -34,6 +34,12 @@ struct Document {
                 .frontMatter, atLine: 1, "The file is empty", "Start with front matter between two `---` lines")
             return nil
         }
+        if let lab = TestFile.lab(of: source.path, bytes: source.bytes) {
+            findings.report(
+                .frontMatter, atLine: 1, "This is a test file, not a lab",
+                "Its lab must be `\(LabPath.name(of: lab)).md` in the same folder")
+            return nil
+        }
         guard source.isRule(1) else {
             findings.report(
                 .frontMatter, atLine: 1, "The file does not start with front matter",

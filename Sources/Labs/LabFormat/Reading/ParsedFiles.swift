@@ -34,8 +34,8 @@ package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) ->
 }
 
 /// Reads a lab whose data files and scripts were read earlier.
-package func parseLab(text: String, path: String, attached: [AttachedFile], tests: [UInt8]? = nil) -> ParsedLab {
-    parseLab(bytes: Array(text.utf8), path: path, files: .empty, tests: tests) { path in
+package func parseLab(text: String, path: String, attached: [AttachedFile], tests: String? = nil) -> ParsedLab {
+    parseLab(bytes: Array(text.utf8), path: path, files: .empty, tests: tests.map { Array($0.utf8) }) { path in
         attached.first { $0.path == path } ?? AttachedFile(path: path)
     }
 }

@@ -13,7 +13,8 @@ package struct TestFile: Sendable, Hashable {
     /// The lab that a file tests; nil unless it is a test file. With front matter, it is a lab itself.
     package static func lab(of path: String, bytes: @autoclosure () -> [UInt8]?) -> String? {
         guard path.hasSuffix(suffix), let bytes = bytes() else { return nil }
-        if case .success(let source) = LabSource.read(bytes, path: path), source.isRule(1) { return nil }
+        let firstLine = Array(bytes.prefix { $0 != Byte.newline })
+        if case .success(let source) = LabSource.read(firstLine, path: path), source.isRule(1) { return nil }
         return path.dropLast(suffix.count) + ".md"
     }
 

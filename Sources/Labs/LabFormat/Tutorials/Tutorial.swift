@@ -15,7 +15,8 @@ package struct Tutorial {
     package let looksLikeLab: Bool
 
     private static let ownKeys: [String] = [
-        "shardlab", "sandbox", "scenario", "variables", "modes", "cases", "scene", "minutes",
+        "shardlab", "sandbox", "scenario", "variables", "modes", "cases", "scene", "minutes", "concepts", "rules",
+        "capability", "database",
     ]
 
     /// Nil if the file has a block that only labs have.

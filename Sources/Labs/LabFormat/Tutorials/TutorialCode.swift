@@ -14,7 +14,7 @@ package struct TutorialCode {
 
     /// Never the name of a lab's block.
     package let language: String
-    /// That of its list item, if the block can stay there.
+    /// The indentation of its list item, if the block can stay there.
     package let indent: String
     /// The lines before the first command, or all lines.
     package private(set) var lead: [String] = []
@@ -59,18 +59,26 @@ package struct TutorialCode {
         let isTranscript = lines.contains { Self.withoutPrompt($0).map(Self.isCommand) == true }
         var rest = lines[...]
         var comments: [String] = []
+        var isInComment = false
         while let line = rest.popFirst() {
             let prompted = isTranscript ? Self.withoutPrompt(line) : nil
             let text = (prompted ?? line).trimmed
-            if text.hasPrefix("//") || text.hasPrefix("#") || text.isEmpty && !comments.isEmpty {
+            if isInComment || text.hasPrefix("/*") {
+                isInComment = !text.containsBytes(of: "*/")
+                comments.append(line)
+            } else if text.hasPrefix("//") || text.hasPrefix("#") || text.isEmpty && !comments.isEmpty {
                 comments.append(text)
-            } else if isTranscript && prompted == nil || !Self.isCommand(text) {
+            } else if isTranscript && prompted == nil
+                || !(Self.isCommand(text) || isTranscript && Self.isExpression(text))
+            {
                 addText(comments + (prompted == "" ? [] : [line]))
                 comments = []
             } else {
                 var command = Command(
                     line: firstLine + rest.startIndex - 1, hasPrompt: isTranscript, comments: [], code: text)
-                command.comments = comments.map { $0.drop(while: "/#".contains).trimmed }
+                command.comments = comments.map {
+                    $0.replacing("*/", with: "").drop(while: "/#*`~ \t".contains).trimmed
+                }.filter { $0.isEmpty || $0.contains { $0.isLetter || $0.isNumber } }
                 comments = []
                 // A shell script's comment.
                 if case .failure = Parser.parse(text) {
@@ -111,6 +119,12 @@ package struct TutorialCode {
             && text.prefix { !"/#".contains($0) }.split(separator: " ").count == 2
         return isWord || text == "db" || ["db.", "db[", "sh.", "rs."].contains(where: text.hasPrefix)
             || text.containsBytes(of: "= db.")
+    }
+
+    /// What else may follow a prompt, such as `1 + 1` or a variable.
+    private static func isExpression(_ line: String) -> Bool {
+        !["{", "[", "exit", "quit", "mongo", "cls"].contains(where: line.hasPrefix)
+            && (try? Parser.expression(line).get()) != nil
     }
 
     /// Results such as `{ ok: 1 }` and `WriteResult(...)` parse too, so a line must also start like a statement.

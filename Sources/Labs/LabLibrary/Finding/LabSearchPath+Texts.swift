@@ -48,7 +48,9 @@ extension LabsFolder {
         _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
     ) throws(PlainError) -> LogicTexts {
         let lab = try text(file)
-        let tests = TestFile.bytes(besideLab: file, in: files(besideFile: file))
+        let tests = TestFile.bytes(besideLab: file, in: files(besideFile: file)).map {
+            String(decoding: $0, as: UTF8.self)
+        }
         var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file), tests: tests).lab
         if parsed?.attachedFiles.isEmpty == false {
             parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab

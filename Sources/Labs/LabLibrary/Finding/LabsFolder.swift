@@ -92,7 +92,7 @@ package struct LabsFolder: Sendable {
         let parts = file.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, file.hasSuffix(".md"), !file.hasPrefix("."), !parts[0].isEmpty, !file.utf8.contains(0)
         else { return false }
-        return names(in: String(parts[0])).contains(String(parts[1].dropLast(3)))
+        return markdownFiles(in: String(parts[0])).contains(String(parts[1])) && !isTestFile(file)
     }
 
     /// The files `topic/enhancements.md`, sorted.
@@ -104,22 +104,26 @@ package struct LabsFolder: Sendable {
         case .memory(let contents): return contents.markdown.keys.sorted()
         case .disk(let root):
             let found = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
-            return found.filter { !$0.hasPrefix(".") && !names(in: $0).isEmpty }.sorted()
+            return found.filter { !$0.hasPrefix(".") && !markdownFiles(in: $0).isEmpty }.sorted()
         }
     }
 
     /// The Markdown files in a topic's folder, without their extension, sorted. Test files are left out.
     package func names(in topic: String) -> [String] {
+        markdownFiles(in: topic).filter { !isTestFile("\(topic)/\($0)") }.map { String($0.dropLast(3)) }.sorted()
+    }
+
+    private func markdownFiles(in topic: String) -> [String] {
         let files: [String]
         switch place {
         case .memory(let contents): files = contents.markdown[topic] ?? []
         case .disk(let root):
             files = (try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: topic).path)) ?? []
         }
-        return files.filter {
-            $0.hasSuffix(".md") && !$0.hasPrefix(".") && TestFile.lab(of: $0, bytes: bytes("\(topic)/\($0)")) == nil
-        }.map { String($0.dropLast(3)) }.sorted()
+        return files.filter { $0.hasSuffix(".md") && !$0.hasPrefix(".") }
     }
+
+    private func isTestFile(_ file: String) -> Bool { TestFile.lab(of: file, bytes: bytes(file)) != nil }
 
     /// The path that messages name, of a file such as `topic/name.md`.
     package func path(_ file: String) -> String {

@@ -13,9 +13,13 @@ package struct ConvertedTutorial {
     /// How many commands run.
     package let summary: String
 
+    package static func isMarkdown(_ path: String) -> Bool {
+        [".md", ".mdx", ".markdown"].contains(where: path.lowercased().hasSuffix)
+    }
+
     /// Nil unless the path is that of a Markdown file that is not a lab.
     package static func ifNeeded(_ path: String) throws(PlainError) -> ConvertedTutorial? {
-        guard path.hasSuffix(".md"), let tutorial = try? tutorial(at: path), !tutorial.looksLikeLab,
+        guard isMarkdown(path), let tutorial = try? tutorial(at: path), !tutorial.looksLikeLab,
             !tutorial.pieces.isEmpty,
             Library.File(path: path, bytes: []).kind == .lab
         else { return nil }
@@ -34,10 +38,7 @@ package struct ConvertedTutorial {
     ///   - index: The labs that links may lead to.
     package init(_ tutorial: Tutorial, at path: String, as labPath: String, index: LibraryIndex?) throws(PlainError) {
         let files = LabFiles(besideFile: path)
-        let keys =
-            tutorial.labKeys
-            ?? "title: \(ExtendedJSON.relaxed(.string(tutorial.title.replacing("${", with: "\\${"))))\nshardlab: \(Release.version)"
-        let head = "---\n\(keys)\n---\n\n"
+        let head = Self.frontMatter(of: tutorial)
         guard let empty = parseLab(text: head + "## Commands {.reading}\n", path: labPath, files: files).lab,
             let session = try? Session(
                 empty, identity: SessionIdentity(lab: empty.id, learner: SessionIdentity.unnamed))
@@ -57,6 +58,22 @@ package struct ConvertedTutorial {
             total == 0
             ? "\(path) has no commands of the MongoDB shell in its code blocks, so the lab is only text."
             : "The sandbox runs \(runner.runnable) of \(counted(total, "command")) in \(path)."
+    }
+
+    private static func frontMatter(of tutorial: Tutorial) -> String {
+        let title = ExtendedJSON.relaxed(.string(tutorial.title.replacing("${", with: "\\${")))
+        var keys = "---\n" + (tutorial.labKeys ?? "title: \(title)")
+        if !keys.contains("\nshardlab:") { keys += "\nshardlab: \(Release.version)" }
+        // Checks start in the lab's database, whatever its commands have switched to.
+        let commands = tutorial.pieces.flatMap {
+            if case .code(let code) = $0 { code.commands.map(\.code) } else { [String]() }
+        }
+        if !keys.contains("\ndatabase:"),
+            let name = commands.first(where: { !$0.hasPrefix("show ") })?.wholeMatch(of: /use ([a-z][\w-]*);?/)?.1
+        {
+            keys += "\ndatabase: \(name)"
+        }
+        return keys + "\n---\n\n"
     }
 
     private static func body(of tutorial: Tutorial, _ runner: inout TutorialRunner) -> String {

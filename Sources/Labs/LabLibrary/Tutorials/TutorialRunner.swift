@@ -42,10 +42,9 @@ struct TutorialRunner {
             }
             session = next
             runnable += 1
-            let isOutput = command.hasPrompt && !below.isEmpty
-            if isOutput || shown.first == "{" || shown.first == "[" {
-                compare(shown, with: effects, line: command.line)
-            }
+            let isTranscript = command.hasPrompt && !below.isEmpty
+            let isResult = isTranscript || shown.first == "{" || shown.first == "["
+            let isOutput = isResult && compare(shown, with: effects, line: command.line) && isTranscript
             let source = command.code.replacing("{{", with: "\\{{")
             if isOutput || Self.error(in: effects) != nil {
                 // `OutputUpdate` fills the empty block.
@@ -55,7 +54,7 @@ struct TutorialRunner {
             } else {
                 parts.append(("shell", source))
             }
-            // The sandbox's result replaces the tutorial's, but not the comments and other commands beside it.
+            // A result that differs stays as ordinary code, because the prose may discuss it.
             add(code.language, isOutput ? command.below.filter(Self.isRemark) : command.below)
         }
         let texts = parts.map { part in
@@ -94,11 +93,13 @@ struct TutorialRunner {
         }?.text
     }
 
-    private mutating func compare(_ shown: String, with effects: [Effect], line: Int) {
+    /// Returns whether the results are equal, and adds a note if they are not.
+    private mutating func compare(_ shown: String, with effects: [Effect], line: Int) -> Bool {
         let result = shown.split(separator: "\n").filter { !Self.isRemark(String($0)) }.joined(separator: "\n")
         let expected = ExpectedOutput(text: result.replacing(/ObjectId\([^)]*\)/, with: "ObjectId(...)"))
-        guard !result.isEmpty, !expected.matches(effects.printedText) else { return }
+        guard !result.isEmpty, !expected.matches(effects.printedText) else { return true }
         let diff = expected.diff(effects.printedText).split(separator: "\n").prefix(4).map { "\n  " + $0.prefix(110) }
         notes.append((line, "the result differs (- tutorial, + sandbox):" + diff.joined()))
+        return false
     }
 }

@@ -30,7 +30,7 @@ enum StepTitles: LabRule {
             if let first = earlier[title.text]?.first(where: title.sharesCase) {
                 findings.report(
                     .duplicateTitle, at: title.position,
-                    "The \(what) on line \(first.position.line) has the same title",
+                    "The \(what) on line \(findings.source.testFile?.line(first.position.line) ?? first.position.line) has the same title",
                     "Rename one of them")
             }
             earlier[title.text, default: []].append(title)
