@@ -66,7 +66,7 @@ extension CommandLineTests {
             return topics.filter { $0 != "courses" }.flatMap { topic in
                 let files =
                     (try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: topic).path)) ?? []
-                return files.filter { $0.hasSuffix(".md") && $0 != "enhancements.md" }
+                return files.filter { $0.hasSuffix(".md") && $0 != "enhancements.md" && !$0.hasSuffix(".test.md") }
                     .map { "\(topic)/\($0.dropLast(3))" }
             }.sorted()
         }

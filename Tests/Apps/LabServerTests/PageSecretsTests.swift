@@ -18,8 +18,11 @@ struct PageSecretsTests {
 
     static let labs: [String] = {
         let files = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
-        return files.filter { $0.hasSuffix(".md") && !$0.hasPrefix("courses/") && !$0.hasSuffix("/enhancements.md") }
-            .map { String($0.dropLast(3)) }.sorted()
+        return files.filter {
+            $0.hasSuffix(".md") && !$0.hasPrefix("courses/") && !$0.hasSuffix("/enhancements.md")
+                && !$0.hasSuffix(".test.md")
+        }
+        .map { String($0.dropLast(3)) }.sorted()
     }()
 
     private static func session(_ id: String) throws -> Session {

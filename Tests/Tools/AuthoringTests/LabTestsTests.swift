@@ -9,7 +9,7 @@ struct LabTestsTests {
     init() throws {
         workspace = try Workspace()
         try workspace.save(
-            "web/second.md", replacing: "\"one document\" fails=\"The documents are there\"",
+            "web/second.md", replacing: "\"one document\"",
             with: "\"a <b>\" fails=\"Other\"")
     }
 
