@@ -5,7 +5,7 @@ import tarfile
 import zlib
 from pathlib import Path
 
-from support.paths import ROOT
+from support.paths import LAB_IDS, ROOT
 from support.program import Program
 from support.server import Server
 
@@ -56,8 +56,7 @@ def serve(program: Program, *options: object, workers: int = 1) -> Server:
 
 
 def bundled_labs() -> list[str]:
-    files = (file for file in (ROOT / "labs").glob("*/*.md") if file.parent.name != "courses")
-    return sorted(f"{file.parent.name}/{file.stem}" for file in files if file.stem != "enhancements")
+    return list(LAB_IDS)
 
 
 def write_lab(folder: Path, text: str) -> Path:

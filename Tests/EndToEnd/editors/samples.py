@@ -15,6 +15,7 @@ SAMPLES = [
         "lab",
         """
         title: A lab
+        shardlab: 0.9.0
         description: Shows every key.
         language: pt-BR
         author: The database team

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 import yaml
 from jsonschema import Draft7Validator
-from support.paths import ROOT
+from support.paths import DOCUMENTS
 from support.program import Program
 
 from .docs import blocks
@@ -113,8 +113,8 @@ def test_samples_use_every_key(validators):
 
 @pytest.mark.quick
 def test_schema_accepts_the_shipped_labs(validators):
-    assert (files := sorted(ROOT.glob("labs/*/*.md")))
-    for path in files:
+    assert DOCUMENTS
+    for path in DOCUMENTS:
         text = path.read_text()
         kind = "enhancements" if path.stem == "enhancements" else "course" if path.parent.name == "courses" else "lab"
         parts = [(kind, text[4 : text.index("\n---\n")])] + [block for block in blocks(text) if block[0] in validators]

@@ -9,7 +9,7 @@ from string import Template
 import pytest
 import yaml
 
-from support.paths import ROOT
+from support.paths import DOCUMENTS
 from support.tools import require
 from support.waiting import TIMEOUT
 
@@ -64,7 +64,7 @@ CHECKS = {"HAProxy": check_haproxy, "nginx": check_nginx}
 
 @pytest.mark.parametrize("program", CHECKS)
 def test_settings_are_accepted(program, tmp_path):
-    labs = [lab for lab in sorted(ROOT.glob("labs/*/*.md")) if lab.parent.name != "courses"]
+    labs = [lab for lab in DOCUMENTS if lab.parent.name != "courses"]
     settings = [(lab, setting) for lab in labs for name, setting in settings_of(lab) if name == program]
     assert settings
     results = [(lab, setting, CHECKS[program](setting, tmp_path)) for lab, setting in settings]

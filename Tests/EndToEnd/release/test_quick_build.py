@@ -3,14 +3,11 @@
 import json
 
 import pytest
-from support.paths import QUICK_BUILD, ROOT
+from support.paths import LAB_IDS, QUICK_BUILD
 from support.program import Program
 from support.server import Server
 from support.visitor import Visitor
 
-LABS = sorted(
-    f"{file.parent.name}/{file.stem}" for file in ROOT.glob("labs/*/*.md")
-    if file.parent.name != "courses" and file.stem != "enhancements")
 SAMPLE = {"scale-out/overview", "mongodb/queries", "patterns/caching", "elastic/rebalancing"}
 STEP = ":solution run\n:check\n:next\n"
 WARNING = "This is a quick build"
@@ -37,7 +34,7 @@ def journal(file):
     return [{key: line[key] for key in line.keys() - {"clock"}} for line in lines if "input" in line]
 
 
-@pytest.mark.parametrize("lab", [pytest.param(lab, marks=() if lab in SAMPLE else pytest.mark.full) for lab in LABS])
+@pytest.mark.parametrize("lab", [pytest.param(lab, marks=() if lab in SAMPLE else pytest.mark.full) for lab in LAB_IDS])
 def test_journals_are_identical(program, quick, lab):
     steps = next(entry["steps"] for entry in program.json("list") if entry["id"] == lab)
     play(program, lab, steps, "full")

@@ -7,3 +7,8 @@ BUILD = ROOT / ".build/release"
 QUICK_BUILD = ROOT / ".build/quick/release"
 TOOLS = ROOT / ".build/tools"
 RELEASED = ROOT / "Tests/Support/Released"
+# The bundled labs, courses and enhancements, which all have front matter.
+DOCUMENTS = sorted(file for file in ROOT.glob("labs/*/*.md") if not file.name.endswith(".test.md"))
+LAB_IDS = sorted(
+    f"{file.parent.name}/{file.stem}" for file in DOCUMENTS
+    if file.parent.name != "courses" and file.stem != "enhancements")

@@ -12,7 +12,7 @@ import pymongo
 import pytest
 import yaml
 from support.mongodb import RealCluster, connect
-from support.paths import ROOT
+from support.paths import DOCUMENTS
 from support.tools import require
 from support.waiting import eventually
 
@@ -62,7 +62,7 @@ def settings_of(control):
 
 def entries():
     found = set()
-    for file in (ROOT / "labs").glob("*/*.md"):
+    for file in DOCUMENTS:
         text = file.read_text()
         for entry in yaml.load(text.split("---\n")[1], yaml.BaseLoader).get("commands", []):
             is_mongodb = re.match(f"{SHELL}|{CONNECTION}|{PROGRAM}", entry["command"])
