@@ -20,23 +20,21 @@ def save(program, text: str, path: str = "labs/mine/a.md") -> None:
 
 
 def test_the_tutorial_builds_a_lab(program):
-    lab, statuses = "", []
-    page = (ROOT / "Docs/write/FirstLab.md").read_text()
-    for _, language, text in re.findall(r"(?ms)^(`{3,})(\w*)\n(.*?)^\1$", page):
-        if text.startswith("```shell\n"):
-            lab = lab.replace(re.search(r"(?s)```shell\n.*?```\n", lab)[0], text)
-        elif text.startswith("```quantity"):
-            lab = lab.replace("```shell wrong", f"{text}\n```shell wrong", 1)
-        elif language == "markdown":
-            lab += text + "\n"
-        save(program, lab, "labs/web/sizing.md")
-        for command, output in re.findall(r"(?m)^\$ shardlab (test .*)\n((?:[^$].*\n)*)", text):
-            result = program.run(*command.split())
-            assert result.stdout + result.stderr == output
-            statuses.append(result.returncode)
-    assert statuses == [1, 0]
+    """Appends each example to the file that the text last named, and runs each command. `...` matches any text."""
+    page, files = (ROOT / "Docs/write/FirstLab.md").read_text(), []
+    for prose, _, language, text in re.findall(r"(?ms)(.*?)^(`{3,})(\w*)\n(.*?)^\2$", page):
+        files += re.findall(r"`(\S+\.md)`:", prose)
+        if language == "markdown":
+            with (program.folder / files[-1]).open("a") as file:
+                file.write(text)
+        for command, output in re.findall(r"(?m)^\$ shardlab (.*)\n((?:[^$].*\n)*)", text):
+            assert re.fullmatch(".*".join(map(re.escape, output.split("..."))), program.output(*command.split()), re.S)
     assert program.output("lint") == ""
-    assert program.output("test", "web/sizing", "--strict").startswith("web/sizing: ")
+    [report] = program.json("test", "shop/orders")
+    assert {result["kind"] for result in report["results"]} >= {"output", "exercise", "solution", "wrong", "claim"}
+    search = ':code db.orders.find({ customer: "Ada" })'
+    played = program.run("run", "shop/orders", "--step", 2, "--script", "-", input=search)
+    assert "not with another large order" in played.stdout
 
 
 def test_the_whole_lab_passes_the_strict_tests(program):
