@@ -36,254 +36,346 @@ static const unsigned char file_7[] = {
 };
 
 static const unsigned char file_8[] = {
-#embed "../../../labs/elastic/enhancements.md"
+#embed "../../../labs/elastic/consensus.test.md"
 };
 
 static const unsigned char file_9[] = {
-#embed "../../../labs/elastic/images/daily-load.svg"
+#embed "../../../labs/elastic/enhancements.md"
 };
 
 static const unsigned char file_10[] = {
-#embed "../../../labs/elastic/images/version-vectors.svg"
+#embed "../../../labs/elastic/images/daily-load.svg"
 };
 
 static const unsigned char file_11[] = {
-#embed "../../../labs/elastic/manager.md"
+#embed "../../../labs/elastic/images/version-vectors.svg"
 };
 
 static const unsigned char file_12[] = {
-#embed "../../../labs/elastic/multi-region.md"
+#embed "../../../labs/elastic/manager.md"
 };
 
 static const unsigned char file_13[] = {
-#embed "../../../labs/elastic/nodes.md"
+#embed "../../../labs/elastic/manager.test.md"
 };
 
 static const unsigned char file_14[] = {
-#embed "../../../labs/elastic/rebalancing.md"
+#embed "../../../labs/elastic/multi-region.md"
 };
 
 static const unsigned char file_15[] = {
-#embed "../../../labs/elastic/resource-scaling.md"
+#embed "../../../labs/elastic/multi-region.test.md"
 };
 
 static const unsigned char file_16[] = {
-#embed "../../../labs/elastic/transactions.md"
+#embed "../../../labs/elastic/nodes.md"
 };
 
 static const unsigned char file_17[] = {
-#embed "../../../labs/mongodb/auto-scaling.md"
+#embed "../../../labs/elastic/rebalancing.md"
 };
 
 static const unsigned char file_18[] = {
-#embed "../../../labs/mongodb/connection-pools.md"
+#embed "../../../labs/elastic/rebalancing.test.md"
 };
 
 static const unsigned char file_19[] = {
-#embed "../../../labs/mongodb/data/customers.csv"
+#embed "../../../labs/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_20[] = {
-#embed "../../../labs/mongodb/data/orders.jsonl"
+#embed "../../../labs/elastic/transactions.md"
 };
 
 static const unsigned char file_21[] = {
-#embed "../../../labs/mongodb/data/parcels.csv"
+#embed "../../../labs/mongodb/auto-scaling.md"
 };
 
 static const unsigned char file_22[] = {
-#embed "../../../labs/mongodb/documents.md"
+#embed "../../../labs/mongodb/auto-scaling.test.md"
 };
 
 static const unsigned char file_23[] = {
-#embed "../../../labs/mongodb/enhancements.md"
+#embed "../../../labs/mongodb/connection-pools.md"
 };
 
 static const unsigned char file_24[] = {
-#embed "../../../labs/mongodb/images/causal-read.svg"
+#embed "../../../labs/mongodb/data/customers.csv"
 };
 
 static const unsigned char file_25[] = {
-#embed "../../../labs/mongodb/images/chunk-boundaries.svg"
+#embed "../../../labs/mongodb/data/orders.jsonl"
 };
 
 static const unsigned char file_26[] = {
-#embed "../../../labs/mongodb/images/hpa-loop.svg"
+#embed "../../../labs/mongodb/data/parcels.csv"
 };
 
 static const unsigned char file_27[] = {
-#embed "../../../labs/mongodb/queries.md"
+#embed "../../../labs/mongodb/documents.md"
 };
 
 static const unsigned char file_28[] = {
-#embed "../../../labs/mongodb/regional-reads.md"
+#embed "../../../labs/mongodb/enhancements.md"
 };
 
 static const unsigned char file_29[] = {
-#embed "../../../labs/mongodb/removing-a-shard.md"
+#embed "../../../labs/mongodb/images/causal-read.svg"
 };
 
 static const unsigned char file_30[] = {
-#embed "../../../labs/mongodb/safe-writes.md"
+#embed "../../../labs/mongodb/images/chunk-boundaries.svg"
 };
 
 static const unsigned char file_31[] = {
-#embed "../../../labs/mongodb/shard-keys.md"
+#embed "../../../labs/mongodb/images/hpa-loop.svg"
 };
 
 static const unsigned char file_32[] = {
-#embed "../../../labs/mongodb/sharded-cluster.md"
+#embed "../../../labs/mongodb/queries.md"
 };
 
 static const unsigned char file_33[] = {
-#embed "../../../labs/mongodb/unique-values.md"
+#embed "../../../labs/mongodb/regional-reads.md"
 };
 
 static const unsigned char file_34[] = {
-#embed "../../../labs/on-call/checkout.md"
+#embed "../../../labs/mongodb/regional-reads.test.md"
 };
 
 static const unsigned char file_35[] = {
-#embed "../../../labs/on-call/full-disk.md"
+#embed "../../../labs/mongodb/removing-a-shard.md"
 };
 
 static const unsigned char file_36[] = {
-#embed "../../../labs/on-call/slow-queries.md"
+#embed "../../../labs/mongodb/removing-a-shard.test.md"
 };
 
 static const unsigned char file_37[] = {
-#embed "../../../labs/on-call/slow-writes.md"
+#embed "../../../labs/mongodb/safe-writes.md"
 };
 
 static const unsigned char file_38[] = {
-#embed "../../../labs/patterns/architecture.md"
+#embed "../../../labs/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_39[] = {
-#embed "../../../labs/patterns/caching.md"
+#embed "../../../labs/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_40[] = {
-#embed "../../../labs/patterns/cap.md"
+#embed "../../../labs/mongodb/sharded-cluster.test.md"
 };
 
 static const unsigned char file_41[] = {
-#embed "../../../labs/patterns/enhancements.md"
+#embed "../../../labs/mongodb/unique-values.md"
 };
 
 static const unsigned char file_42[] = {
-#embed "../../../labs/patterns/images/sale-load.svg"
+#embed "../../../labs/on-call/checkout.md"
 };
 
 static const unsigned char file_43[] = {
-#embed "../../../labs/patterns/load-balancing.md"
+#embed "../../../labs/on-call/checkout.test.md"
 };
 
 static const unsigned char file_44[] = {
-#embed "../../../labs/patterns/partitioning.md"
+#embed "../../../labs/on-call/full-disk.md"
 };
 
 static const unsigned char file_45[] = {
-#embed "../../../labs/patterns/resilience.md"
+#embed "../../../labs/on-call/full-disk.test.md"
 };
 
 static const unsigned char file_46[] = {
-#embed "../../../labs/patterns/scaling.md"
+#embed "../../../labs/on-call/slow-queries.md"
 };
 
 static const unsigned char file_47[] = {
-#embed "../../../labs/patterns/statelessness.md"
+#embed "../../../labs/on-call/slow-writes.md"
 };
 
 static const unsigned char file_48[] = {
-#embed "../../../labs/platform/database-scaling.md"
+#embed "../../../labs/patterns/architecture.md"
 };
 
 static const unsigned char file_49[] = {
-#embed "../../../labs/platform/enhancements.md"
+#embed "../../../labs/patterns/architecture.test.md"
 };
 
 static const unsigned char file_50[] = {
-#embed "../../../labs/platform/images/synchronous.svg"
+#embed "../../../labs/patterns/caching.md"
 };
 
 static const unsigned char file_51[] = {
-#embed "../../../labs/platform/stress-test.md"
+#embed "../../../labs/patterns/caching.test.md"
 };
 
 static const unsigned char file_52[] = {
-#embed "../../../labs/scale-out/enhancements.md"
+#embed "../../../labs/patterns/cap.md"
 };
 
 static const unsigned char file_53[] = {
-#embed "../../../labs/scale-out/execute.md"
+#embed "../../../labs/patterns/cap.test.md"
 };
 
 static const unsigned char file_54[] = {
-#embed "../../../labs/scale-out/images/migration.svg"
+#embed "../../../labs/patterns/enhancements.md"
 };
 
 static const unsigned char file_55[] = {
-#embed "../../../labs/scale-out/overview.md"
+#embed "../../../labs/patterns/images/sale-load.svg"
 };
 
 static const unsigned char file_56[] = {
-#embed "../../../labs/scale-out/setup.md"
+#embed "../../../labs/patterns/load-balancing.md"
 };
 
 static const unsigned char file_57[] = {
-#embed "../../../labs/scale-up/enhancements.md"
+#embed "../../../labs/patterns/load-balancing.test.md"
 };
 
 static const unsigned char file_58[] = {
-#embed "../../../labs/scale-up/execute.md"
+#embed "../../../labs/patterns/partitioning.md"
 };
 
 static const unsigned char file_59[] = {
-#embed "../../../labs/scale-up/images/duplicate-write.svg"
+#embed "../../../labs/patterns/partitioning.test.md"
 };
 
 static const unsigned char file_60[] = {
-#embed "../../../labs/scale-up/overview.md"
+#embed "../../../labs/patterns/resilience.md"
 };
 
 static const unsigned char file_61[] = {
-#embed "../../../labs/scale-up/setup.md"
+#embed "../../../labs/patterns/resilience.test.md"
 };
 
 static const unsigned char file_62[] = {
-#embed "released/0.1.0+202612230745.tar.gz"
+#embed "../../../labs/patterns/scaling.md"
 };
 
 static const unsigned char file_63[] = {
-#embed "released/0.1.0.tar.gz"
+#embed "../../../labs/patterns/scaling.test.md"
 };
 
 static const unsigned char file_64[] = {
-#embed "released/0.2.0.tar.gz"
+#embed "../../../labs/patterns/statelessness.md"
 };
 
 static const unsigned char file_65[] = {
-#embed "released/0.3.0.tar.gz"
+#embed "../../../labs/patterns/statelessness.test.md"
 };
 
 static const unsigned char file_66[] = {
-#embed "released/0.4.0.tar.gz"
+#embed "../../../labs/platform/database-scaling.md"
 };
 
 static const unsigned char file_67[] = {
-#embed "released/0.5.0.tar.gz"
+#embed "../../../labs/platform/database-scaling.test.md"
 };
 
 static const unsigned char file_68[] = {
-#embed "released/0.6.0.tar.gz"
+#embed "../../../labs/platform/enhancements.md"
 };
 
 static const unsigned char file_69[] = {
-#embed "released/0.7.0.tar.gz"
+#embed "../../../labs/platform/images/synchronous.svg"
 };
 
 static const unsigned char file_70[] = {
+#embed "../../../labs/platform/stress-test.md"
+};
+
+static const unsigned char file_71[] = {
+#embed "../../../labs/platform/stress-test.test.md"
+};
+
+static const unsigned char file_72[] = {
+#embed "../../../labs/scale-out/enhancements.md"
+};
+
+static const unsigned char file_73[] = {
+#embed "../../../labs/scale-out/execute.md"
+};
+
+static const unsigned char file_74[] = {
+#embed "../../../labs/scale-out/execute.test.md"
+};
+
+static const unsigned char file_75[] = {
+#embed "../../../labs/scale-out/images/migration.svg"
+};
+
+static const unsigned char file_76[] = {
+#embed "../../../labs/scale-out/overview.md"
+};
+
+static const unsigned char file_77[] = {
+#embed "../../../labs/scale-out/overview.test.md"
+};
+
+static const unsigned char file_78[] = {
+#embed "../../../labs/scale-out/setup.md"
+};
+
+static const unsigned char file_79[] = {
+#embed "../../../labs/scale-out/setup.test.md"
+};
+
+static const unsigned char file_80[] = {
+#embed "../../../labs/scale-up/enhancements.md"
+};
+
+static const unsigned char file_81[] = {
+#embed "../../../labs/scale-up/execute.md"
+};
+
+static const unsigned char file_82[] = {
+#embed "../../../labs/scale-up/images/duplicate-write.svg"
+};
+
+static const unsigned char file_83[] = {
+#embed "../../../labs/scale-up/overview.md"
+};
+
+static const unsigned char file_84[] = {
+#embed "../../../labs/scale-up/setup.md"
+};
+
+static const unsigned char file_85[] = {
+#embed "released/0.1.0+202612230745.tar.gz"
+};
+
+static const unsigned char file_86[] = {
+#embed "released/0.1.0.tar.gz"
+};
+
+static const unsigned char file_87[] = {
+#embed "released/0.2.0.tar.gz"
+};
+
+static const unsigned char file_88[] = {
+#embed "released/0.3.0.tar.gz"
+};
+
+static const unsigned char file_89[] = {
+#embed "released/0.4.0.tar.gz"
+};
+
+static const unsigned char file_90[] = {
+#embed "released/0.5.0.tar.gz"
+};
+
+static const unsigned char file_91[] = {
+#embed "released/0.6.0.tar.gz"
+};
+
+static const unsigned char file_92[] = {
+#embed "released/0.7.0.tar.gz"
+};
+
+static const unsigned char file_93[] = {
 #embed "released/0.8.0.tar.gz"
 };
 
@@ -296,69 +388,92 @@ static const struct bundled_file files[] = {
     {"labs/courses/scale-out.md", file_5, sizeof file_5},
     {"labs/courses/sharding.md", file_6, sizeof file_6},
     {"labs/elastic/consensus.md", file_7, sizeof file_7},
-    {"labs/elastic/enhancements.md", file_8, sizeof file_8},
-    {"labs/elastic/images/daily-load.svg", file_9, sizeof file_9},
-    {"labs/elastic/images/version-vectors.svg", file_10, sizeof file_10},
-    {"labs/elastic/manager.md", file_11, sizeof file_11},
-    {"labs/elastic/multi-region.md", file_12, sizeof file_12},
-    {"labs/elastic/nodes.md", file_13, sizeof file_13},
-    {"labs/elastic/rebalancing.md", file_14, sizeof file_14},
-    {"labs/elastic/resource-scaling.md", file_15, sizeof file_15},
-    {"labs/elastic/transactions.md", file_16, sizeof file_16},
-    {"labs/mongodb/auto-scaling.md", file_17, sizeof file_17},
-    {"labs/mongodb/connection-pools.md", file_18, sizeof file_18},
-    {"labs/mongodb/data/customers.csv", file_19, sizeof file_19},
-    {"labs/mongodb/data/orders.jsonl", file_20, sizeof file_20},
-    {"labs/mongodb/data/parcels.csv", file_21, sizeof file_21},
-    {"labs/mongodb/documents.md", file_22, sizeof file_22},
-    {"labs/mongodb/enhancements.md", file_23, sizeof file_23},
-    {"labs/mongodb/images/causal-read.svg", file_24, sizeof file_24},
-    {"labs/mongodb/images/chunk-boundaries.svg", file_25, sizeof file_25},
-    {"labs/mongodb/images/hpa-loop.svg", file_26, sizeof file_26},
-    {"labs/mongodb/queries.md", file_27, sizeof file_27},
-    {"labs/mongodb/regional-reads.md", file_28, sizeof file_28},
-    {"labs/mongodb/removing-a-shard.md", file_29, sizeof file_29},
-    {"labs/mongodb/safe-writes.md", file_30, sizeof file_30},
-    {"labs/mongodb/shard-keys.md", file_31, sizeof file_31},
-    {"labs/mongodb/sharded-cluster.md", file_32, sizeof file_32},
-    {"labs/mongodb/unique-values.md", file_33, sizeof file_33},
-    {"labs/on-call/checkout.md", file_34, sizeof file_34},
-    {"labs/on-call/full-disk.md", file_35, sizeof file_35},
-    {"labs/on-call/slow-queries.md", file_36, sizeof file_36},
-    {"labs/on-call/slow-writes.md", file_37, sizeof file_37},
-    {"labs/patterns/architecture.md", file_38, sizeof file_38},
-    {"labs/patterns/caching.md", file_39, sizeof file_39},
-    {"labs/patterns/cap.md", file_40, sizeof file_40},
-    {"labs/patterns/enhancements.md", file_41, sizeof file_41},
-    {"labs/patterns/images/sale-load.svg", file_42, sizeof file_42},
-    {"labs/patterns/load-balancing.md", file_43, sizeof file_43},
-    {"labs/patterns/partitioning.md", file_44, sizeof file_44},
-    {"labs/patterns/resilience.md", file_45, sizeof file_45},
-    {"labs/patterns/scaling.md", file_46, sizeof file_46},
-    {"labs/patterns/statelessness.md", file_47, sizeof file_47},
-    {"labs/platform/database-scaling.md", file_48, sizeof file_48},
-    {"labs/platform/enhancements.md", file_49, sizeof file_49},
-    {"labs/platform/images/synchronous.svg", file_50, sizeof file_50},
-    {"labs/platform/stress-test.md", file_51, sizeof file_51},
-    {"labs/scale-out/enhancements.md", file_52, sizeof file_52},
-    {"labs/scale-out/execute.md", file_53, sizeof file_53},
-    {"labs/scale-out/images/migration.svg", file_54, sizeof file_54},
-    {"labs/scale-out/overview.md", file_55, sizeof file_55},
-    {"labs/scale-out/setup.md", file_56, sizeof file_56},
-    {"labs/scale-up/enhancements.md", file_57, sizeof file_57},
-    {"labs/scale-up/execute.md", file_58, sizeof file_58},
-    {"labs/scale-up/images/duplicate-write.svg", file_59, sizeof file_59},
-    {"labs/scale-up/overview.md", file_60, sizeof file_60},
-    {"labs/scale-up/setup.md", file_61, sizeof file_61},
-    {"released/0.1.0+202612230745.tar.gz", file_62, sizeof file_62},
-    {"released/0.1.0.tar.gz", file_63, sizeof file_63},
-    {"released/0.2.0.tar.gz", file_64, sizeof file_64},
-    {"released/0.3.0.tar.gz", file_65, sizeof file_65},
-    {"released/0.4.0.tar.gz", file_66, sizeof file_66},
-    {"released/0.5.0.tar.gz", file_67, sizeof file_67},
-    {"released/0.6.0.tar.gz", file_68, sizeof file_68},
-    {"released/0.7.0.tar.gz", file_69, sizeof file_69},
-    {"released/0.8.0.tar.gz", file_70, sizeof file_70},
+    {"labs/elastic/consensus.test.md", file_8, sizeof file_8},
+    {"labs/elastic/enhancements.md", file_9, sizeof file_9},
+    {"labs/elastic/images/daily-load.svg", file_10, sizeof file_10},
+    {"labs/elastic/images/version-vectors.svg", file_11, sizeof file_11},
+    {"labs/elastic/manager.md", file_12, sizeof file_12},
+    {"labs/elastic/manager.test.md", file_13, sizeof file_13},
+    {"labs/elastic/multi-region.md", file_14, sizeof file_14},
+    {"labs/elastic/multi-region.test.md", file_15, sizeof file_15},
+    {"labs/elastic/nodes.md", file_16, sizeof file_16},
+    {"labs/elastic/rebalancing.md", file_17, sizeof file_17},
+    {"labs/elastic/rebalancing.test.md", file_18, sizeof file_18},
+    {"labs/elastic/resource-scaling.md", file_19, sizeof file_19},
+    {"labs/elastic/transactions.md", file_20, sizeof file_20},
+    {"labs/mongodb/auto-scaling.md", file_21, sizeof file_21},
+    {"labs/mongodb/auto-scaling.test.md", file_22, sizeof file_22},
+    {"labs/mongodb/connection-pools.md", file_23, sizeof file_23},
+    {"labs/mongodb/data/customers.csv", file_24, sizeof file_24},
+    {"labs/mongodb/data/orders.jsonl", file_25, sizeof file_25},
+    {"labs/mongodb/data/parcels.csv", file_26, sizeof file_26},
+    {"labs/mongodb/documents.md", file_27, sizeof file_27},
+    {"labs/mongodb/enhancements.md", file_28, sizeof file_28},
+    {"labs/mongodb/images/causal-read.svg", file_29, sizeof file_29},
+    {"labs/mongodb/images/chunk-boundaries.svg", file_30, sizeof file_30},
+    {"labs/mongodb/images/hpa-loop.svg", file_31, sizeof file_31},
+    {"labs/mongodb/queries.md", file_32, sizeof file_32},
+    {"labs/mongodb/regional-reads.md", file_33, sizeof file_33},
+    {"labs/mongodb/regional-reads.test.md", file_34, sizeof file_34},
+    {"labs/mongodb/removing-a-shard.md", file_35, sizeof file_35},
+    {"labs/mongodb/removing-a-shard.test.md", file_36, sizeof file_36},
+    {"labs/mongodb/safe-writes.md", file_37, sizeof file_37},
+    {"labs/mongodb/shard-keys.md", file_38, sizeof file_38},
+    {"labs/mongodb/sharded-cluster.md", file_39, sizeof file_39},
+    {"labs/mongodb/sharded-cluster.test.md", file_40, sizeof file_40},
+    {"labs/mongodb/unique-values.md", file_41, sizeof file_41},
+    {"labs/on-call/checkout.md", file_42, sizeof file_42},
+    {"labs/on-call/checkout.test.md", file_43, sizeof file_43},
+    {"labs/on-call/full-disk.md", file_44, sizeof file_44},
+    {"labs/on-call/full-disk.test.md", file_45, sizeof file_45},
+    {"labs/on-call/slow-queries.md", file_46, sizeof file_46},
+    {"labs/on-call/slow-writes.md", file_47, sizeof file_47},
+    {"labs/patterns/architecture.md", file_48, sizeof file_48},
+    {"labs/patterns/architecture.test.md", file_49, sizeof file_49},
+    {"labs/patterns/caching.md", file_50, sizeof file_50},
+    {"labs/patterns/caching.test.md", file_51, sizeof file_51},
+    {"labs/patterns/cap.md", file_52, sizeof file_52},
+    {"labs/patterns/cap.test.md", file_53, sizeof file_53},
+    {"labs/patterns/enhancements.md", file_54, sizeof file_54},
+    {"labs/patterns/images/sale-load.svg", file_55, sizeof file_55},
+    {"labs/patterns/load-balancing.md", file_56, sizeof file_56},
+    {"labs/patterns/load-balancing.test.md", file_57, sizeof file_57},
+    {"labs/patterns/partitioning.md", file_58, sizeof file_58},
+    {"labs/patterns/partitioning.test.md", file_59, sizeof file_59},
+    {"labs/patterns/resilience.md", file_60, sizeof file_60},
+    {"labs/patterns/resilience.test.md", file_61, sizeof file_61},
+    {"labs/patterns/scaling.md", file_62, sizeof file_62},
+    {"labs/patterns/scaling.test.md", file_63, sizeof file_63},
+    {"labs/patterns/statelessness.md", file_64, sizeof file_64},
+    {"labs/patterns/statelessness.test.md", file_65, sizeof file_65},
+    {"labs/platform/database-scaling.md", file_66, sizeof file_66},
+    {"labs/platform/database-scaling.test.md", file_67, sizeof file_67},
+    {"labs/platform/enhancements.md", file_68, sizeof file_68},
+    {"labs/platform/images/synchronous.svg", file_69, sizeof file_69},
+    {"labs/platform/stress-test.md", file_70, sizeof file_70},
+    {"labs/platform/stress-test.test.md", file_71, sizeof file_71},
+    {"labs/scale-out/enhancements.md", file_72, sizeof file_72},
+    {"labs/scale-out/execute.md", file_73, sizeof file_73},
+    {"labs/scale-out/execute.test.md", file_74, sizeof file_74},
+    {"labs/scale-out/images/migration.svg", file_75, sizeof file_75},
+    {"labs/scale-out/overview.md", file_76, sizeof file_76},
+    {"labs/scale-out/overview.test.md", file_77, sizeof file_77},
+    {"labs/scale-out/setup.md", file_78, sizeof file_78},
+    {"labs/scale-out/setup.test.md", file_79, sizeof file_79},
+    {"labs/scale-up/enhancements.md", file_80, sizeof file_80},
+    {"labs/scale-up/execute.md", file_81, sizeof file_81},
+    {"labs/scale-up/images/duplicate-write.svg", file_82, sizeof file_82},
+    {"labs/scale-up/overview.md", file_83, sizeof file_83},
+    {"labs/scale-up/setup.md", file_84, sizeof file_84},
+    {"released/0.1.0+202612230745.tar.gz", file_85, sizeof file_85},
+    {"released/0.1.0.tar.gz", file_86, sizeof file_86},
+    {"released/0.2.0.tar.gz", file_87, sizeof file_87},
+    {"released/0.3.0.tar.gz", file_88, sizeof file_88},
+    {"released/0.4.0.tar.gz", file_89, sizeof file_89},
+    {"released/0.5.0.tar.gz", file_90, sizeof file_90},
+    {"released/0.6.0.tar.gz", file_91, sizeof file_91},
+    {"released/0.7.0.tar.gz", file_92, sizeof file_92},
+    {"released/0.8.0.tar.gz", file_93, sizeof file_93},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
