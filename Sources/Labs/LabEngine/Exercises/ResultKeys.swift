@@ -68,6 +68,6 @@ struct ResultKeys {
             if numbers[middle].double < number.double { low = middle } else { high = middle }
         }
         let nearest = numbers[number.double - numbers[low].double < numbers[high].double - number.double ? low : high]
-        return nearest.isClose(to: number) ? nearest.value : nil
+        return nearest.isClose(to: number) ? nearest.value : .none
     }
 }
