@@ -20,6 +20,7 @@ let sandboxKind = byId('side').className
 function show(editor) {
   for (const other of editors()) other.toggleAttribute('data-view', other === editor)
   byId('editors').dataset.view = editor ? 'editor' : 'scene'
+  markRepeatedCaption()
 }
 
 function openTab(name) {
@@ -46,8 +47,8 @@ function follow() {
   const suggested = document.querySelector('.editor[data-current]')
   if (subject === (card ?? suggested) && byId('editors').dataset.view) return
   subject = card ?? suggested
-  // A response must not hide the field in which the learner is typing.
-  if (document.activeElement.matches('.editor[data-view] textarea')) return
+  // A response must not hide its own verdict, or the field in which the learner is typing.
+  if (run?.editor === shownEditor() || document.activeElement.matches('.editor[data-view] textarea')) return
   show(card ? editorAbout(card) : suggested)
   if (editorOf(card)) openTab('result')
   else if (card?.matches('[data-kind=prediction], :has([data-spotlight])')) openTab('cluster')
@@ -71,6 +72,13 @@ function showVerdict({ editor, wasDone }) {
   if (editorOf(subject) !== editor) return
   const button = [editor.querySelector('.onward'), continueButton()].find((button) => button?.offsetParent)
   button?.focus()
+}
+
+// The scene's caption is left out if the verdict above it says the same.
+function markRepeatedCaption() {
+  const verdict = document.querySelector('.editor[data-view][data-kind=function] .verdict')?.textContent ?? ''
+  const isRepeated = verdict !== '' && verdict.includes(byId('caption').textContent)
+  document.documentElement.toggleAttribute('data-repeated-caption', isRepeated)
 }
 
 function update() {
@@ -111,6 +119,7 @@ document.addEventListener('page:idle', () => {
   run = null
 })
 document.addEventListener('card:change', follow)
+document.addEventListener('stage:change', markRepeatedCaption)
 document.addEventListener('page:update', update)
 
 update()

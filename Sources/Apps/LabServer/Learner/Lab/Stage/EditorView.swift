@@ -2,8 +2,11 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabMarkup
+import LabSandbox
+import LabScenes
 import LabShell
 import LabViews
+import Scenes
 import Storage
 
 /// An exercise's editor, with the result of its last run. A page has all editors of its step, and shows one at a time.
@@ -99,7 +102,10 @@ struct EditorView {
         """
     }
 
-    private func output(_ text: String) -> Markup? {
+    private func output(_ printed: String) -> Markup? {
+        // The lanes of a race already show its summary.
+        let drawn = page.stage.scene is RaceScene ? session.state.sandbox.lastRace?.summary : nil
+        let text = printed == drawn ? "" : printed
         guard !text.isEmpty else { return nil }
         return """
             <pre class="result-output" role="group" aria-label="Output" tabindex="0" translate="no">\(text.abridged(maxBytes: 8_000))</pre>
