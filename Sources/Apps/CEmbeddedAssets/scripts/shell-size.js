@@ -53,7 +53,7 @@ export function showLastEntry({ isInUse }) {
 document.addEventListener('click', ({ target }) => {
   if (target.closest?.('#entries > :last-child summary')) {
     target.closest('details').addEventListener('toggle', () => showLastEntry({ isInUse: true }), { once: true })
-  } else if (root.hasAttribute('data-shell-in-use') && target.closest?.('#sandbox, #editors, [data-card]')) {
+  } else if (root.hasAttribute('data-shell-in-use') && target.closest?.('#sandbox, [data-card]')) {
     // A part must not move away from the menu that this click opens.
     if (!target.closest('.part, .part-menu')) showLastEntry({ isInUse: false })
   }

@@ -143,6 +143,8 @@ function update(section, isSceneAction = false) {
   const controls = section.querySelector('#player')
   // Tiles show the result of an action at once, and its playback is only offered.
   if (isSceneAction && hasTiles(present.svg)) controls.removeAttribute('data-new')
+  // The lanes of a race do not change over time, so a playback would only delay them.
+  if (present.svg.dataset.scene === 'race') controls.removeAttribute('data-new')
   // On a phone, the shell may be out of view when it has the only result of an action.
   if (isSceneAction && (present.svg.isEqualNode(earlier.svg) || document.querySelector('#entries > :last-child .error'))) {
     byId('shell').scrollIntoView({ block: 'nearest' })
