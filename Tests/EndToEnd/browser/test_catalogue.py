@@ -27,7 +27,7 @@ def download(person: Person, name: str, folder: Path) -> Path:
 
 def test_catalogue(learner):
     """A learner can load a first page with all its files in 80 kB, and see each lab's picture and description."""
-    for path in (PATH, "/sandbox", "/"):
+    for path in (PATH, "/labs/mongodb/documents", "/sandbox", "/"):
         person = learner(width=1366, height=768, thumbnails=True)
         person.page.goto(path, wait_until="networkidle")
         size = person.page.evaluate(WIRE_BYTES)

@@ -65,6 +65,8 @@ def act(person: Person, look) -> None:
 
     name = current(person)
     card = person.page.locator(f"#{name}")
+    if (terms := card.locator("[data-spotlight]:visible")).count() and not person.page.locator("#scene").is_visible():
+        terms.first.click()
     missing = missing_from_scene(person, card)
     if card.get_attribute("data-kind") == "prediction":
         field = card.locator("fieldset input").first
@@ -74,6 +76,9 @@ def act(person: Person, look) -> None:
         for _ in range(card.locator(selector).count()):
             if current(person) == name:
                 press(card.locator(selector))
+    if current(person) == name and card.locator(".editor-link").count() and card.get_attribute("data-done") is None:
+        press(person.button("Run code"))
+        assert person.sees(person.page.locator(".verdict:visible")), f"The verdict of {name} is not in view."
     # An action may add a part to the scene or remove it. That of a task is still to come.
     is_open_task = card.get_attribute("data-kind") == "task" and card.get_attribute("data-done") is None
     look(hidden_parts(person, card) + ([] if is_open_task else sorted(missing & missing_from_scene(person, card))))
@@ -99,6 +104,7 @@ def test_every_card(learner, screenshot, pytestconfig, lab):
             picture(step, f"{name}-reply")
 
     def walk(step: int):
+        person.wait_for_scene()
         while (name := current(person)) and seen.count((step, name)) < 2:
             if (step, name) not in seen:
                 picture(step, name)

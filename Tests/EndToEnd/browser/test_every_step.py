@@ -26,7 +26,7 @@ def problems(person: Person) -> list[str]:
     for width, height in reversed(SIZES):
         page.set_viewport_size({"width": width, "height": height})
         found += [f"{part} is out of view at {width} x {height}" for part in out_of_view(person)]
-    for scene in page.locator("#sandbox [data-scene]").all():
+    for scene in page.locator("#sandbox [data-scene]:visible").all():
         found += scene.evaluate(TEXT_PROBLEMS)
     return found + findings(person)
 

@@ -235,12 +235,12 @@ class Person:
         return self.page.locator("#clock").inner_text()
 
     def wait_for_scene(self) -> None:
-        """While a playback loads, the previous scene stays."""
-        self.page.locator("#sandbox:not([data-state=loading])").wait_for()
+        """While a playback loads, the previous scene stays. Editors load a script, and may hide the scene."""
+        self.page.locator("#side:not(:has([data-state=loading], #editors:not([data-view])))").wait_for(state="attached")
 
     def wait_for_present(self) -> None:
         """Waits until no playback is loading or running."""
-        self.page.locator("#sandbox:not([data-state=loading], [data-state=playing])").wait_for()
+        self.page.locator("#sandbox:not([data-state=loading], [data-state=playing])").wait_for(state="attached")
 
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is fully visible and not covered."""
