@@ -69,7 +69,7 @@ OPERATIONS = {
         [{"$unionWith": {"coll": items.name, "pipeline": [MATCH]}}, MATCH]
     ),
     "replace-by-id": lambda items: items.replace_one(
-        {"_id": 0}, {"k": 0, "text": "t0", "o": {"r": "x", "i": 0}}
+        {"_id": 0}, DOCUMENTS[0] | {"z": 1}
     ),
     "replace": lambda items: items.replace_one({"k": 3}, DOCUMENTS[3] | {"k": 4000}),
     "same-value": lambda items: items.update_one(
