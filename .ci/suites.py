@@ -84,9 +84,9 @@ def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
 def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
     folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
-    folders.append("/lessons/test_on_call.py")
+    folders += ["/authoring", "/exercises", "/lessons/test_on_call.py"]
     labs = "scale-out/overview scale-up/overview mongodb/removing-a-shard patterns/cap elastic/transactions".split()
-    return [*swift_and_labs(*labs), pytest("end-to-end", "-m", "quick", *folders), *lint()]
+    return [*swift_and_labs(*labs, "mongodb/documents"), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
 def integration() -> list[Suite]:
@@ -103,6 +103,7 @@ def integration() -> list[Suite]:
 
 def everything() -> list[Suite]:
     folders = "stores lti wire servers package wheel durability editors release manual lessons tooling".split()
+    folders += ["authoring", "exercises"]
     return [
         *swift_and_labs("labs", SHARDLAB_TEST_ALL="1"),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),

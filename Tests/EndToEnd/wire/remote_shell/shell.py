@@ -1,17 +1,10 @@
 """Runs the shell from a script or at a terminal."""
 
-import contextlib
 import json
-import os
-import pty
-import re
-import select
-import signal
-import time
 from dataclasses import dataclass
 
 from support.program import Program
-from support.waiting import TIMEOUT
+from support.terminal import Terminal
 
 
 @dataclass(frozen=True)
@@ -45,40 +38,11 @@ class Shell:
         (text,) = self.answers(f"tojson({expression})")
         return json.loads(text)
 
-    @contextlib.contextmanager
     def terminal(self, uri, **environment):
-        environment = self.program.environment({"TERM": "xterm", "NO_COLOR": "1"} | environment)
-        pid, descriptor = pty.fork()
-        if pid == 0:
-            try:
-                os.execve(self.program.path, [self.program.path, "shell", "--uri", uri], environment)
-            finally:
-                os._exit(127)
-        try:
-            yield Terminal(pid, descriptor)
-        finally:
-            os.kill(pid, signal.SIGKILL)
-            os.waitpid(pid, 0)
-            os.close(descriptor)
+        return ShellTerminal.running(self.program, "shell", "--uri", uri, **environment)
 
 
-class Terminal:
-    def __init__(self, pid, descriptor):
-        self.pid, self.descriptor, self.unread = pid, descriptor, ""
-
-    def type(self, keys):
-        os.write(self.descriptor, keys.encode())
-
-    def read_until(self, pattern):
-        """Returns what was shown up to the end of the match."""
-        deadline = time.monotonic() + TIMEOUT
-        while not (match := re.search(pattern, self.unread)):
-            if not select.select([self.descriptor], [], [], max(deadline - time.monotonic(), 0))[0]:
-                raise AssertionError(f"{pattern!r} did not appear in {self.unread!r}")
-            self.unread += os.read(self.descriptor, 65536).decode(errors="replace")
-        shown, self.unread = self.unread[: match.end()], self.unread[match.end() :]
-        return shown
-
+class ShellTerminal(Terminal):
     def prompt(self):
         return self.read_until(r"\[real\] \w+> ")
 

@@ -1,0 +1,1 @@
+"""Query exercises at a terminal, in a class and in handouts, without a browser."""
