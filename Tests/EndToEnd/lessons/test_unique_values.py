@@ -46,6 +46,7 @@ def test_unique_index_must_begin_with_the_shard_key(app):
     app.users.insert_many({"company": company, "email": EMAIL} for company in ("acme", "zeta"))
     with pytest.raises(DuplicateKeyError):
         app.users.insert_one({"company": "acme", "email": EMAIL})
+    assert app.users.insert_one({"company": "acme", "email": EMAIL.capitalize()}).acknowledged
 
 
 def test_duplicate_id_blocks_a_migration_until_it_is_replaced(cluster, client, app):
