@@ -53,6 +53,15 @@ QUERIES = " ".join(
     """.split()
 )
 
+RACE = " ".join(
+    """
+    email = "eve@x.test";
+    signUp = _id => ({ title: "signs up", run: () => db.users.findOne({ email }) ?? db.users.insertOne({ _id, email }) });
+    testRace({ a: signUp(21), b: signUp(22), always: () => db.users.countDocuments() < 2
+      || { problem: "Two accounts have " + email + ".", documents: db.users.find().toArray() } })
+    """.split()
+)
+
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
     "capacity": Moment(
@@ -77,6 +86,7 @@ SCENES = {
     "scalers": Moment("elastic/resource-scaling", 2),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
+    "race": Moment(None, command=RACE, query="scene=race"),
     "cloud": Moment("scale-out/setup", 2),
 }
 
@@ -218,15 +228,15 @@ def class_pages(program: Program, browser: Browser) -> None:
 
 def preview(program: Program, browser: Browser) -> None:
     """The lab of the tutorial for authors, as it is when the tutorial first previews it."""
-    program.output("new", "web/sizing")
     text = (
         (ROOT / "Docs/write/FirstLab.md")
         .read_text()
         .split("````markdown\n")[1]
         .split("````")[0]
     )
-    (program.folder / "labs/web/sizing.md").write_text(text)
-    with Server(program, "preview", "web/sizing") as server:
+    (program.folder / "notes.md").write_text(text)
+    program.output("new", "shop/orders", "--from", "notes.md")
+    with Server(program, "preview", "shop/orders") as server:
         author = browser.person(server.address, cards=True, **WINDOW)
         author.open("/")
         author.page.get_by_role(
