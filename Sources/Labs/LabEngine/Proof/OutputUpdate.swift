@@ -64,7 +64,8 @@ package struct OutputUpdate {
 
     /// Gives the lines the fence's indentation and line ending. What a lab would read as markup becomes `...`.
     private static func lines(_ text: String, below fence: String) -> [String] {
-        let safe = text.replacing(
+        // A generated id contains the time, which differs between learners.
+        let safe = text.replacing(/ObjectId\('\w+'\)/, with: "ObjectId('...')").replacing(
             /\$\{|`{3,}|~{3,}|[\x00-\x08\x0B-\x1F\x7F]/.matchingSemantics(.unicodeScalar), with: "...")
         return (safe.trimmed.isEmpty ? "..." : safe).split(separator: "\n", omittingEmptySubsequences: false).map {
             fence.prefix(while: \.isWhitespace) + $0 + (fence.utf8.last == 0x0D ? "\r" : "")

@@ -117,8 +117,8 @@ package struct TutorialCode {
         let isWord =
             (text.hasPrefix("use ") || text.hasPrefix("show "))
             && text.prefix { !"/#".contains($0) }.split(separator: " ").count == 2
-        return isWord || text == "db" || ["db.", "db[", "sh.", "rs."].contains(where: text.hasPrefix)
-            || text.containsBytes(of: "= db.")
+        return isWord || text == "db" || ["db.", "db[", "sh.", "rs.", "use("].contains(where: text.hasPrefix)
+            || ["= db.", "=db.", "= rs.", "=rs."].contains(where: text.containsBytes)
     }
 
     /// What else may follow a prompt, such as `1 + 1` or a variable.
@@ -134,8 +134,7 @@ package struct TutorialCode {
         guard name.first?.isLowercase == true, !["exit", "quit"].contains(name) else { return false }
         let next = line.dropFirst(name.count).trimmed
         guard
-            ["var", "let", "const", "function", "async", "await", "try"].contains(name) || next.hasPrefix("= ")
-                || next.hasPrefix("={")
+            ["var", "let", "const", "function", "async", "await", "try"].contains(name) || next.first == "="
                 || next.first == "(" || (next.first == "." || next.first == "[") && next.contains(where: "(=".contains)
         else { return false }
         var input = OpenInput()

@@ -12,8 +12,11 @@ package enum TutorialProse {
     /// Turns HTML and the directives of site generators into Markdown, outside of fences. The number of lines stays.
     static func withoutSiteMarkup(_ lines: [String]) -> [String] {
         var fence: Substring?
+        // MkDocs indents the content of its directives.
+        var isInDirective = false
         return lines.map { original in
-            var line = original
+            isInDirective = isInDirective && (original.hasPrefix("    ") || original.trimmed.isEmpty)
+            var line = String(original.dropFirst(isInDirective ? 4 : 0))
             if line.hasPrefix("{%") || line.hasPrefix("<") {
                 line = line.replacing(
                     /^(?:\{%\s*(?:end)?highlight\s*(\w*).*%\}|(?:<\/code>)?<\/?pre>(?:<code[^>]*>)?)\s*$/
@@ -27,8 +30,9 @@ package enum TutorialProse {
             }
             guard fence == nil else { return line }
             if text.hasPrefix("import "), text.contains(/\sfrom\s['"]/) { return "" }
-            if [":::", "!!! ", "??? ", "???+ "].contains(where: text.hasPrefix) {
-                let title = text.drop(while: ":!?+".contains).trimmed
+            if [":::", "!!! ", "??? ", "???+ ", "=== \""].contains(where: text.hasPrefix) {
+                isInDirective = isInDirective || text.first != ":"
+                let title = text.drop(while: ":!?+=".contains).trimmed
                 return title.isEmpty ? "" : "**\(title)**"
             }
             if text.first == "#" { line = line.replacing(/\s*\{[#:.][^}]*\}\s*$/, with: "") }

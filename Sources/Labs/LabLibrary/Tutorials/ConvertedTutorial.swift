@@ -38,7 +38,7 @@ package struct ConvertedTutorial {
     ///   - index: The labs that links may lead to.
     package init(_ tutorial: Tutorial, at path: String, as labPath: String, index: LibraryIndex?) throws(PlainError) {
         let files = LabFiles(besideFile: path)
-        let head = Self.frontMatter(of: tutorial)
+        let head = Self.head(of: tutorial)
         guard let empty = parseLab(text: head + "## Commands {.reading}\n", path: labPath, files: files).lab,
             let session = try? Session(
                 empty, identity: SessionIdentity(lab: empty.id, learner: SessionIdentity.unnamed))
@@ -60,7 +60,8 @@ package struct ConvertedTutorial {
             : "The sandbox runs \(runner.runnable) of \(counted(total, "command")) in \(path)."
     }
 
-    private static func frontMatter(of tutorial: Tutorial) -> String {
+    /// The front matter, and what the commands need before the first step.
+    private static func head(of tutorial: Tutorial) -> String {
         let title = ExtendedJSON.relaxed(.string(tutorial.title.replacing("${", with: "\\${")))
         var keys = "---\n" + (tutorial.labKeys ?? "title: \(title)")
         if !keys.contains("\nshardlab:") { keys += "\nshardlab: \(Release.version)" }
@@ -69,11 +70,24 @@ package struct ConvertedTutorial {
             if case .code(let code) = $0 { code.commands.map(\.code) } else { [String]() }
         }
         if !keys.contains("\ndatabase:"),
-            let name = commands.first(where: { !$0.hasPrefix("show ") })?.wholeMatch(of: /use ([a-z][\w-]*);?/)?.1
+            let name = commands.first(where: { !$0.hasPrefix("show ") })?.prefixMatch(
+                of: /use(?: +|\(["'])(?!DATABASE_NAME)([A-Za-z][\w-]*)/)?.1
         {
             keys += "\ndatabase: \(name)"
         }
-        return keys + "\n---\n\n"
+        let isAboutReplication = commands.contains { $0.hasPrefix("rs.") } && !commands.contains { $0.hasPrefix("sh.") }
+        guard isAboutReplication, !keys.contains("\nsandbox:") else { return keys + "\n---\n\n" }
+        return keys + """
+
+            sandbox: { shards: 1, replicas: 3 }
+            ---
+
+            ```shell given "Your shell is connected to the primary of a running replica set."
+            db = connect("shard-01-a/" + db.getName())
+            ```
+
+
+            """
     }
 
     private static func body(of tutorial: Tutorial, _ runner: inout TutorialRunner) -> String {

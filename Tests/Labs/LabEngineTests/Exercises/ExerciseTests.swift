@@ -147,6 +147,17 @@ import Testing
         #expect(session.hintsShown.map(\.trimmed) == ["Second", "First"])
     }
 
+    @Test("The result names the shards that the query asked")
+    func shards() throws {
+        var session = try session(
+            "```shell setup\nsh.shardCollection('test.parts', { k: 'hashed' })\n```\n\n" + Self.query())
+        #expect(try run("db.parts.find()", in: &session).notes.joined().contains("2 of 2 shards"))
+        #expect(
+            try run("db.parts.aggregate([{ $sort: { a: 1 } }, { $match: { k: 1 } }])", in: &session).notes.joined()
+                .contains("1 of 2 shards"))
+        #expect(try run(Self.answer, in: &session).notes.isEmpty)
+    }
+
     @Test("The answer is the solution")
     func solution() throws {
         var (solved, givenUp) = (try session(), try session())

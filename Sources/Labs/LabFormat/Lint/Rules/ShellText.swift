@@ -123,8 +123,17 @@ private struct ShellReader {
             report(.shellSyntax, [problem], inCommands: text, declared)
             return []
         case .success(let program):
-            report(.shellName, names(in: program, declared), inCommands: text, declared)
-            return program.declaredNames
+            report(.shellName, self.names(in: program, declared), inCommands: text, declared)
+            // Assigning to a new name creates a global variable.
+            var names = program.declaredNames
+            for statement in program.statements {
+                if case .expression(let expression) = statement.kind,
+                    case .assign(.plain, .name(let name, _), _) = expression.kind
+                {
+                    names.insert(name)
+                }
+            }
+            return names
         }
     }
 
