@@ -55,6 +55,17 @@ import Testing
         #expect(text == problem)
     }
 
+    @Test mutating func aSharedSessionDoesNotHideARace() {
+        let text = bench.run(
+            """
+            const session = db.getMongo().startSession()
+            const { users } = session.getDatabase("test")
+            const a = () => session.withTransaction(() => users.findOne() ?? users.insertOne({}))
+            testRace({ a, b: a, always: once }).concurrent.problem
+            """)
+        #expect(text == "Stored twice.")
+    }
+
     @Test mutating func aWaitForATransactionIsOneStep() {
         let text = bench.run(
             """

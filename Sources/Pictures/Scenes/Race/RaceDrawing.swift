@@ -10,6 +10,8 @@ struct RaceDrawing {
     private let laneArea: Rect
     private var columns: [Rect] = []
     private let boxHeight: Double
+    /// In the wide layout, only an unusually long command gets a wider box than the others.
+    private let boxWidth: Double
 
     private static let changeHeight: Double = 22
     private static let maxColumns: Int = 3
@@ -19,17 +21,20 @@ struct RaceDrawing {
         self.canvas = canvas
         rows = scene.rows
         let changes = rows.flatMap(\.changes)
-        var names: [String] = []
-        for change in changes where !names.contains(change.collection) { names.append(change.collection) }
+        let names = Set(changes.map(\.collection)).sorted()
         collections = canvas.isNarrow ? [] : Array(names.prefix(Self.maxColumns))
-        boxHeight = canvas.pick(rows.count > 7 ? 21 : 28, narrow: 36)
+        boxHeight = canvas.pick(rows.count > 7 ? 21 : rows.count > 5 ? 28 : 34, narrow: 36)
+        let commands = rows.filter(\.isCommand).map {
+            TextStyle.bold.width(of: $0.action) + TextStyle.small.width(of: $0.reply)
+        }
+        boxWidth = (commands.filter { $0 < 260 }.max() ?? 0) + 24
         let widths = collections.map { name in
             let longest = changes.filter { $0.collection == name }.map { TextStyle.small.width(of: $0.text) }.max()
-            return min(max(longest ?? 0, 100), names.count == 1 ? 340 : 220) + 16
+            return min(max(longest ?? 0, 100), names.count == 1 ? 340 : 220) + 22
         }
         let room = max(720 - widths.reduce(0, +), scene.lanes.count == 1 ? 340 : 490)
-        laneArea = canvas.pick(Rect(48, 26, room, 36), narrow: Rect(0, 28, 352, 18 * Double(scene.lanes.count) + 4))
-        for width in widths { columns.append(Rect((columns.last?.maxX ?? laneArea.maxX) + 18, 26, width, 36)) }
+        laneArea = canvas.pick(Rect(48, 30, room, 36), narrow: Rect(0, 28, 352, 18 * Double(scene.lanes.count) + 4))
+        for width in widths { columns.append(Rect((columns.last?.maxX ?? laneArea.maxX) + 18, 30, width, 36)) }
     }
 
     private var width: Double { columns.last.map { $0.maxX + 10 } ?? laneArea.maxX }
@@ -134,7 +139,7 @@ struct RaceDrawing {
         let action = TextStyle.bold.fitting(canvas.pick(row.action, narrow: name + row.action), in: 220)
         let reply = canvas.pick(row.reply, narrow: row.detail)
         let widths = (TextStyle.bold.width(of: action), TextStyle.small.width(of: reply))
-        let needed = canvas.pick(widths.0 + widths.1 + 24, narrow: max(widths.0, widths.1) + 18)
+        let needed = canvas.pick(max(widths.0 + widths.1 + 24, boxWidth), narrow: max(widths.0, widths.1) + 18)
         let box = box(in: row.lane, y: band.y, width: needed, height: boxHeight)
         let replyInk: Ink = row.kind == .failedCommand ? .warning : .dim
         canvas.rect(box, row.kind == .failedCommand ? .outline : .tinted, ink, radius: 6)
@@ -162,10 +167,11 @@ struct RaceDrawing {
                 prefix + change.text.split(separator: " ").map { $0 == "->" ? "\u{2192}" : $0 }.joined(separator: " ")
             let pill =
                 canvas.isNarrow
-                ? box(in: row.lane, y: tops[index], width: TextStyle.small.width(of: text) + 26, height: 20).inset(4, 0)
+                ? box(in: row.lane, y: tops[index], width: TextStyle.small.width(of: text) + 30, height: 20).inset(4, 0)
                 : Rect(columns[index].x, tops[index], columns[index].width, 20)
             tops[index] += Self.changeHeight
-            let ink = change.isEvidence ? .failure : row.lane?.ink ?? .dim
+            // What changes during a stall, such as an expiry, is not the work of the request.
+            let ink: Ink = change.isEvidence ? .failure : row.isCommand ? row.lane?.ink ?? .dim : .warning
             canvas.rect(pill, change.isEvidence ? .outline : .wash, ink, radius: 5)
             canvas.text(text, at: pill.left.moved(7, 0), .small, ink, maxWidth: pill.width - 14)
             if change.isEvidence { canvas.failureMark(at: pill.right, radius: 7) }

@@ -27,7 +27,10 @@ package struct RaceScene: Scene {
 
     func title(of lane: RaceHistory.Lane) -> String { shown?.history?.titles[lane] ?? "" }
 
-    var heading: String { captionIsFailure ? "The shortest order that fails" : "One of the orders that passed" }
+    var heading: String {
+        guard shown?.kind != .alone else { return "Without a race or a crash" }
+        return captionIsFailure ? "The shortest order that fails" : "One of the orders that passed"
+    }
 
     package var caption: String {
         guard let report else { return "Run the test to see your commands in the order in which they ran." }

@@ -137,6 +137,13 @@ extension Machine {
             do throws(Interruption) { try pass(run.test.stall, run.call) } catch { run.error = error }
             judgeChanges(run)
         }
+        // B runs on another server, so it must not join A's transaction through a shared variable.
+        let busy = state.client.sessions.enumerated().filter(\.element.isInTransaction)
+        for (place, session) in busy {
+            let own = newSession(session.kind, defaults: session.defaults)
+            state.client.sessions[place] = own
+        }
+        defer { for (place, session) in busy { state.client.sessions[place] = session } }
         try perform(run.test.b, as: .b, run)
         run.pause = world.now - start
     }
