@@ -1,0 +1,1 @@
+"""Converting tutorials, the findings of `shardlab test`, recorded outputs and test files."""

@@ -1,0 +1,129 @@
+"""What `test` finds, and how the key `shardlab` decides between an error and a warning."""
+
+import re
+
+import pytest
+
+from .author import CHECK, KEY, LAB, SOLUTION, TASK, block, lab
+
+pytestmark = pytest.mark.quick
+
+any_release = pytest.mark.parametrize("keys", [KEY, ""], ids=["key", "no key"])
+new_finding = pytest.mark.parametrize(("keys", "status"), [(KEY, 1), ("shardlab: 0.8.0\n", 0), ("", 0)])
+TYPO = "db.items.aggregate([{ $grup: { _id: 1 } }])"
+PRICES = block("shell setup", 'db.prices.insertMany([{ _id: 1, eur: NumberDecimal("2.5") }, { _id: 2, eur: 4 }])')
+QUERY = PRICES + block("shell", "db.prices.find()")
+
+
+@new_finding
+def test_a_shown_command_fails(author, keys, status):
+    author.save(lab(block("shell", "db.items.find()", TYPO) + TASK, keys))
+    line = author.read().splitlines().index(TYPO) + 1
+    assert f"{LAB}:{line}: Fill it: shown command" in author.run("test", LAB, status=status)
+
+
+def test_a_shown_command_may_fail_on_purpose_or_need_the_task_above(author):
+    author.save(lab(block("shell", TYPO + " // mutant ok: it fails") + TASK + block("shell", "db.items.findOne()._id")))
+    assert "shown command" not in author.run("test", LAB)
+
+
+@any_release
+def test_warns_if_no_command_runs(author, keys):
+    author.save(lab(block("step", "points: 0") + block("javascript", TYPO), keys))
+    assert "No command of this lab runs" in author.run("test", LAB)
+
+
+@new_finding
+def test_variables_make_two_options_equal(author, keys, status):
+    quiz = block("quiz", "ask: How many?", 'options: [{ text: "${n}", right: true }, { text: "3", why: Count again. }]')
+    author.save(lab(quiz, keys + "variables: { n: { int: [2, 5] } }\n"))
+    assert 'both read "3"' in author.run("test", LAB, status=status)
+
+
+@any_release
+def test_outputs_are_compared_as_data_or_as_text(author, keys):
+    outputs = ['{ "eur" : 2.5, "_id" : 1 }\n{ "_id" : 2,\n "eur" : 4.0 }', "[{eur: ..., _id: 1}, {_id: 2, eur: 4}]", "...4..."]
+    shown = "".join(block("shell", "db.prices.find()") + block("output", output) for output in outputs)
+    author.save(lab(PRICES + shown + TASK, keys))
+    author.run("test", LAB)
+
+
+@any_release
+def test_a_wrong_output_gets_a_diff(author, keys):
+    author.save(lab(QUERY + block("output", "[{ _id: 1, eur: 2.5 }, { _id: 2, eur: 5 }]") + TASK, keys))
+    diff = re.findall(r"(?m)^ *([-+] .*)", author.run("test", LAB, status=1))
+    assert diff == ["- { _id: 2, eur: 5 }", "+ { _id: 2, eur: 4 }"]
+
+
+@pytest.mark.parametrize(("start", "newline"), [("", "\n"), ("\ufeff", "\r\n")], ids=["Unix", "Windows"])
+def test_update_changes_only_the_outputs_that_differ(author, start, newline):
+    def text(*outputs):
+        commands = ["6 * 7", 'print("a\\nb")', 'print("It has", ${n}, "items")', "({ a: 1 })"]
+        shown = (block("shell", code) + block("output", *lines) for code, lines in zip(commands, outputs, strict=True))
+        return start + lab("".join(shown) + TASK, "variables: { n: { int: [1, 900] } }\n").replace("\n", newline)
+
+    author.save(text(["old", "lines"], [], [], ['{"a":1}']))
+    for reported in (["Updated 3 outputs"], []):
+        assert re.findall(r"Updated \d+ \w+", author.run("test", LAB, "--update")) == reported
+        assert author.read() == text(["42"], ["a", "b"], ["It has ... items"], ['{"a":1}'])
+
+
+@any_release
+def test_mutants_spare_shown_commands(author, keys):
+    shown = "db.shown.insertOne({})"
+    solution = block("shell solution", shown, "db.needless.insertOne({})", "db.items.insertOne({})")
+    author.save(lab(block("shell", shown) + CHECK + solution, keys))
+    assert re.findall(r'mutant "db\.(\w+)', author.run("test", LAB, "--mutants", status=1)) == ["needless"]
+
+
+@any_release
+@pytest.mark.parametrize("separator", ["\n", " && "])
+def test_advice_lists_conditions_that_no_wrong_answer_or_shortcut_tests(author, keys, separator):
+    conditions = ["db.prices.countDocuments({ eur: 4 }) == 0", "db.prices.countDocuments() == 2", "sh.getBalancerState()"]
+    solution = block("shell solution", "db.prices.updateOne({ _id: 2 }, { $set: { eur: 3 } })")
+    author.save(lab(PRICES + block('check "Cheaper"', separator.join(conditions)) + solution, keys))
+    report = author.run("test", LAB, "--strict", "--advice")
+    assert [condition for condition in conditions if condition in report] == conditions[2:]
+
+
+@pytest.mark.parametrize(
+    ("keys", "status"), [("", 0), (KEY, 1), ("author: Ann\n", 1), ("author: Ann\nshardlab: 0.3.0\n", 0)])
+def test_the_key_replaces_the_guess_of_a_labs_age(author, keys, status):
+    author.save(lab(block("chart", "title: Latency", "series: traffic_p95") + TASK, keys))
+    report = author.run("test", LAB, status=status)
+    assert "picture" in report
+    assert ("`shardlab: 0.3.0`" in report) == (keys == "author: Ann\n")
+
+
+def test_the_key_must_be_a_version(author):
+    author.save(lab(TASK, "shardlab: latest\n"))
+    assert "not a valid version" in author.run("lint", status=1)
+
+
+def test_the_template_has_the_key_and_pack_notices_its_placeholders(author):
+    author.run("new", "shop/a")
+    assert f"shardlab: {author.run('--version').split()[0]}\n" in author.read()
+    assert "placeholder" in author.run("pack", "shop/a")
+
+
+@any_release
+def test_given_code_from_a_file_before_the_first_step(author, keys):
+    author.save("const add = () => db.items.insertOne({})\n", "labs/shop/add.js")
+    author.save(lab(CHECK + block("shell solution", "add()"), keys, intro=block("shell given file=add.js")))
+    assert author.run("lint") == ""
+    author.run("test", LAB)
+
+
+@any_release
+@pytest.mark.parametrize(
+    ("condition", "remedy"), [("db.other.countDocuments() == 0", "check keep"), ("rs.conf().version > 1", "connect(")])
+def test_a_failed_check_names_the_remedy(author, keys, condition, remedy):
+    author.save(lab(block('check "Second"', condition) + TASK, keys))
+    assert remedy in author.run("test", LAB, status=1)
+
+
+@any_release
+def test_says_matches_a_no_break_space(author, keys):
+    check = block('check "One item"', "db.items.countDocuments() == 1", '//> It takes {{= "5\\u00a0ms"}}.')
+    author.save(lab(check + SOLUTION + block('shell wrong "only read" says="5 ms"', "db.items.find()"), keys))
+    author.run("test", LAB)
