@@ -124,6 +124,8 @@ def test_feedback(learner, assert_accessible):
     assert shown(person, ".error-line .hl-function").inner_text() == "nope"
     line, pane = (shown(person, part).bounding_box() for part in (".error-line", ".code-field"))
     assert 0 <= line["y"] - pane["y"] <= pane["height"] - line["height"], "The line is not scrolled into view."
+    run(person, '[{ _id: "Cap", price: 13 }, { _id: "Mug", price: 8 }]')
+    assert shown(person, "mark").all_inner_texts() == ["13", "12"]
     tag = "</textarea><img src=x>"
     run(person, f'print("{tag}"); [{{ _id: "Cap", price: "{tag}" }}, {{ _id: "Mug", price: 8 }}]')
     table = person.page.get_by_role("group", name="Your result")

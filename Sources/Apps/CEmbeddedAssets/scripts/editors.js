@@ -19,7 +19,9 @@ let sandboxKind = byId('side').className
 
 function show(editor) {
   for (const other of editors()) other.toggleAttribute('data-view', other === editor)
-  byId('editors').dataset.view = editor ? 'editor' : 'scene'
+  const [earlier, view] = [byId('editors').dataset.view, editor ? 'editor' : 'scene']
+  byId('editors').dataset.view = view
+  if (view !== earlier) showLastEntry({ isInUse: false })
   markRepeatedCaption()
 }
 
@@ -28,12 +30,12 @@ function openTab(name) {
   if (tab) tab.checked = true
 }
 
-// Text and predictions lead up to the next action. Questions, results and the debrief look back at the last one.
+// A prediction is about the next action. Other cards are about their own, or the last one before them.
 function editorAbout(card) {
   const cards = [...document.querySelectorAll('.step-card')]
   const place = cards.includes(card) ? cards.indexOf(card) : cards.length
   const hasAction = (other) => other.matches('[data-kind=lines], [data-kind=task], :has(.editor-link)')
-  const next = card.matches('[data-kind=read], [data-kind=prediction]') && cards.slice(place).find(hasAction)
+  const next = card.dataset.kind === 'prediction' && cards.slice(place).find(hasAction)
   const action = next || cards.slice(0, place + 1).findLast(hasAction)
   if (!action?.matches('[data-kind=task]:not(:has(.editor-link, .line, #controls))')) return editorOf(action)
   // A function's tasks can have a card of their own.
@@ -49,7 +51,10 @@ function follow() {
   subject = card ?? suggested
   // A response must not hide its own verdict, or the field in which the learner is typing.
   if (run?.editor === shownEditor() || document.activeElement.matches('.editor[data-view] textarea')) return
-  show(card ? editorAbout(card) : suggested)
+  const editor = card ? editorAbout(card) : suggested
+  // If the tasks were solved in the shell, as in a demo, the editor's function is not the one that the scene shows.
+  const isUnused = editor?.matches('[data-kind=function][data-state=new]') && !document.querySelector('.task.open')
+  show(isUnused ? null : editor)
   if (editorOf(card)) openTab('result')
   else if (card?.matches('[data-kind=prediction], :has([data-spotlight])')) openTab('cluster')
 }
@@ -113,6 +118,8 @@ document.addEventListener('click', (event) => {
 document.addEventListener('submit', ({ target }) => {
   const editor = target.closest('.editor')
   if (editor) run = { editor, wasDone: continueButton() !== null }
+  // A command that is typed to answer a question shows its effect in the scene.
+  else if (target.matches('.prompt') && subject?.querySelector('.question')) openTab('cluster')
 })
 document.addEventListener('page:idle', () => {
   if (run) showVerdict(run)

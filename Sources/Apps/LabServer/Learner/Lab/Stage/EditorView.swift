@@ -73,7 +73,7 @@ struct EditorView {
         return page.form(
             number: number, style: "editor-form",
             """
-            <div class="code-field"><div class="code-layers" data-keep></div>
+            <div class="code-field"><div class="code-layers" aria-hidden="true" data-keep></div>
             <textarea id="code-\(number)" name="code" rows="\(rows)" autocomplete="off" autocapitalize="off" autocorrect="off"
               spellcheck="false" translate="no" aria-describedby="verdict-\(number)" data-starter="\(exercise.starter)"
               \(errorLine.map { " data-error-line=\"\($0)\"" })>\("\n" + code)</textarea></div>
