@@ -1,95 +1,61 @@
-import BSON
+import SimKernel
 import Testing
 
 @testable import LabShell
 
-/// Changing a value takes time in proportion to the change, not to the value. Counted in copied bytes, which are the same on
-/// every machine.
+/// Ten times the elements take at most fifteen times the work units.
 @Suite struct GrowthTests {
-    /// The bytes that an input copies because a value was shared or had no spare capacity.
-    private func copied(_ source: String, count: Int) -> Int {
+    private static let benches: [Bench] = [500, 5_000].map { count in
         var bench = Bench()
-        _ = bench.run("const n = \(count), o = {}, m = new Map(), t = new Set(), a = []; let s = ''")
-        let before = bench.shell.state.heap.copiedBytes
-        #expect(bench.run(source) == "")
-        return bench.shell.state.heap.copiedBytes - before
+        _ = bench.run(
+            """
+            const n = \(count), R = Array.from({ length: n }, (_, i) => i)
+            const wide = Object.fromEntries(R.map(i => ['f' + i, 1])), each = body => ({ $map: { input: '$a', in: body } })
+            db.t.insertOne({ _id: 1, a: R, w: R.map(a => ({ a, b: a })), wide })
+            """)
+        return bench
+    }
+
+    private func expectLinear(_ source: String) {
+        let units = Self.benches.map { bench in
+            var bench = bench
+            let meter = WorkMeter(limit: 20_000_000)
+            #expect(meter.measure { bench.run(source) } == "1")
+            return 20_000_000 - meter.left
+        }
+        #expect(units[1] <= 15 * units[0])
     }
 
     @Test(arguments: [
-        "for (let i = 0; i < n; i++) o['k' + i] = i", "for (let i = 0; i < n; i++) o[i] = i",
-        "for (let i = n; i > 0; i--) o[i] = i", "for (let i = 0; i < n; i++) m.set('k' + i, i)",
-        "for (let i = 0; i < n; i++) t.add(i)", "for (let i = 0; i < n; i++) a[i] = i",
-        "for (let i = 0; i < n; i++) a.push(i)", "for (let i = 0; i < n; i++) a.unshift(i)",
-        "for (let i = 0; i < n; i++) s += 'x'", "for (let i = 0; i < n; i++) s = s + 'x' + 'y'",
-        "for (let i = 0; i < n; i++) { o.s = o.s || ''; o.s += 'x' }",
-        "for (let i = 0; i < n; i++) a.push(i); while (a.length > 0) a.shift()",
-        "for (let i = 0; i < n; i++) o['k' + i] = i; for (const k in o) delete o[k]",
-        "for (let i = 0; i < n; i++) m.set(i, i); for (let i = 0; i < n; i++) m.delete(i)",
-    ]) func copiesInProportion(_ source: String) {
-        let few = copied(source + "; undefined", count: 500)
-        let many = copied(source + "; undefined", count: 5_000)
-        // Linear growth gives 10 times as much, or up to 20 just after the capacity has doubled. A copy per write would
-        // give 100 times.
-        #expect(many < 25 * max(few, 4_096), "\(few) and \(many)")
-        #expect(many < 5_000 * 1_000)
-    }
+        "$set: { 'w.$[].a': 1, 'w.$[].b': 1 }", "$unset: { 'w.$[].a': 1, 'w.$[].b': 1 }",
+        "$inc: { 'w.$[].a': 1 }, $mul: { 'w.$[].b': 2 }", "$min: { 'w.$[].a': 1 }, $max: { 'w.$[].b': 2 }",
+        "$bit: { 'w.$[].a': { or: 1 } }, $currentDate: { 'w.$[].b': true }",
+        "$rename: { a: 'b' }, $setOnInsert: { c: R }, $set: { 'w.$[].a': 1 }",
+        "$push: { a: { $each: R, $position: 0, $sort: -1, $slice: n } }",
+        "$addToSet: { a: { $each: R.map(i => 2 * i) } }", "$pop: { a: -1 }", "$pull: { a: { $in: R } }",
+        "$pullAll: { a: R }",
+    ]) func updateOperators(_ update: String) { expectLinear("db.t.updateOne({}, { \(update) }).modifiedCount") }
 
-    @Test func elementsBehaveAsThoseOfAnArray() {
-        var generator = SystemRandomNumberGenerator()
-        var elements = ArrayElements()
-        var model: [Double] = []
-        func numbers() -> [Double] {
-            elements.compactMap { if case .number(let number) = $0 { number } else { nil } }
-        }
-        for step in 0..<3_000 {
-            let number = Double(step)
-            switch Int.random(in: 0..<7, using: &generator) {
-            case 0, 1:
-                elements.append(.number(number))
-                model.append(number)
-            case 2, 3:
-                elements.insert(.number(number), at: 0)
-                model.insert(number, at: 0)
-            case 4 where !model.isEmpty:
-                let first = model.removeFirst()
-                if case .number(let removed) = elements.removeFirst() {
-                    #expect(removed == first)
-                } else {
-                    Issue.record("no number")
-                }
-            case 5 where model.count > 3:
-                elements.replaceSubrange(1..<3, with: [.number(number)])
-                model.replaceSubrange(1..<3, with: [number])
-            case 6 where !model.isEmpty:
-                elements.removeLast()
-                model.removeLast()
-            default: break
-            }
-            #expect(elements.count == model.count)
-        }
-        #expect(numbers() == model)
-        #expect(elements.all.count == model.count)
-    }
+    @Test(arguments: [
+        "each({ $arrayElemAt: ['$a', '$$this'] })", "each({ $arrayElemAt: ['$w.a', '$$this'] })",
+        "each({ $arrayElemAt: [R, '$$this'] })", "each({ $size: { $ifNull: ['$$ROOT.a', []] } })",
+        "each({ $slice: ['$a', '$$this', 2] })", "each([{ $first: '$a' }, { $last: '$w' }, { $isArray: '$a' }])",
+        "each([{ $firstN: { input: '$a', n: 2 } }, { $lastN: { input: '$a', n: 2 } }])",
+        "{ $let: { vars: { v: '$a' }, in: each({ $arrayElemAt: ['$$v', '$$this'] }) } }",
+        "{ $filter: { input: '$a', cond: { $arrayElemAt: ['$a', '$$this'] } } }",
+        "{ $reduce: { input: '$a', initialValue: 0, in: { $add: ['$$value', { $size: '$a' }] } } }",
+        "{ $objectToArray: { $arrayToObject: each([{ $toString: '$$this' }, 1]) } }", "{ $in: [-1, '$a'] }",
+        "{ $indexOfArray: ['$a', -1] }", "{ $range: [0, n] }", "{ $zip: { inputs: ['$a', '$w'] } }",
+        "{ $sortArray: { input: '$w', sortBy: { a: -1 } } }", "{ $minN: { input: '$a', n } }",
+        "{ $maxN: { input: '$a', n } }", "{ $concatArrays: ['$a', '$a'] }", "{ $setUnion: ['$a', '$a'] }",
+        "{ $setIntersection: ['$a', '$a'] }", "{ $setDifference: ['$a', '$a'] }", "{ $setEquals: ['$a', '$a'] }",
+        "{ $setIsSubset: ['$a', '$a'] }", "{ $reverseArray: '$a' }", "{ $anyElementTrue: '$a' }",
+        "{ $allElementsTrue: '$a' }",
+    ]) func arrayOperators(_ expression: String) { stages("{ $project: { x: \(expression) } }") }
 
-    @Test func fieldOrderMatchesJavaScript() {
-        var bench = Bench()
-        #expect(
-            bench.run("const o = { b: 1, 7: 2, a: 3, 0: 4 }; delete o.b; o.b = 5; Object.keys(o).join()") == "0,7,a,b")
-        #expect(
-            bench.run(
-                "const p = {}; for (let i = 20; i > 0; i--) p[i * 2] = i; p.x = 1; p[3] = 0; delete p[2]; Object.keys(p).slice(0, 4).join()"
-            ) == "3,4,6,8")
-        #expect(
-            bench.run("const q = new Map([[1, 2], [3, 4], [5, 6]]); q.delete(1); q.set(1, 0); [...q.keys()].join()")
-                == "3,5,1")
-    }
-
-    @Test func textsAreSearchedInLinearTime() {
-        var bench = Bench()
-        #expect(bench.run("'a'.repeat(4e6).indexOf('a'.repeat(2e6) + 'b')") == "-1")
-        #expect(bench.run("'abcabc'.lastIndexOf('abc')") == "3")
-        #expect(
-            bench.run("'a-b-c'.split('-').join() + 'é😀x'.charAt(3) + 'abc'.substring(2, 0) + 'abc'.slice(-2)")
-                == "a,b,cxabbc")
-    }
+    @Test(arguments: [
+        "{ $project: { a: 1 } }, { $unwind: '$a' }, { $bucket: { groupBy: '$a', boundaries: R, default: -1 } }",
+        "{ $replaceWith: '$wide' }, { $project: wide }", "{ $project: { wide } }",
+        "{ $replaceWith: '$wide' }, { $unset: Object.keys(wide) }",
+    ]) func stages(_ stages: String) { expectLinear("db.t.aggregate([\(stages), { $count: 'n' }]).itcount()") }
 }

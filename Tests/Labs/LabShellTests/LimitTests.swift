@@ -130,10 +130,9 @@ import Testing
 
     /// Each of these computes for a hundred times longer than its expressions and documents suggest.
     @Test(arguments: [
-        "db.one.updateOne({}, { $addToSet: { b: { $each: list(9000).map((_, i) => i) } } })",
-        "db.one.updateOne({}, { $pullAll: { a: list(9000) } })",
+        "db.one.updateOne({}, { $addToSet: { 'a.$[].b': { $each: list(2000) } } })",
         "db.one.updateOne({}, { $set: { ...list(5000) } })",
-        "compute({ $map: { input: range(9000), in: { $cond: ['$a', 1, 0] } } })",
+        "compute({ $map: { input: range(9000), in: { $in: [1, '$a'] } } })",
         "compute({ $map: { input: range(9000), in: { $add: list(2000).map(() => '$$this') } } })",
         "for (let i = 0; i < 20; i++) db.t.countDocuments({ $nor: list(2000).map((_, j) => ({ j })) })",
         "new Map(Array(1000).fill([s, 1])).size", "let t = s, u; for (let i = 0; i < 2000; i++) { u = t; t += 'x' }",

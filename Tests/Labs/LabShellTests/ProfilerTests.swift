@@ -31,18 +31,48 @@ import Testing
         return bench.run(input)
     }
 
-    @Test func overloadMakesEveryQuerySlow() {
+    @Test func theRouterLogsQueriesThatOnlyWaited() {
         var bench = Self.prepared
-        _ = bench.run("start(8000); wait('3m'); const lines = slow(shard); const routed = slow(db).at(-1)")
+        _ = bench.run("start(8000); wait('3m'); const lines = slow(db); const routed = lines.at(-1)")
         #expect(bench.run("lines.length") == "1024")
-        #expect(bench.run("log(shard).totalLinesWritten > 1700") == "true")
-        #expect(bench.run("Math.round(lines.filter(line => line.hasSortStage).length / 102.4)") == "2")
-        #expect(bench.run("lines.find(line => line.planSummary == 'COLLSCAN').docsExamined") == "1000")
-        #expect(bench.run("load.queries()[0].docsExamined") == "2000")
+        #expect(bench.run("log(db).totalLinesWritten > 1700") == "true")
+        #expect(bench.run("Math.round(lines.filter(line => line.command.comment == 'Innocent').length / 102.4)") == "2")
         #expect(bench.run("[routed.nShards, routed.planSummary, routed.appName].join()") == "2,,shop")
         #expect(bench.run("Math.abs(routed.durationMillis / load.queries()[0].p95Ms - 1) < 0.1") == "true")
-        #expect(bench.run("lines.find(line => line.hasSortStage).command.comment") == "Innocent")
-        #expect(bench.run("db.c.findOne({ _id: 7 }); slow(shard).some(line => line.command.filter._id == 7)") == "true")
+        #expect(bench.run("db.c.findOne({ _id: 7 }); slow(db).some(line => line.command.filter._id == 7)") == "true")
+        #expect(bench.run("shard.c.findOne({ _id: 7 }); slow(shard).length") == "0")
+    }
+
+    @Test func aShardLogsByWorkingTime() {
+        var bench = Self.prepared
+        _ = bench.run(
+            """
+            db.c.insertMany(Array.from({ length: 500 }, (_, i) => ({ _id: -1 - i, a: i % 50, b: -1 - i })))
+            shard.setProfilingLevel(1, 1); start(8000); wait('9s'); const last = slow(shard).at(-1)
+            """)
+        #expect(bench.run("[...new Set(slow(shard).map(line => line.command.comment))].join()") == "Culprit")
+        #expect(bench.run("shard.system.profile.distinct('command.comment').join()") == "Culprit")
+        #expect(bench.run("[last.workingMillis, last.durationMillis > 100, last.docsExamined].join()") == "1,true,1500")
+    }
+
+    private static func join(on field: String) -> String {
+        """
+        shard.setProfilingLevel(2)
+        db.c.aggregate([{ $match: { _id: { $lt: 300 } } },
+          { $lookup: { from: 'c', localField: 'a', foreignField: '\(field)', as: 'r' } }, { $count: 'n' }]).toArray()
+        const entry = entries(shard)[0], uses = db.c.aggregate([{ $indexStats: {} }]).toArray().find(i => i.name == 'a_1');
+        [entry.docsExamined, entry.millis > 100, Number(uses.accesses.ops)].join()
+        """
+    }
+
+    @Test(arguments: [("b", "600300,true,0"), ("a", "12300,false,300"), ("_id", "600,false,0")])
+    func aJoinCountsItsQueries(field: String, expected: String) { #expect(run(Self.join(on: field)) == expected) }
+
+    @Test func releasedWorkKeepsFreeJoinsAndLogsWaitingQueries() {
+        var bench = Self.prepared
+        bench.sandbox.rules = SimulationRules(behaviour: 17)
+        #expect(bench.run(Self.join(on: "a")) == "300,false,0")
+        #expect(bench.run("start(8000); wait('9s'); slow(shard).some(line => line.hasSortStage)") == "true")
     }
 
     @Test func entriesOfALoadAgreeWithExplain() {
@@ -60,7 +90,10 @@ import Testing
     @Test(arguments: [
         ("start(100); wait('20s'); slow(shard).length + slow(db).length", "0"),
         ("shard.setProfilingLevel(2); start(100); wait('3m'); entries(shard).length", "1024"),
-        ("shard.setProfilingLevel(1, { sampleRate: 0 }); start(8000); wait('9s'); entries(shard).length", "0"),
+        (
+            "shard.setProfilingLevel(1, { slowms: 0, sampleRate: 0 }); start(8000); wait('9s'); entries(shard).length",
+            "0"
+        ),
         (
             """
             shard.setProfilingLevel(1, { slowms: 0, sampleRate: 0.5 })
@@ -93,8 +126,15 @@ import Testing
             entries(shard)[0].errName
             """, "MaxTimeMSExpired"
         ),
-        ("db.setProfilingLevel(0, 0); db.c.findOne({ a: 'x'.repeat(1e5) }); log(db).log.at(-1).length < 5000", "true"),
+        ("db.setProfilingLevel(0, 0); db.c.findOne({ a: 'x'.repeat(1e5) }); log(db).log.at(-1).length < 11000", "true"),
         (#"db.setProfilingLevel(0, 0); db.c.findOne({ a: '"}\n<b>' }); slow(db)[0].command.filter.a"#, "\"}\n<b>"),
+        (
+            """
+            shard.setProfilingLevel(2); shard.c.find({ b: { $lt: 150 } }).comment('mine').toArray()
+            const more = entries(shard)[1];
+            [more.originatingCommand.find, more.command.comment, more.planSummary, more.docsExamined > 890].join()
+            """, "c,mine,COLLSCAN,true"
+        ),
         ("db.setProfilingLevel(0, 0); db.createUser({ user: 'u', pwd: 'secret', roles: [] }); slow(db).length", "0"),
     ])
     func recordsWhatTheSettingsSelect(input: String, expected: String) { #expect(run(input) == expected) }

@@ -32,6 +32,10 @@ struct FaultMethodTests {
         #expect(try sandbox.call("faults.clear", []) == ["ended": 1])
         let servers = try sandbox.call("traffic.servers", ["web"])
         #expect(servers.array?.map { $0.document?["state"] } == ["STARTING", "STARTING", "UP"])
+        _ = try sandbox.call("faults.kill", ["web-3"])
+        #expect(try sandbox.call("faults.clear", ["web-1"]) == ["ended": 0])
+        #expect(try sandbox.call("faults.clear", ["web-3"]) == ["ended": 1])
+        #expect(try sandbox.call("faults.list", []) == [])
     }
 
     /// Each refusal says what is wrong, and nothing has changed.
@@ -115,6 +119,8 @@ struct FaultMethodTests {
         _ = try sandbox.call("faults.partition", [["shard-01-a"], ["shard-01-b", "shard-01-c"]])
         _ = try sandbox.call("faults.packetLoss", ["mongos", "shard-02", 0.5])
         #expect(try sandbox.call("faults.heal", []) == ["ended": 2])
+        _ = try sandbox.call("faults.slowDisk", ["shard-01-c", 5])
+        #expect(try sandbox.call("faults.clear", ["shard-01-c"]) == ["ended": 1])
         #expect(try sandbox.call("faults.clear", []) == ["ended": 1])
         try sandbox.wait(.minutes(2))
         #expect(sandbox.cluster.members(of: "shard-02") == ["PRIMARY", "SECONDARY", "SECONDARY"])

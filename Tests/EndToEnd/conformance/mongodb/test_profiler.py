@@ -35,6 +35,30 @@ OPERATIONS = {
     "delete": lambda items: items.delete_many({"b": {"$gt": 40}}),
     "delete-by-id": lambda items: items.delete_one({"_id": 3}),
     "find-and-modify": lambda items: items.find_one_and_update({"_id": 3}, CHANGE),
+    "long-filter": lambda items: list(items.find({"b": {"$in": list(range(600))}}, comment="mine")),
+    "update-comment": lambda items: items.update_many({"a": 1}, CHANGE, comment="mine"),
+    "delete-comment": lambda items: items.delete_many({"a": 1}, comment="mine"),
+}
+EQUALITY = {"from": "inner", "localField": "k", "foreignField": "k", "as": "r"}
+GRAPH = {"from": "inner", "startWith": "$k", "connectFromField": "g", "connectToField": "k", "as": "r"}
+
+
+def lookup(*stages):
+    return [{"$lookup": {"from": "inner", "let": {"k": "$k"}, "pipeline": stages, "as": "r"}}]
+
+
+JOINS = {
+    "pushed-down": [{"$lookup": EQUALITY}],
+    "unwound": [{"$lookup": EQUALITY}, {"$unwind": "$r"}],
+    "after-set": [{"$set": {"z": 1}}, {"$lookup": EQUALITY}],
+    "by-id": [{"$lookup": EQUALITY | {"foreignField": "_id"}}],
+    "filtered": [{"$lookup": EQUALITY | {"pipeline": [{"$match": {"g": 1}}]}}],
+    "range": lookup({"$match": {"$expr": {"$gt": ["$$k", "$k"]}}}),
+    "limited": lookup({"$match": {"$expr": {"$eq": ["$k", "$$k"]}}}, {"$limit": 1}),
+    "cached": lookup({"$match": {"k": 3}}, {"$set": {"z": "$$k"}}),
+    "union": [{"$unionWith": "inner"}],
+    "filtered-union": [{"$unionWith": {"coll": "inner", "pipeline": [{"$match": {"k": 3}}]}}],
+    "graph": [{"$graphLookup": GRAPH}],
 }
 
 
@@ -61,7 +85,8 @@ def pick(document, fields):
 
 
 def summary(entry, fields):
-    return pick(entry, fields) | pick(entry["command"], ["filter", "sort", "limit", "query", "q", "u", "$db"])
+    arguments = ["filter", "sort", "limit", "query", "q", "u", "comment", "$db"]
+    return pick(entry, fields) | pick(entry["command"], arguments)
 
 
 def log_since(client, start):
@@ -98,6 +123,55 @@ def test_entries(clusters, name):
         assert expected
         assert [summary(entry, compared) for entry in actual] == [summary(entry, compared) for entry in expected]
         assert set(actual[0]) - {"queryHash", "nShards"} <= set(expected[0])
+
+
+def profiled(member, operation):
+    member.shop.system.profile.drop()
+    member.shop.command("profile", 2)
+    operation()
+    member.shop.command("profile", 0)
+    return list(member.shop.system.profile.find({"ns": "shop.outer"}))
+
+
+def fill(collection):
+    collection.drop()
+    collection.insert_many({"_id": key, "k": key % 100, "g": key % 3} for key in range(300))
+
+
+@pytest.mark.parametrize("index", ["k", "other"])
+def test_joins(clusters, index):
+    def work(router, member, stages):
+        (entry,) = profiled(member, lambda: router.shop.outer.aggregate([{"$limit": 10}, *stages], batchSize=1000))
+        uses = {row["name"]: row["accesses"]["ops"] for row in router.shop.inner.aggregate([{"$indexStats": {}}])}
+        return pick(entry, PLAN), uses
+
+    for router, _ in clusters:
+        fill(router.shop.outer)
+        fill(router.shop.inner)
+        router.shop.inner.create_index(index)
+    real, simulated = ({name: work(*pair, stages) for name, stages in JOINS.items()} for pair in clusters)
+    assert simulated == real
+
+
+@pytest.mark.parametrize("sort", [None, {"k": 1}])
+def test_get_more(clusters, sort):
+    def batches(router, member):
+        fill(router.shop.outer)
+        return profiled(member, lambda: list(member.shop.outer.find({"g": 1}, sort=sort, batch_size=40, comment="c")))
+
+    fields = ["op", "planSummary", "hasSortStage", "nreturned"]
+    for real, simulated in zip(*(batches(*pair)[1:] for pair in clusters), strict=True):
+        assert summary(simulated, fields) == summary(real, fields)
+        assert simulated["originatingCommand"]["filter"] == real["originatingCommand"]["filter"]
+        assert simulated["docsExamined"] == pytest.approx(real["docsExamined"], abs=3)
+
+
+def test_truncated_command_keeps_its_comment(clusters):
+    def command(member):
+        (entry,) = profiled(member, lambda: member.shop.outer.find_one({"k": "x" * 60_000}, comment="mine"))
+        return "$truncated" in entry["command"], entry["command"]["comment"]
+
+    assert [command(member) for _, member in clusters] == [(True, "mine")] * 2
 
 
 @pytest.mark.parametrize("node", [0, 1], ids=["router", "member"])
