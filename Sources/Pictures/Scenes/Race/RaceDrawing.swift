@@ -143,7 +143,7 @@ struct RaceDrawing {
         let box = box(in: row.lane, y: band.y, width: needed, height: boxHeight)
         let replyInk: Ink = row.kind == .failedCommand ? .warning : .dim
         canvas.rect(box, row.kind == .failedCommand ? .outline : .tinted, ink, radius: 6)
-        canvas.text(action, at: box.left.moved(8, canvas.pick(0, narrow: -8)), .bold, maxWidth: box.width)
+        canvas.text(action, at: box.left.moved(8, canvas.pick(0, narrow: -8)), .bold, maxWidth: widths.0)
         if canvas.isNarrow {
             canvas.text(reply, at: box.left.moved(8, 8), .small, replyInk, maxWidth: box.width - 16)
         } else {
