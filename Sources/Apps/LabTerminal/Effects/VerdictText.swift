@@ -47,6 +47,9 @@ struct VerdictText {
     /// A check shows only its quantity. The values inside its assertions mean nothing to a learner, and can give
     /// answers away.
     private func facts(_ verdict: Verdict) -> [String] {
+        if verdict.part == .exercise, !verdict.holds, verdict.reasons.isEmpty {
+            return ["Run your query with :code or :edit."]
+        }
         guard verdict.part == .check || verdict.part == .keep else {
             return verdict.reasons.flatMap(\.details).map(TerminalText.cleanLine)
         }

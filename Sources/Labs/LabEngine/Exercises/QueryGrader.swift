@@ -36,9 +36,8 @@ struct QueryGrader: Sendable {
     /// The grader for the data after a change. The change runs like a setup, so the learner's shell does not see it.
     func after(_ change: String) throws(ShellError) -> QueryGrader {
         var changed = state
-        var shell = state.checker
-        shell.runsLabCode = true
-        if let error = shell.run(change, on: &changed.sandbox).error { throw error }
+        changed.checker.runsLabCode = true
+        if let error = changed.checkerBox.value.run(change, on: &changed.sandboxBox.value).error { throw error }
         return QueryGrader(exercise, on: changed)
     }
 

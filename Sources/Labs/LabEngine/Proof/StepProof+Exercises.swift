@@ -38,6 +38,12 @@ extension StepProof {
                 let other = try? grader.after(variant.code)
                 results.append(found(other.flatMap(Self.orderDependence), line: variant.line))
             }
+            if isStrict, exercise.block.order.isEmpty, grader.expected?.value?.rows.count ?? 0 > 1,
+                exercise.answer.contains(/\.sort\(|\$sort\b/), !exercise.answer.contains(/(?s)sort.*(?:limit|\$group)/)
+            {
+                results.append(
+                    found("The answer sorts, but any order passes. Add `order=` with the sorted fields.").asWarning)
+            }
             if isStrict, grader.expected?.value?.rows.allSatisfy(\.isNull) == true {
                 results.append(found("The answer finds nothing, so most wrong queries pass too.").asWarning)
             }

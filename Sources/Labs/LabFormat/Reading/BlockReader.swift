@@ -18,7 +18,10 @@ struct BlockReader {
     func isEmpty(_ fence: Fence, _ kind: BlockKind) -> Bool {
         guard fence.content.text.allSatisfy(\.isWhitespace) else { return false }
         findings.report(
-            .emptyText, at: fence.offset, "This `\(kind.rawValue)` block is empty", "Add content, or remove the block")
+            .emptyText, at: fence.offset, "This `\(kind.rawValue)` block is empty",
+            kind == .output
+                ? "Fix any other errors, and fill it with `shardlab test --update`" : "Add content, or remove the block"
+        )
         return true
     }
 

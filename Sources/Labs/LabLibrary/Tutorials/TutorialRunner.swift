@@ -11,6 +11,7 @@ struct TutorialRunner {
     /// What does not run, and which results differ.
     private(set) var notes: [(line: Int, text: String)] = []
 
+    private static let placeholder: String = "It has a placeholder."
     /// A duplicate key and a failed validation, which a real server would report too.
     private static let dataErrors: Set<Int32> = [11000, 121]
     /// CommandNotFound, CommandNotSupported and NotImplemented.
@@ -37,7 +38,9 @@ struct TutorialRunner {
                 skipped += 1
                 notes.append((command.line, "does not run: \(reason)"))
                 add("javascript", [command.code] + command.below)
-                add(nil, ["*This command does not run in the sandbox:* `` \(reason) ``"])
+                if reason != Self.placeholder {
+                    add(nil, ["*This command does not run in the sandbox:* `` \(reason) ``"])
+                }
                 continue
             }
             session = next
@@ -77,7 +80,8 @@ struct TutorialRunner {
 
     /// Nil if the command runs, or fails as the tutorial means it to.
     private func reasonToSkip(_ code: String, _ effects: [Effect], shown: String) -> String? {
-        if code.contains("COLLECTION_NAME") || code.contains("DATABASE_NAME") { return "It has a placeholder." }
+        let isTemplate = Self.error(in: effects)?.name == "SyntaxError" && code.contains(/<\w[\w -]*>|\.\.\./)
+        if isTemplate || code.contains("COLLECTION_NAME") || code.contains("DATABASE_NAME") { return Self.placeholder }
         for case .refused(let refusal) in effects { return refusal.message }
         if let error = Self.error(in: effects) {
             let isShown = shown.lowercased().contains(/error|errmsg|exception/)

@@ -11,11 +11,14 @@ extension Shell {
     package func query(_ source: String, on sandbox: inout Sandbox) -> ShellResult {
         let program: Program
         do { program = try Parser.parse(source).get() } catch { return ShellResult(error: ShellError(error)) }
+        guard let last = program.statements.last else {
+            return ShellResult(error: ShellError("", "There is no code to run.", remedy: "Write a query first."))
+        }
         var shell = self
         var value: BSONValue?
         var result = shell.evaluate(on: &sandbox, start: nil, limits: .check) { (machine) throws(Interruption) in
             _ = try machine.run(program.statements)
-            value = try machine.lastValue(at: program.statements.last?.span ?? SourceSpan(start: 0, end: 0))
+            value = try machine.lastValue(at: last.span)
             return .undefined
         }
         result.value = value

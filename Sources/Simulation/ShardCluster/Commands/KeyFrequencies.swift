@@ -46,7 +46,7 @@ struct KeyFrequencies {
     }
 
     /// A random position in each of `count` equal parts. Even steps would miss the values of periodic data.
-    private static func places(_ count: Int, among total: Int) -> [Int] {
+    static func places(_ count: Int, among total: Int) -> [Int] {
         var chance = Generator(seed: UInt64(total))
         func start(_ part: Int) -> Int { total / count * part + total % count * part / count }
         return (0..<count).map { start($0) + Int(chance.below(UInt64(start($0 + 1) - start($0)))) }

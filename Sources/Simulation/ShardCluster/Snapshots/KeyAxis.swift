@@ -100,7 +100,9 @@ extension Cluster {
         if let last = shellRequests.query, last.namespace == entry.namespace, last.time >= since,
             now - last.time <= KeyAxis.requestSpan
         {
-            axis.query = query(last.filter, on: ruler)
+            // The router also uses a `$match` that it can move to the front.
+            let stages = last.command["pipeline"]?.array.flatMap { try? pipeline($0, constants()) }
+            axis.query = query(stages?.leadingFilter ?? last.filter, on: ruler)
         }
         return axis
     }

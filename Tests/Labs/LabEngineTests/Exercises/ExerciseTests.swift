@@ -13,7 +13,7 @@ import Testing
     }
 
     static let parts = """
-        ```exercise wrong "Filter by `paid`."
+        ```exercise wrong "Filter by paid."
         db.orders.find()
         ```
 
@@ -46,6 +46,7 @@ import Testing
         title: Orders
         difficulty: beginner
         minutes: 5
+        modes: [lab, demo, expert]
         sandbox: { shards: 2 }
         ---
 
@@ -74,7 +75,7 @@ import Testing
         var session = try session()
         let wrong = try run("db.orders.find({})", in: &session)
         #expect(wrong.summary == "1 extra document.")
-        #expect(wrong.advice == "Filter by `paid`.")
+        #expect(wrong.advice == "Filter by paid.")
         session.type(.check)
         #expect(session.points == 0)
         #expect(try run("db.orders.find().toArray().filter(o => o.paid).reverse()", in: &session).isCorrect)
@@ -95,7 +96,7 @@ import Testing
             ("db.orders.deleteMany({}); db.orders.find()", "found nothing"),
             ("db = db.getSiblingDB('other'); db.orders.find()", "found nothing"),
             ("1\ndb.orders.find({ paid true })", "Line 2: "), ("while (true) {}", "steps"),
-            ("const a = db.orders.find()", "no result"), ("", "no result"), ("db.orders.find", "with a call"),
+            ("const a = db.orders.find()", "no result"), ("", "no code"), ("db.orders.find", "with a call"),
             ("Array(100001).fill(0)", "more than 100000"),
         ])
     func wrongCode(code: String, words: String) throws {
@@ -216,6 +217,7 @@ import Testing
                 "db.orders.aggregate([{ $group: { _id: '$paid', n: { $max: '$total' } } }, { $sort: { n: 1 } }, { $limit: 1 }])"
             ), "depends on the order"
         ),
+        (query("db.orders.find().sort({ total: 1 })"), "any order passes"),
         (query(attributes: "order=price"), "no field `price`"), (query("db.orders.find({ paid: 5 })"), "finds nothing"),
     ]
 

@@ -77,7 +77,7 @@ struct LabTestTests {
         #expect(try failures(right) == [])
         #expect(
             try failures(wrong).contains {
-                $0.hasPrefix("output ") && $0.contains("The actual output is:\n{ acknowledged: true")
+                $0.hasPrefix("output ") && $0.contains("\n+ { acknowledged: true")
             })
     }
 
@@ -145,7 +145,7 @@ struct LabTestTests {
         #expect(report.results.contains { $0.kind == .wrong })
     }
 
-    @Test("Reports a command or assertion that can be removed without effect, unless a note allows it")
+    @Test("Reports a command that can be removed without effect, unless a note allows it")
     func mutants() throws {
         var options = LabTest.Options()
         options.step = 3
@@ -155,12 +155,19 @@ struct LabTestTests {
         }
         // No wrong answer leaves the list unwritten.
         let assertion = "files.read(\"list.properties\").includes(\"count=\")"
-        #expect(try survivors(Shop.text) == [assertion])
+        options.listsAdvice = true
+        #expect(
+            try report(Shop.text, options).results.filter { $0.subject == "not tested" }.map {
+                $0.advice?[0].hasSuffix(assertion)
+            } == [true])
+        options.listsAdvice = false
         let noted = Shop.text.replacing(assertion, with: "// mutant ok: the file is graded\n\(assertion)")
         #expect(try survivors(noted) == [])
         let shell = "```shell\ndb.items.insertOne({ _id: 3 })\n"
-        let other = "db.other.insertOne({ _id: 1 })"
-        #expect(try survivors(noted.replacing(shell, with: shell + other + "\n")) == [other])
+        let shown = "db.other.insertOne({ _id: 1 })"
+        let other = shown.replacing("1", with: "{{1 | an id}}")
+        #expect(try survivors(noted.replacing(shell, with: shell + shown + "\n")) == [])
+        #expect(try survivors(noted.replacing(shell, with: shell + other + "\n")) == [shown])
         #expect(try survivors(noted.replacing(shell, with: shell + other + "   // mutant ok: as it is\n")) == [])
         // Reads and waits need no note.
         #expect(try survivors(noted.replacing(shell, with: shell + "db.items.find()\nwait(\"1m\")\n")) == [])
@@ -173,7 +180,7 @@ struct LabTestTests {
         options.mutants = true
         let text = Shop.text.replacing(
             "db.items.insertOne({ _id: 2, size: \"${size}\" })",
-            with: "db.items.insertOne({ _id: 2, size: \"${size}\" })\ndb.later.insertOne({ _id: 1 })")
+            with: "db.items.insertOne({ _id: 2, size: \"${size}\" })\ndb.later.insertOne({ _id: {{1 | an id}} })")
         let needed = text.replacing(
             "db.items.insertOne({ _id: 3 })\n```", with: "db.later.findOne()._id\ndb.items.insertOne({ _id: 3 })\n```")
         #expect(try report(text, options).failures.map(\.subject) == ["db.later.insertOne({ _id: 1 })"])

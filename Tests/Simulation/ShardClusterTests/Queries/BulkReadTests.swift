@@ -143,7 +143,9 @@ import Testing
         for key: BSONDocument in [["key": 1], ["_id": 1], ["status": 1], ["key": 1, "status": 1]] {
             for size in [1, 17, all.count - 1, all.count] {
                 let pattern = try ShardKeyPattern(key)
-                let values = try (0..<size).map { try pattern.extract(from: all[$0 * (all.count / size)]) }
+                let values = try KeyFrequencies.places(size, among: all.count).map {
+                    try pattern.extract(from: all[$0])
+                }
                 let groups = Dictionary(grouping: values) { KeyString($0.values, directions: []) }
                 let common = groups.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.prefix(5).map(
                     \.value)

@@ -17,6 +17,11 @@ enum WrongAnswers: LabRule {
     }
 
     private static func check(_ wrong: WrongBlock, _ titles: [String], _ findings: Findings) {
+        if titles.isEmpty {
+            return findings.report(
+                .wrongFails, atLine: wrong.line, "This step has no check that a `shell wrong` block could fail",
+                "For an exercise, put an `exercise wrong \"advice\"` block below it in the lab")
+        }
         if wrong.fails.isEmpty {
             findings.report(
                 .wrongFails, atLine: wrong.line, "This wrong answer does not say which checks it fails",

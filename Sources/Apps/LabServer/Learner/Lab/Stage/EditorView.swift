@@ -105,7 +105,7 @@ struct EditorView {
     private func output(_ printed: String) -> Markup? {
         // The lanes of a race already show its summary.
         let drawn = page.stage.scene is RaceScene ? session.state.sandbox.lastRace?.summary : nil
-        let text = printed == drawn ? "" : printed
+        let text = printed.split(separator: "\n").filter { String($0) != drawn }.joined(separator: "\n")
         guard !text.isEmpty else { return nil }
         return """
             <pre class="result-output" role="group" aria-label="Output" tabindex="0" translate="no">\(text.abridged(maxBytes: 8_000))</pre>
