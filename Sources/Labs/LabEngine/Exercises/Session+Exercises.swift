@@ -118,6 +118,11 @@ extension Session {
                 grader.exercise.wrongs.first { grader.areEqual(value, grader.run($0.code, isAuthors: true).value) }?
                 .title
         }
+        if comparison.isEqual, !result.isCorrect {
+            result.notes.append(
+                "These tables match, but your code also runs on other data. It must not depend on particular documents."
+            )
+        }
         var own = state.sandbox
         if grader.exercise.usesLabData, !grader.areEqual(grader.state.shell.query(code, on: &own).value, value) {
             result.notes.append("The exercise uses the lab's data. On your own data, this code gives another result.")
