@@ -90,8 +90,9 @@ extension Machine {
             try onCopy(for: run) { (machine) throws(Interruption) in
                 let value = try machine.call(condition, [results], at: run.call.span)
                 let verdict = try machine.bson(of: value, at: run.call.span)
-                let problem =
-                    isTruthy(value) ? (verdict.document?["problem"] ?? verdict).string : "A condition is false."
+                let holds = isTruthy(value) && verdict.document?["documents"]?.array == nil
+                let text = isTruthy(value) ? (verdict.document?["problem"] ?? verdict).string : nil
+                let problem = text ?? (holds ? nil : "A condition is false.")
                 guard let problem else { return }
                 run.history.problem = problem.abridged(maxBytes: RaceRun.maxTextBytes)
                 run.history.evidence = verdict.document?["documents"]?.array?.prefix(6).compactMap(\.document) ?? []

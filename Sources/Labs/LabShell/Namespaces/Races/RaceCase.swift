@@ -27,7 +27,8 @@ struct RaceCase {
         MethodOption("atEnd", .other("a function"), "Returns true, or what is wrong, after the requests."),
         MethodOption("later", .other("an array of { title, run, atEnd }"), "Requests to try on each end state."),
         MethodOption("setup", .other("a function"), "Prepares each copy."),
-        MethodOption("kinds", .texts, "Which of \"alone\", \"concurrent\" and \"crash\" to test; all by default."),
+        MethodOption(
+            "kinds", .texts, "Which of \"concurrent\" and \"crash\" to test besides \"alone\"; both by default."),
         MethodOption("stall", .span(0...(.max)), "The long pause; 0 for none.", default: "\"2m\""),
     ]
 

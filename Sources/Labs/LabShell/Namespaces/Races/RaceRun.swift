@@ -59,6 +59,7 @@ final class RaceRun {
         if let source, let span = span ?? method?.span { step.line = source.prefix(span.start).count { $0 == 10 } + 1 }
         step.reply = reply.text
         if lane == .a, reply.isTransient || name == "commitTransaction" { hasLostTransaction = reply.isTransient }
+        if lastFailure?.step.lane != lane { lastFailure = nil }
         // A transaction that waits for another one is retried many times, which becomes one step.
         if let first = lastFailure, first.step == step, first.index < history.steps.count {
             history.steps.removeSubrange((first.index + 1)...)
