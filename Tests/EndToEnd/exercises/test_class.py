@@ -73,7 +73,7 @@ def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
 
 def test_the_lab_on_queries_is_recommended_but_no_course_requires_it(program, learner):
     for path in ("/", "/courses/sharding", "/courses/scale-out", "/courses/mongodb-at-scale"):
-        assert re.search(r'(start with|do) <a [^>]*href="/labs/mongodb/documents"', learner.get(path)), path
+        assert re.search(r'([Ss]tart with|do) <a [^>]*href="/labs/mongodb/documents"', learner.get(path)), path
     assert not any("mongodb/documents" in course["labs"] for course in program.json("list", "--courses"))
-    assert "start with Your first MongoDB queries." in " ".join(
+    assert "Start with Your first MongoDB queries." in " ".join(
         program.run("run", "--course", "sharding", "--script", "-").stdout.split())
