@@ -14,7 +14,7 @@ package struct ConvertedTutorial {
     package let summary: String
 
     package static func isMarkdown(_ path: String) -> Bool {
-        [".md", ".mdx", ".markdown"].contains(where: path.lowercased().hasSuffix)
+        [".md", ".mdx", ".markdown"].contains(where: path.hasSuffix)
     }
 
     /// Nil unless the path is that of a Markdown file that is not a lab.
