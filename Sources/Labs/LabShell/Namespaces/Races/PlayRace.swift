@@ -107,11 +107,14 @@ extension Machine {
     mutating func send(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
         -> BSONDocument
     {
-        guard let run = race, !hasCrashed, let name = command.firstKey,
-            !["abortTransaction", "endSessions", "killCursors"].contains(name)
-        else { return send(command, on: database) }
-        let isWrite = CommandTable.definition(of: command)?.traits.contains(.changesDocuments) == true
+        guard let run = race, !hasCrashed, let name = command.firstKey else { return send(command, on: database) }
+        let traits = CommandTable.definition(of: command)?.traits ?? []
+        let isWrite = traits.contains(.changesDocuments)
         let isCommit = name == "commitTransaction"
+        // Releasing a transaction, cursor or session is not a step of the race.
+        let isAbort = traits.contains(.controlsTransaction) && !isCommit
+        let closesCursor = traits.contains(.continuesCursor) && name != "getMore"
+        if isAbort || closesCursor || name == "endSessions" { return send(command, on: database) }
         let position = run.lane == .a && run.results[.a] == nil ? run.writes.count : nil
         if position != nil { run.writes.append(isWrite || isCommit) }
         if run.order == .alone, position == RaceRun.maxCommands {
