@@ -28,10 +28,10 @@ extension Vocabulary {
                 "collection": table(
                     [
                         "find": Member(arity: any, type: "cursor"), "findOne": method, "updateOne": method,
-                        "insertOne": insert,
+                        "insertOne": insert, "insertMany": method, "countDocuments": method, "replaceOne": method,
                     ],
                     others: "collection"),
-                "cursor": table(["toArray": method]),
+                "cursor": table(["toArray": method, "sort": Member(arity: any, type: "cursor")]),
                 "traffic": table([
                     "service": method, "start": method, "scale": changing, "configure": changing, "rate": changing,
                     "success": method, "servers": method,

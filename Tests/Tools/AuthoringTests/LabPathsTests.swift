@@ -52,7 +52,7 @@ struct LabPathsTests {
         let broken = try workspace.save("web/second.md", replacing: "shards: 2", with: "shards: many")
         #expect(try LintPaths.diagnostics([workspace.lab], in: workspace.library) == [])
         let found = try LintPaths.diagnostics([broken, workspace.labs], in: workspace.library)
-        #expect(found.map { "\($0.path):\($0.line) \($0.rule)" } == ["\(broken):5 value"])
+        #expect(found.map { "\($0.path):\($0.line) \($0.rule)" } == ["\(broken):6 value"])
     }
 
     @Test(

@@ -10,7 +10,7 @@ struct ShellRulesTests {
     private static let tooMuch = Input.command(
         """
         db.items.insertOne({ _id: 7, a: Array(60000).fill(0) })
-        db.items.updateOne({ _id: 7 }, { $pullAll: { a: Array(60000).fill(1) } })
+        db.items.findOne({ _id: 7 }, { b: { $setIntersection: ["$a", ...Array(60000).fill([])] } })
         """)
 
     private func items(_ session: Session) -> String? {
