@@ -9,7 +9,7 @@ package struct QueryTemplate: Sendable, Hashable {
     /// If set, values come only from this many documents with the highest `_id`.
     package let newest: Int?
     /// The fields that the filter refers to.
-    let paths: [[String]]
+    package let paths: [[String]]
 
     private static let prefix = "$$doc."
     /// Documents with longer values are not sampled.
@@ -44,7 +44,7 @@ package struct QueryTemplate: Sendable, Hashable {
         return found.map { "\"$doc.\($0)\" takes no value from a stored document. Did you mean \"$$doc.\($0)\"?" }
     }
 
-    func hasValues(in document: BSONDocument) -> Bool {
+    package func hasValues(in document: BSONDocument) -> Bool {
         var values = BSONDocument()
         return paths.allSatisfy { path in
             guard let value = document.value(at: path) else { return false }
@@ -53,7 +53,7 @@ package struct QueryTemplate: Sendable, Hashable {
         }
     }
 
-    func filled(with value: ([String]) -> BSONValue) -> BSONDocument {
+    package func filled(with value: ([String]) -> BSONValue) -> BSONDocument {
         Self.replacing(in: .document(filter), value).document ?? filter
     }
 

@@ -1,5 +1,5 @@
-import BSON
-import QueryLanguage
+package import BSON
+package import QueryLanguage
 
 extension RoutingTable {
     /// The shards that a router sends a filter to.
@@ -18,7 +18,7 @@ extension RoutingTable {
 
 extension ShardKeyPattern {
     /// The keys whose owners get a filter; nil if it goes to all shards.
-    func ranges(targetedBy matcher: Matcher) -> [KeyRange]? {
+    package func ranges(targetedBy matcher: Matcher) -> [KeyRange]? {
         if matcher.root.isAlwaysFalse { return nil }
         return key(fixedBy: matcher).map { [.prefix($0)] } ?? matcher.shardKeyRanges(for: shape)
     }
@@ -26,7 +26,7 @@ extension ShardKeyPattern {
     /// The one shard key that a filter can match; nil unless it has an equality on each field or on a parent of it.
     ///
     /// Both `{"home.zip": 700}` and `{home: {zip: 700}}` fix the key `{"home.zip": 1}`.
-    func key(fixedBy matcher: Matcher) -> KeyString? {
+    package func key(fixedBy matcher: Matcher) -> KeyString? {
         let fixed = matcher.fixedPaths()
         var values: [BSONValue] = []
         for (place, field) in fields.enumerated() {
