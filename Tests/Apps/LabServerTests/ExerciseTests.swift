@@ -45,15 +45,22 @@ struct ExerciseTests {
         return answer.body
     }
 
+    /// A short number can also occur inside a page's random tokens.
+    private func words(in page: String) -> [String] {
+        page.split { !$0.isLetter && !$0.isNumber }.map(String.init)
+    }
+
     @Test("Answers stay on the server until they are asked for")
     func secrets() async throws {
         let site = try site()
         for page in [try await site.get(Self.shop).body, try await send(["exercise-0-B": "1"], to: site)] {
             #expect(page.contains("exercise-0-A"))
-            for secret in ["secret", "8765", "4321"] { #expect(!page.contains(secret), "\(secret)") }
+            for secret in ["8765", "4321"] { #expect(!words(in: page).contains(secret), "\(secret)") }
+            #expect(!page.contains("secret"))
         }
         let shown = try await send(["show": "0"], to: site)
-        #expect(shown.contains("secret-field") && shown.contains("8765") && !shown.contains("4321"))
+        #expect(
+            shown.contains("secret-field") && words(in: shown).contains("8765") && !words(in: shown).contains("4321"))
     }
 
     @Test("A likely wrong value gets its explanation")
