@@ -11,7 +11,8 @@ struct ShardReading {
     var chunks: Int64 = 0
     let collections: Int
     let migrating: Bool
-    let resharding: Bool
+    /// Whether it takes part in a resharding or builds an index.
+    let hasMaintenance: Bool
     fileprivate let hasFullDiskFault: Bool
     /// The files of collections and indexes.
     private let fileBytes: Int64
@@ -27,7 +28,7 @@ struct ShardReading {
         var documents: Int64 = 0
         var bytes: Int64 = 0
         let copied = cluster.reshardingBytes(on: shard.id)
-        resharding = copied != nil
+        hasMaintenance = copied != nil || cluster.isBuildingIndex(on: shard.id)
         let keepsFileSizes = cluster.topology.keepsFileSizes
         let acting = shard.acting
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard.id), member ?? acting))

@@ -26,7 +26,7 @@ extension DatabaseRegistry {
         changing(
             "configure", .byOption, [database, .options(DatabaseSettings.changeable)],
             "Changes settings of a running database.",
-            #""orders", { synchronous: "ANY 1 (*)" }"#
+            #""orders", { synchronous: 'ANY 1 ("orders-2")' }"#
         ) { databases, index, call in
             try databases.configureDatabase(index, try call.options(1))
         },

@@ -30,6 +30,11 @@ package struct Sandbox: Sendable {
         get { platform.traffic.fixedNames }
         set { platform.traffic.fixedNames = newValue }
     }
+    /// See `Cluster.indexBuildRate`.
+    package var indexBuildRate: Int? {
+        get { cluster.indexBuildRate }
+        set { cluster.indexBuildRate = newValue }
+    }
     /// See `Cluster.hidesFaults`.
     package var hidesFaults: Bool {
         get { cluster.hidesFaults }
@@ -68,6 +73,7 @@ package struct Sandbox: Sendable {
                 authorization: configuration.authorization, hosts: configuration.hosts,
                 keepsFileSizes: configuration.models.keepsFileSizes),
             generator: generator.split(), at: start)
+        cluster.indexBuildRate = configuration.indexBuildRate
         platform = Platform(
             PlatformConfiguration(
                 tier: tier, region: region, replicas: configuration.replicas, routers: configuration.routers,

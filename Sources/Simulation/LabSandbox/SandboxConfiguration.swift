@@ -31,6 +31,9 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The sandbox's maximum age in virtual time.
     package var maxLifetime: Micros
     var models = ModelOptions()
+    var indexBuildRate: Int?
+
+    package static let indexBuildRates: ClosedRange<Int> = 1...1_000_000
 
     package init(
         shards: Int = 2, replicas: Int = 3, tier: String = "M40", region: String = "EU_WEST_2", names: [String]? = nil,
@@ -52,7 +55,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "keepFileSizes", "loadTest",
+        "keepFileSizes", "loadTest", "indexBuildRate",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -76,6 +79,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "hosts": hosts = try Self.hosts(value)
             case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
+            case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)
             case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)
             default:
                 throw .badValue("sandbox has no \"\(key)\". Valid keys: \(Self.keys.joined(separator: ", ")).")

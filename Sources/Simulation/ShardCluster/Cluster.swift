@@ -89,6 +89,8 @@ package struct Cluster: Sendable {
     package var rules = ClusterRules()
     /// Whether injected faults are left out of the timeline and of summaries, so that only their effects show.
     package var hidesFaults = false
+    /// The documents per second that each shard scans for new indexes; nil if createIndexes takes effect at once.
+    package var indexBuildRate: Int?
     /// Only set by tests.
     package var injectedBugs: Set<InjectedBug> = []
 
@@ -141,6 +143,7 @@ package struct Cluster: Sendable {
         case .movePrimaryCopied(let operation): continueMovePrimary(operation)
         case .autoMergeRound: runAutoMerger()
         case .expiryPass: runExpiryPass()
+        case .indexBuilt(let operation): finishIndexBuild(operation)
         case .tierUpdate: runTierUpdate()
         case .election(let event): handle(event)
         case .configServerPoll(let index, let pid): pollConfigServers(Int(index), pid: Int(pid))

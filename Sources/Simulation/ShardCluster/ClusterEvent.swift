@@ -26,9 +26,10 @@ package enum ClusterEvent: Sendable, Hashable {
     case blockedRetry
     /// The `maxTimeMS` of a waiting command has passed.
     case commandDeadline(OperationID)
-    /// The `maxTimeMS` of a command that waits for a critical section has passed.
+    /// The `maxTimeMS` of a command that waits for a critical section or an index build has passed.
     case blockedCommandExpires(OperationID)
     case reshardingPhaseEnds(UInt32)
+    case indexBuilt(OperationID)
     /// Replication in a disturbed set.
     case replication(ReplicationEvent)
 
@@ -53,6 +54,7 @@ package enum ClusterEvent: Sendable, Hashable {
         case .blockedRetry: 42
         case .commandDeadline(let id): 43 | UInt64(id.number) << 8
         case .reshardingPhaseEnds(let number): 51 | UInt64(number) << 8
+        case .indexBuilt(let id): 52 | UInt64(id.number) << 8
         case .blockedCommandExpires(let id): 50 | UInt64(id.number) << 8
         case .replication(let event): 60 ^ event.traceWord
         }

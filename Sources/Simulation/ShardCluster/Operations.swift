@@ -13,6 +13,7 @@ package struct OperationTable: Sendable {
     package indirect enum State: Sendable {
         case moving(MigrationID)
         case addingShard(AddShardRequest)
+        case buildingIndex(IndexBuild)
         case movingPrimary(database: String, to: ShardID)
         /// balancerStop, which waits for the round's migrations.
         case stoppingBalancer

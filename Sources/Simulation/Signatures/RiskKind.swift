@@ -2,20 +2,37 @@
 package enum RiskKind: String, Sendable, CaseIterable {
     case singleCopy = "single-copy"
     case weakWriteConcern = "weak-write-concern"
+    case forcedReconfig = "forced-reconfig"
+    case noFailover = "no-failover"
     case lockedOut = "locked-out"
     case openAccess = "open-access"
     case emptyKeyField = "empty-key-field"
+    case risingKey = "rising-key"
+    case droppedIndex = "dropped-index"
     case balancerOff = "balancer-off"
     case scatterGather = "scatter-gather"
     case noHeadroom = "no-headroom"
     case reshardUnderLoad = "reshard-under-load"
     case retryAmplification = "retry-amplification"
+    case noTimeout = "no-timeout"
+    case noHealthCheck = "no-health-check"
     case fragileHealthCheck = "fragile-health-check"
+    case scalerAtLimit = "scaler-at-limit"
+    case diagnosticsOn = "diagnostics-on"
+
+    /// The kinds that `risks()` reports without `all`. Released labs check its result, so this set cannot grow.
+    package static let basic: Set<RiskKind> = [
+        .singleCopy, .weakWriteConcern, .lockedOut, .openAccess, .emptyKeyField, .balancerOff, .scatterGather,
+        .noHeadroom, .reshardUnderLoad, .retryAmplification, .fragileHealthCheck,
+    ]
 
     package static let maxBusyPercent: Int = 85
     package static let maxReshardingBusyPercent: Int = 80
     package static let maxAttempts: Int = 9
     package static let maxRemovalMinutes: Int = 5
+    package static let maxTimeoutRatio: Int = 10
+    package static let maxScanGrowth: Int = 10
+    package static let minSlowMs: Int = 2
 
     package struct Definition: Sendable {
         package let condition: String
@@ -38,9 +55,20 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "tutorial/perform-maintenance-on-replica-set-members/")
         case .weakWriteConcern:
             Definition(
-                condition: "the default write concern, or a running load's, is `w: 0` or `w: 1`",
+                condition: "the default write concern, a running load's or a single write's † is `w: 0` or `w: 1`",
                 advice: "A failover can lose such writes without an error. Use w: \"majority\" for data that matters.",
                 source: Self.manual + "core/replica-set-rollbacks/")
+        case .forcedReconfig:
+            Definition(
+                condition: "a set that had a primary was reconfigured with `force`",
+                advice: "That skips the safety checks, and can roll back majority writes. "
+                    + "Use force only after a majority of the members is lost.",
+                source: Self.manual + "tutorial/reconfigure-replica-set-with-unavailable-members/")
+        case .noFailover:
+            Definition(
+                condition: "a set of three or more members would stop acknowledging majority writes if one host failed",
+                advice: "Keep three voters with data running on separate hosts, and at least two of them electable.",
+                source: Self.manual + "core/replica-set-architectures/")
         case .lockedOut:
             Definition(
                 condition: "a set needs logins and has users, but none can create users",
@@ -57,6 +85,19 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 advice: "A missing field counts as null, so it cannot help to split a range. "
                     + "Choose a field with many different values.",
                 source: Self.manual + "core/sharding-set-missing-shard-key-fields/")
+        case .risingKey:
+            Definition(
+                condition: "the newest documents of a collection under load have adjacent shard keys",
+                advice: "One shard then takes nearly all inserts, however many you add. "
+                    + "Hash the field, or put a field with many active values before it.",
+                source: Self.manual + "core/sharding-choose-a-shard-key/")
+        case .droppedIndex:
+            Definition(
+                condition:
+                    "a running query lost its index, and failed or examined over \(Self.maxScanGrowth) times as much",
+                advice: "An index build can take hours. Check $indexStats first, "
+                    + "and keep an index until its replacement is ready.",
+                source: Self.manual + "core/indexes/drop-index/")
         case .balancerOff:
             Definition(
                 condition: "balancing is off, and a collection is not balanced",
@@ -87,6 +128,17 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 advice: "That load arrives when the service is already failing. "
                     + "Retry a few times in one layer, or add a retry budget.",
                 source: "https://sre.google/sre-book/addressing-cascading-failures/")
+        case .noTimeout:
+            Definition(
+                condition: "a synchronous call can wait over \(Self.maxTimeoutRatio) times as long as its clients",
+                advice: "If its target hangs, workers stay blocked for clients that have left. "
+                    + "Give the call a timeout below the clients'.",
+                source: "https://sre.google/sre-book/addressing-cascading-failures/")
+        case .noHealthCheck:
+            Definition(
+                condition: "a balancer with several servers has neither a health check nor ejection",
+                advice: "A dead server would keep getting requests. Add a health check.",
+                source: "https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/health_checking")
         case .fragileHealthCheck:
             Definition(
                 condition: "a health check's timeout is below the service time, "
@@ -94,6 +146,17 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 advice: "A healthy server that is briefly slow drops out, and the others get its load. "
                     + "Allow for slow answers, and require several failures.",
                 source: "https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/outlier")
+        case .scalerAtLimit:
+            Definition(
+                condition: "a scaler reached its maximum, or may shrink a service or the nodes to one",
+                advice: "Keep at least two instances, so that one can fail, and a maximum above the highest peak.",
+                source: "https://learn.microsoft.com/azure/azure-monitor/autoscale/autoscale-best-practices")
+        case .diagnosticsOn:
+            Definition(
+                condition: "the profiler is at level 2, or `slowms` below \(Self.minSlowMs), while a load runs",
+                advice: "Recording every operation slows a real server down, and buries the slow ones. "
+                    + "Restore the setting when you are done.",
+                source: Self.manual + "tutorial/manage-the-database-profiler/")
         }
     }
 }

@@ -1,6 +1,8 @@
 import LabFormat
 import LabSandbox
+import LabShell
 import PlatformCore
+import ShardCluster
 import Signatures
 import SimKernel
 
@@ -25,7 +27,7 @@ extension Session {
         let labCauses = state.historyBox.value.shownRiskCauses.union(stepStart.sandbox.riskCauses.map(\.id))
         let causes = state.sandbox.riskCauses.filter { cause in
             if accepted[cause.id.kind] != nil { return true }
-            return cause.id.kind == .noHeadroom ? hasMeasuredOwnChange : !labCauses.contains(cause.id)
+            return cause.id.kind == .noHeadroom ? hasMeasuredOwnChange : !labCauses.contains { $0.covers(cause.id) }
         }
         var kinds = Set<RiskKind>()
         let risks = causes.risks.filter { kinds.insert($0.kind).inserted }.map {
@@ -41,12 +43,21 @@ extension Session {
         return state.now - change >= 2 * MetricStore.interval
     }
 
+    /// Such an input is no remedy for an overload, so the metrics before it still count.
+    private func wroteOnlyDocuments(since before: SessionState) -> Bool {
+        func otherWrites(_ state: SessionState) -> Int {
+            state.shell.calls.writes + state.shell.calls.possibleWrites
+                - state.sandbox.cluster.riskHistory.documentWrites
+        }
+        return otherWrites(state) <= otherWrites(before)
+    }
+
     /// Attributes a command that has just run to the lab or to the learner.
     mutating func noteForReview(_ spelling: CommandSpelling, since before: SessionState, mayHaveWritten: Bool) {
         if step.commands.contains(where: { $0.blanks.isEmpty && spelling.matches($0) }) {
             let added = Set(state.sandbox.riskCauses.map(\.id)).subtracting(before.sandbox.riskCauses.map(\.id))
             state.historyBox.value.shownRiskCauses.formUnion(added)
-        } else if mayHaveWritten {
+        } else if mayHaveWritten, state.historyBox.value.lastOwnChange == nil || !wroteOnlyDocuments(since: before) {
             state.historyBox.value.lastOwnChange = before.now
         }
     }

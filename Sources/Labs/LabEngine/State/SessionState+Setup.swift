@@ -113,6 +113,8 @@ extension SessionState {
         }
         shell.runsLabCode = true
         defer { shell.runsLabCode = false }
+        let indexBuildRate = sandbox.indexBuildRate.take()
+        defer { sandbox.indexBuildRate = indexBuildRate }
         guard let error = shell.run(block.source, on: &sandbox, spectator: spectator).error else { return }
         guard let script = block.script else { throw .setup(lab: lab.id, line: block.line, message: error.text) }
         // The span of an error in a function of another block lies in that block.

@@ -179,7 +179,8 @@ struct QueriesDrawing {
         }
         let others = shard.queries.indices.filter { !queries.contains($0) }.reduce(0) { $0 + shard.queries[$1] }
         pieces += [
-            ("other queries", others, .dim), ("batches", shard.batches, .dim), ("resharding", shard.resharding, .text),
+            ("other queries", others, .dim), ("batches", shard.batches, .dim),
+            (shard.maintenanceName, shard.maintenance, .text),
         ]
         if scene.hidesPlans { pieces = [("", shard.utilisation, .dim)] }
         let figure = shard.isDown ? "down" : Figure.percent(shard.utilisation)

@@ -90,7 +90,8 @@ package struct QueriesScene: Scene {
 
     private func largestWork(on shard: QueriesSnapshot.Shard) -> String {
         let all = zip(
-            queries.map(\.name) + ["batches", "resharding"], shard.queries + [shard.batches, shard.resharding])
+            queries.map(\.name) + ["batches", shard.maintenanceName],
+            shard.queries + [shard.batches, shard.maintenance])
         return all.filter { $0.1 >= 0.005 }.sorted { $0.1 > $1.1 }.prefix(3).map { "\($0) \(Figure.percent($1))" }
             .joined(separator: ", ")
     }

@@ -48,9 +48,9 @@ extension Platform {
         let cacheBytes = totalCacheBytes(of: shard.tier)
         let reading = set.pageReads(operations: inserts + reads, cacheBytes: cacheBytes) / Double(volume.iops)
         let seconds = (processing + reading) * (shard.migrating ? ServiceModel.migrationSlowdown : 1)
-        // While queries run, the work of resharding is already in the shard's queue.
-        guard shard.resharding, !runsQueries, rules.cluster.reshardingSlowsBatches else { return seconds }
-        return seconds / (1 - ServiceModel.reshardingShare)
+        // While queries run, the maintenance work is already in the shard's queue.
+        guard shard.hasMaintenance, !runsQueries, rules.cluster.reshardingSlowsBatches else { return seconds }
+        return seconds / (1 - ServiceModel.maintenanceShare)
     }
 }
 

@@ -36,8 +36,8 @@ package enum ServiceModel {
     /// During a chunk migration, cloning uses some of the donor's and recipient's vCPUs.
     package static let migrationSlowdown = 1.5
 
-    /// The share of its donors' and recipients' capacity that resharding takes from loads.
-    package static let reshardingShare = 0.3
+    /// The share of a shard's capacity that a resharding or an index build takes from loads.
+    package static let maintenanceShare = 0.3
 
     /// The standard deviation of the logarithm of a shard's time for one sub-insert, which models stragglers.
     package static let stragglerDeviation = 0.12

@@ -5,27 +5,7 @@ import Wording
 
 /// The risks of a cluster that do not depend on its loads.
 extension Cluster {
-    var riskCauses: [RiskCause] { reducedSets + weakDefault + lockouts + shardKeys + stoppedBalancing }
-
-    /// The `w` of a concern that does not wait for a secondary; nil for others, and for `w: 1` if there is none.
-    func weakAcknowledgement(of concern: WriteConcern?) -> Int? {
-        guard case .nodes(let count)? = concern?.acknowledgement, count <= 1 else { return nil }
-        let isReplicated = presentShards.contains { $0.replicaSet.members.count(where: \.isDataBearing) > 1 }
-        return count == 0 || isReplicated ? count : nil
-    }
-
-    private var reducedSets: [RiskCause] {
-        riskHistory.reductions.map { reduction in
-            let name = self[reduction.shard].name
-            let text = "\(name) went from \(reduction.formerVoters) voting copies of its data down to one."
-            return RiskCause(.singleCopy, key: "\(reduction.time)") { [(name, text)] }
-        }
-    }
-
-    private var weakDefault: [RiskCause] {
-        guard let count = weakAcknowledgement(of: writeConcern(ofClient: nil)) else { return [] }
-        return [RiskCause(.weakWriteConcern, subject: "default", "The default write concern is w: \(count).")]
-    }
+    var riskCauses: [RiskCause] { replicationRiskCauses + lockouts + shardKeys + stoppedBalancing }
 
     private var lockouts: [RiskCause] {
         lockedOutSets.map {

@@ -17,9 +17,30 @@ extension Platform {
                 RiskCause(.reshardUnderLoad, key: "\(change.start)") { busyShards(during: change, in: cluster) },
             ]
         }
-        return weakLoads(in: cluster) + reshardings + [
-            RiskCause(.noHeadroom, key: "shards") { busyShards(in: cluster) }
-        ]
+        let lostIndexes = loads.loads.flatMap { $0.queries.compactMap(\.lostIndexCause) }
+        return weakLoads(in: cluster) + reshardings + lostIndexes + risingKeys(in: cluster) + diagnostics(in: cluster)
+            + [
+                RiskCause(.noHeadroom, key: "shards") { busyShards(in: cluster) }
+            ]
+    }
+
+    private func risingKeys(in cluster: Cluster) -> [RiskCause] {
+        cluster.catalog.collections.map { name, entry in
+            RiskCause(.risingKey, key: "\(name) \(entry.pattern.fields[0].name) \(entry.pattern.isHashed)") {
+                guard loads.loads.contains(where: { $0.running && $0.specification.namespace == name }),
+                    cluster.hasRisingKey(entry)
+                else { return [] }
+                return [(name.text, "The shard key of \(name) sends its newest documents to one chunk.")]
+            }
+        }
+    }
+
+    private func diagnostics(in cluster: Cluster) -> [RiskCause] {
+        cluster.verboseHosts(minSlowMs: RiskKind.minSlowMs).map { host, setting in
+            RiskCause(.diagnosticsOn, key: host + setting) {
+                loads.running ? [(host, "\(host) still has \(setting).")] : []
+            }
+        }
     }
 
     private func weakLoads(in cluster: Cluster) -> [RiskCause] {
@@ -59,9 +80,10 @@ extension Platform {
 
     private func busyShards(in cluster: Cluster) -> [RiskCause.Finding] {
         let window = Micros.minutes(1)
-        // A resharding's own work is temporary.
+        // The work of a resharding or an index build is temporary.
         let wasResharding = cluster.riskHistory.keyChanges.contains { $0.end ?? now > now - window }
-        guard loads.running, !wasResharding else { return [] }
+        let wasIndexing = cluster.riskHistory.lastIndexBuild.map { $0 > now - window } ?? false
+        guard loads.running, !wasResharding, !wasIndexing else { return [] }
         return utilisation(after: now - window, through: now).compactMap { shard, samples in
             guard samples.count >= window / MetricStore.interval, samples.allSatisfy({ $0 >= Self.minSustainedBusy })
             else { return nil }

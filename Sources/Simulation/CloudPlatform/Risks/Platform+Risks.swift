@@ -1,3 +1,4 @@
+import ElasticModel
 package import PlatformCore
 package import ShardCluster
 import Signatures
@@ -5,7 +6,8 @@ import TrafficModel
 
 extension Platform {
     package func riskCauses(in cluster: Cluster) -> [RiskCause] {
-        let causes = openAccessLists + openSecurityGroups + traffic.riskCauses
+        let causes =
+            openAccessLists + openSecurityGroups + traffic.riskCauses + elastic.scaling.scalers.flatMap(\.riskCauses)
         return hasCluster ? causes + cluster.riskCauses + loadRiskCauses(in: cluster) : causes
     }
 

@@ -44,9 +44,10 @@ package struct QueriesSnapshot: Sendable, Equatable {
         /// In the order of the snapshot's queries.
         package var queries: [Double]
         package var batches = 0.0
-        package var resharding = 0.0
+        package var maintenance: Double = 0.0
+        package var maintenanceName: String = "resharding"
 
-        package var utilisation: Double { queries.reduce(batches + resharding, +) }
+        package var utilisation: Double { queries.reduce(batches + maintenance, +) }
     }
 
     package let queries: [Query]
@@ -91,13 +92,14 @@ extension Platform {
             return work
         }
         // While a backlog builds up, more work arrives than is done.
-        let arriving = max(1, loads.queries.pressures[slot].share + station.batches + station.resharding)
+        let arriving = max(1, loads.queries.pressures[slot].share + station.batches + station.maintenance)
         for (index, query) in queries.enumerated() {
             guard let rate = query.flow.rates.dropFirst(slot).first, rate > 0 else { continue }
             work.queries[index] = rate * station.service(query.profile.work[slot]) / Double(station.cores) / arriving
         }
         work.batches = station.batches / arriving
-        work.resharding = station.resharding / arriving
+        work.maintenance = station.maintenance / arriving
+        if station.isBuildingIndex { work.maintenanceName = "index build" }
         // The moving average lags behind a long batch, which takes all that is left.
         let queued = loads.queues.first { $0.shard == shard.name }?.batches.last
         if let queued, queued.end > now, loads.queries.pressures[slot].backlog > 0 {

@@ -11,7 +11,8 @@ package struct QueryStation: Sendable {
     package var backlog = 0.0
     /// Shares of its capacity.
     package var batches = 0.0
-    package var resharding = 0.0
+    package var maintenance: Double = 0.0
+    package var isBuildingIndex: Bool = false
     /// Set while the shard is unreachable.
     package var error: CommandError?
 
@@ -159,7 +160,7 @@ package struct QueryNetwork {
         WorkMeter.spend(1 + streams.count * stations.count / 64)
         pressures = zip(stations, moments).map { station, moment in
             let cores = Double(station.cores)
-            let total = moment.first / cores + station.batches + station.resharding
+            let total = moment.first / cores + station.batches + station.maintenance
             let offered = min(total, Self.maxUtilisation) * cores
             // Lee and Longton's approximation for M/G/c: the M/M/c wait with the mean residual service time.
             let residual = moment.first > 0 ? moment.second / moment.first / 2 : 0

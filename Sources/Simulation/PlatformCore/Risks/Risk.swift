@@ -17,16 +17,27 @@ package struct RiskCause {
     package struct ID: Sendable, Hashable {
         package let kind: RiskKind
         let key: String
+        let severity: Double
+
+        /// Whether this is the same cause as another one, and at least as bad.
+        package func covers(_ other: ID) -> Bool {
+            kind == other.kind && key == other.key && severity >= other.severity
+        }
     }
 
     package typealias Finding = (subject: String, text: String)
 
     package let id: ID
+    /// Whether `risks()` reports it without `all`.
+    package var isBasic: Bool
     private let find: () -> [Finding]
 
-    /// - Parameter key: Distinguishes the causes of one kind, and changes when the setting does.
-    package init(_ kind: RiskKind, key: String, find: @escaping () -> [Finding]) {
-        id = ID(kind: kind, key: key)
+    /// - Parameters:
+    ///   - key: Distinguishes the causes of one kind, and changes when the setting does.
+    ///   - severity: For a setting that can be improved without removing the risk. Leave it out of the key.
+    package init(_ kind: RiskKind, key: String, severity: Double = 0, find: @escaping () -> [Finding]) {
+        id = ID(kind: kind, key: key, severity: severity)
+        isBasic = RiskKind.basic.contains(kind)
         self.find = find
     }
 

@@ -20,6 +20,8 @@ package struct CommandRequest: Sendable {
     package var readPreference: ReadPreference?
     /// Set when a find with `allowPartialResults` runs again after its search for members has timed out.
     var omitsUnavailableShards = false
+    /// Set when createIndexes runs again at the end of its `IndexBuild`.
+    var hasScannedForIndexes: Bool = false
     /// How long it waits behind loads or at a fail point before it runs.
     var delay: Micros = 0
     /// Its `maxTimeMS`, or the default.

@@ -33,7 +33,7 @@ extension Cluster {
     mutating func expireBlocked(_ operation: OperationID) {
         let isOverdue = CommandError.timeLimitExceeded
         switch operations[operation] {
-        case .awaitingCriticalSection: answer(operation, isOverdue.reply, latency: 0)
+        case .awaitingCriticalSection, .buildingIndex: answer(operation, isOverdue.reply, latency: 0)
         case .awaitingConfig(_, let until):
             answer(operation, (now < until ? isOverdue : noConfigPrimary).reply, latency: 0)
         default: break

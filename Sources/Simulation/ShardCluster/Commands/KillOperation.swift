@@ -6,9 +6,13 @@ extension Migration {
     var operationNumber: Int64 { Int64(id.number) }
 }
 
+extension CommandError {
+    static let interruptedOperation: CommandError = CommandError(.interrupted, "operation was interrupted")
+}
+
 extension Cluster {
-    /// killOp: aborts a migration that has not reached its commit. As on a server, the reply does not say whether there
-    /// was such an operation.
+    /// killOp: aborts an index build, or a migration that has not reached its commit. As on a server, the reply does not
+    /// say whether there was such an operation.
     mutating func killOperation(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["op"])
         guard let given = arguments["op"] else { throw .location(50759, "Did not provide \"op\" field") }
@@ -37,6 +41,7 @@ extension Cluster {
     }
 
     private mutating func kill(_ number: Int64, on shard: ShardID) {
+        killIndexBuild(number)
         guard let migration = migrations.active.first(where: { $0.operationNumber == number && $0.from == shard })
         else {
             return
@@ -44,7 +49,7 @@ extension Cluster {
         switch migration.phase {
         case .committing, .undecided, .releasing: return
         default:
-            fail(migration, CommandError(.interrupted, "operation was interrupted"))
+            fail(migration, .interruptedOperation)
         }
     }
 }

@@ -36,7 +36,7 @@ struct ProcessLogs: Sendable {
     var profiles: [String: OperationRing] = [:]
     /// No process records a shorter operation.
     private(set) var minDuration: Micros = ProfilerSettings().minDuration
-    private var changedSettings: [String: ProfilerSettings] = [:]
+    private(set) var changedSettings: [String: ProfilerSettings] = [:]
     /// Seeds the sampling, which must not draw from the cluster's generator.
     private var drawCount: UInt64 = 0
 

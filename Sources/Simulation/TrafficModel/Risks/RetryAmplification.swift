@@ -23,9 +23,9 @@ extension TrafficWorld {
         }
         let amplified = zip(services.map(\.settings.name), retried).filter { $0.1 > Double(RiskKind.maxAttempts) }
         return amplified.sorted { $0.1 > $1.1 }.map { name, attempts in
-            RiskCause(
-                .retryAmplification, subject: name,
-                "One request can become \(Figure.grouped(attempts)) calls to \(name).")
+            RiskCause(.retryAmplification, key: name, severity: attempts) {
+                [(name, "One request can become \(Figure.grouped(attempts)) calls to \(name).")]
+            }
         }
     }
 }
@@ -34,7 +34,8 @@ extension TrafficClient {
     /// The attempts for each request while the target fails; nil if a breaker or a budget limits them.
     fileprivate var unlimitedAttempts: Int? {
         guard settings.breaker == nil else { return nil }
-        guard let retries = settings.retries else { return 1 }
+        // A queue paces the redelivery of its messages, and a budget would lose them.
+        guard let retries = settings.retries, call?.settings.mode != .async else { return 1 }
         guard let budget = retries.budget else { return retries.attempts }
         return budget < 1 ? nil : Int(min(Double(retries.attempts), 1 + budget))
     }

@@ -7,6 +7,7 @@ extension TrafficWorld {
     package var riskCauses: [RiskCause] {
         [RiskCause(.noHeadroom, key: "services") { services.compactMap(missingSpare) }] + amplifiedRetries
             + balancers.indices.flatMap(shortTimeout) + balancers.flatMap(\.settings.longRemovals)
+            + balancers.indices.compactMap(missingCheck) + clients.compactMap(longTimeout)
     }
 
     /// A server that is down or starting counts as the spare one.
@@ -25,6 +26,43 @@ extension TrafficWorld {
         return (name, "Without one of its \(staying.count) servers, \(name) would be at \(Figure.percent(load)) load.")
     }
 
+    private func missingCheck(ofBalancer index: Int) -> RiskCause? {
+        let balancer = balancers[index].settings
+        guard !balancers[index].isHidden, balancer.check == nil, balancer.ejection == nil else { return nil }
+        return RiskCause(.noHealthCheck, key: balancer.name) {
+            let count = services(behind: Int32(index)).reduce(0) { $0 + services[$1].servers.count }
+            return count > 1
+                ? [(balancer.name, "\(balancer.name) cannot tell which of its \(count) servers work.")] : []
+        }
+    }
+
+    private func longTimeout(of client: TrafficClient) -> RiskCause? {
+        guard let call = client.call, call.isAwaited else { return nil }
+        let name = client.settings.name
+        let seconds = client.timeoutSeconds
+        return RiskCause(.noTimeout, key: name, severity: seconds) {
+            guard let limit = clients(waitingFor: call.caller).map(\.timeoutSeconds).max(),
+                seconds > Double(RiskKind.maxTimeoutRatio) * limit
+            else { return [] }
+            let wait = seconds.isFinite ? Figure.span(seconds: seconds) : "forever"
+            return [(name, "\(name) can wait \(wait), but its clients give up after \(Figure.span(seconds: limit)).")]
+        }
+    }
+
+    /// The running clients that reach a service, directly or through synchronous calls.
+    private func clients(waitingFor service: Int) -> [TrafficClient] {
+        let senders = clients.map { (client: $0, targets: services(behind: $0.target)) }
+        var waiting: Set<Int> = [service]
+        for _ in 0..<ServiceCall.maxDepth {
+            for (client, targets) in senders where !waiting.isDisjoint(with: targets) {
+                if let call = client.call, call.isAwaited { waiting.insert(call.caller) }
+            }
+        }
+        return senders.filter { !waiting.isDisjoint(with: $0.targets) }.map(\.client).filter {
+            $0.isRunning && !$0.isCall
+        }
+    }
+
     private func shortTimeout(ofBalancer index: Int) -> [RiskCause] {
         let balancer = balancers[index].settings
         guard let check = balancer.check, check.isRequest else { return [] }
@@ -40,6 +78,14 @@ extension TrafficWorld {
         }
         return [cause]
     }
+}
+
+extension ServiceCall {
+    fileprivate var isAwaited: Bool { settings.mode != .async && settings.fanOut > 0 }
+}
+
+extension TrafficClient {
+    fileprivate var timeoutSeconds: Double { settings.timeout?.inSeconds ?? .infinity }
 }
 
 extension BalancerSettings {

@@ -27,6 +27,9 @@ extension KeySet {
             YAMLKey("filesystemCache", .flag, "Whether loads read from disk only what does not fit in memory."),
             YAMLKey("keepFileSizes", .flag, "Whether deleted documents take up disk space until `compact` runs."),
             YAMLKey("loadTest", .choice(loadTests), "The version of shard_test.py; by default 1."),
+            YAMLKey(
+                "indexBuildRate", .count(SandboxConfiguration.indexBuildRates),
+                "The documents per second that a shard scans for `createIndex`."),
         ]
         return KeySet("`sandbox`", keys)
     }

@@ -58,6 +58,22 @@ struct RiskReviewTests {
         #expect(try review(of: &session) == [])
         _ = session.type(.command("wait('20s')"))
         #expect(session.risksOfStep.map(\.id) == ["no-headroom"])
+        _ = session.type(.command("db.notes.insertOne({})"))
+        #expect(session.risksOfStep.map(\.id) == ["no-headroom"])
+        _ = session.type(.command("traffic.rate('visitors', 1)"))
+        #expect(session.risksOfStep == [])
+    }
+
+    @Test(arguments: [(2, false), (5, false), (6, true)])
+    func blamesInheritedRetriesOnlyIfTheyGrow(_ attempts: Int, _ isListed: Bool) throws {
+        let setup = """
+            for (const name of ["shop", "stock"]) traffic.service(name, { workers: 50, time: "1ms" })
+            traffic.call("shop/stock", { retries: { attempts: 5 } })
+            traffic.start("visitors", { to: "shop", rate: 1, retries: { attempts: 10 } })
+            """
+        var session = try session(SampleLab.inserts(blocks: "```shell setup\n\(setup)\n```"))
+        let change = "traffic.call('shop/stock', { retries: { attempts: \(attempts) } })"
+        #expect(try review(of: &session, after: .command(change)) == (isListed ? ["retry-amplification"] : []))
     }
 
     @Test func listsTheThreeWorstKinds() throws {

@@ -16,7 +16,7 @@ struct RiskExperiment: Sendable, CustomTestStringConvertible {
 
     var testDescription: String { "\(kind.rawValue): \(reckless)" }
 
-    private static let orders: String = """
+    static let orders: String = """
         sh.shardCollection("test.orders", { customer: "hashed" })
         db.orders.insertMany(Array.from({ length: 1000 }, (_, i) => ({ _id: i, customer: i % 200, total: i })))
         const reshard = key => { sh.reshardCollection("test.orders", key, { numInitialChunks: 2 }); wait("2s") }
@@ -33,7 +33,7 @@ struct RiskExperiment: Sendable, CustomTestStringConvertible {
             const busy = (share, span) => { load.rate("Mine", share * fullRate); wait(span) }
             """
 
-    private static let web: String = """
+    static let web: String = """
         traffic.service("web", { servers: 3, workers: 1, time: "50ms" })
         const visit = (rate, options) => {
           traffic.balancer("lb", { to: "web", algorithm: "leastConnections", ...options })
@@ -52,7 +52,7 @@ struct RiskExperiment: Sendable, CustomTestStringConvertible {
 
         """
 
-    static let all: [RiskExperiment] = replication + access + sharding + traffic
+    static let all: [RiskExperiment] = replication + access + sharding + traffic + operations
 
     private static let replication: [RiskExperiment] = [
         RiskExperiment(

@@ -33,11 +33,14 @@ struct RiskTests {
         _ = try output(of: experiment.reckless, on: &reckless)
         _ = try output(of: experiment.nearMiss, on: &careful)
         let state = reckless.sandbox.stateHash()
-        let finding = reckless.run(
-            "risks().filter(r => r.id == '\(experiment.kind.rawValue)').map(r => `${r.subject}: ${r.message}`)[0]")
+        let ofKind = "filter(r => r.id == '\(experiment.kind.rawValue)')"
+        let finding = reckless.run("risks({ all: true }).\(ofKind).map(r => `${r.subject}: ${r.message}`)[0]")
         #expect(finding.hasPrefix(experiment.finding))
         #expect(reckless.sandbox.stateHash() == state)
         #expect(careful.run(Self.ids) == "")
+        #expect(careful.run("risks({ all: true }).\(ofKind).length") == "0")
+        let isBasic = !RiskExperiment.operations.contains { $0.testDescription == experiment.testDescription }
+        #expect(reckless.run("risks().\(ofKind).length > 0") == "\(isBasic)")
 
         let harm = try #require(Double(try output(of: experiment.harm, on: &reckless)))
         let control = try #require(Double(try output(of: experiment.harm, on: &careful)))
@@ -45,7 +48,8 @@ struct RiskTests {
     }
 
     @Test(arguments: [
-        ("retry(10, 1)", true), ("retry(3, 4)", true), ("retry(3, 4, { breaker: true })", false),
+        ("retry(10, 1)", true), ("retry(1, 12, { mode: 'async' })", false), ("retry(3, 4)", true),
+        ("retry(3, 4, { breaker: true })", false),
         ("retry(3, 4, { optional: true })", false), ("retry(3, 4); traffic.stop('visitors')", false),
         ("retry(3, 4, { retries: { attempts: 4, budget: 0.1 } })", false), ("retry(10, 4, { breaker: true })", true),
     ])

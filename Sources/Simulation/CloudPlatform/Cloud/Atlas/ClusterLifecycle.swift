@@ -61,7 +61,9 @@ extension Platform {
             routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName,
             keepsFileSizes: configuration.models.keepsFileSizes)
         trace.combine(cluster.trace.value)
+        let indexBuildRate = cluster.indexBuildRate
         cluster = Cluster(topology, generator: generator.split(), at: now)
+        cluster.indexBuildRate = indexBuildRate
         cluster.rules = rules.cluster
         hardware = Hardware(
             standard: Volume(tier: made.tier, diskGB: made.diskGB, iops: made.iops, autoExpand: made.autoExpand))

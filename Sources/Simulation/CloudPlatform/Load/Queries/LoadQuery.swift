@@ -18,6 +18,7 @@ struct LoadQuery: Sendable {
     var answered: Int64 = 0
     var failed: Int64 = 0
     var interval = QueryInterval()
+    var lostIndex: LostIndex?
 
     /// The limit for all loads together.
     static let limit = 16

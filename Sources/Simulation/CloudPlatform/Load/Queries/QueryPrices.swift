@@ -40,6 +40,7 @@ extension Load {
                 queries[index].profile = QueryProfile()
                 queries[index].error = error
             }
+            if isStale { queries[index].noteLostIndex(since: query.profile, isRunning: running, in: cluster) }
         }
         routed = basis
         if isStale { priced = basis }

@@ -60,7 +60,7 @@ extension Platform {
         loads.queries.pressures = network.pressures
         for index in loads.queues.indices {
             let slot = stations.firstIndex { $0.name == loads.queues[index].shard }
-            let inflow = slot.map { network.pressures[$0].share + stations[$0].resharding }
+            let inflow = slot.map { network.pressures[$0].share + stations[$0].maintenance }
             loads.queues[index].queue.setInflow(inflow ?? 0, at: now)
             loads.queues[index].coreWait = .seconds(slot.map { network.pressures[$0].coreWait } ?? 0)
         }
@@ -80,7 +80,8 @@ extension Platform {
             station.slowdown = reading.migrating ? ServiceModel.migrationSlowdown : 1
             station.backlog = loads.queues[index].queue.backlog(at: now).inSeconds
             station.batches = loads.queues[index].batchShare
-            station.resharding = reading.resharding ? ServiceModel.reshardingShare : 0
+            station.maintenance = reading.hasMaintenance ? ServiceModel.maintenanceShare : 0
+            station.isBuildingIndex = cluster.isBuildingIndex(on: shard)
             switch cluster.loadRoundTrip(to: shard) {
             case .success(let time): station.roundTrip = time.inSeconds
             case .failure(let error): station.error = error

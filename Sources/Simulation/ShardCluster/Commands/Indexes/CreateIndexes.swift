@@ -29,7 +29,10 @@ extension Cluster {
             throw .cannotCreateIndex(
                 "add index fails, too many indexes for \(name) key:\(wanted.last?.key.serverText ?? "")")
         }
-        if !wanted.isEmpty, !created { try requireIndexableInTransaction(name) }
+        if !wanted.isEmpty, !created {
+            try requireIndexableInTransaction(name)
+            if let build = startIndexBuild(request, on: name) { return .waiting(build) }
+        }
         try buildEverywhere(wanted, on: name)
         scheduleExpiry()
         let documents = shards.map { $0.collections[name]?.count ?? 0 }.max() ?? 0

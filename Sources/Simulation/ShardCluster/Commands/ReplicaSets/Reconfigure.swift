@@ -36,6 +36,9 @@ extension Cluster {
         {
             recordNoopIfIdle(on: shard)
         }
+        if force, case .shard(let shard) = set, self[set].members.contains(where: { $0.isPrimary && $0.isResponsive }) {
+            riskHistory.forcedReconfigurations[shard] = now
+        }
         let slots = self[set].addHosts(of: parsed, at: now)
         attachProcesses(toNewMembersOf: set)
         let configuration = SetConfiguration(

@@ -1,0 +1,91 @@
+import PlatformCore
+import ShardCluster
+import Signatures
+import Wording
+
+/// The risks of replica sets and write concerns.
+extension Cluster {
+    var replicationRiskCauses: [RiskCause] {
+        reducedSets + weakDefault + weakWrite + presentShards.compactMap(forcedReconfiguration)
+            + presentShards.compactMap(missingFailover)
+    }
+
+    /// The `w` of a concern that does not wait for a secondary; nil for others, and for `w: 1` if there is none.
+    func weakAcknowledgement(of concern: WriteConcern?) -> Int? {
+        guard case .nodes(let count)? = concern?.acknowledgement, count <= 1 else { return nil }
+        let isReplicated = presentShards.contains { $0.replicaSet.members.count(where: \.isDataBearing) > 1 }
+        return count == 0 || isReplicated ? count : nil
+    }
+
+    private var reducedSets: [RiskCause] {
+        riskHistory.reductions.map { reduction in
+            let name = self[reduction.shard].name
+            let text = "\(name) went from \(reduction.formerVoters) voting copies of its data down to one."
+            return RiskCause(.singleCopy, key: "\(reduction.time)") { [(name, text)] }
+        }
+    }
+
+    private var weakDefault: [RiskCause] {
+        guard let count = weakAcknowledgement(of: writeConcern(ofClient: nil)) else { return [] }
+        return [RiskCause(.weakWriteConcern, subject: "default", "The default write concern is w: \(count).")]
+    }
+
+    private var weakWrite: [RiskCause] {
+        guard let write = riskHistory.weakWrite, let count = weakAcknowledgement(of: write.concern) else { return [] }
+        var cause = RiskCause(.weakWriteConcern, key: "write \(write.time)") {
+            [(write.command, "The command \(write.command) ran with w: \(count).")]
+        }
+        cause.isBasic = false
+        return [cause]
+    }
+
+    private func forcedReconfiguration(of shard: Shard) -> RiskCause? {
+        riskHistory.forcedReconfigurations[shard.id].map { time in
+            RiskCause(.forcedReconfig, key: "\(time)") {
+                [(shard.name, "\(shard.name) was reconfigured with force while it had a primary.")]
+            }
+        }
+    }
+
+    private func missingFailover(of shard: Shard) -> RiskCause? {
+        let set = shard.replicaSet
+        let members = set.members.filter(\.isConfigured)
+        guard members.count >= 3 else { return nil }
+        if let host = set.essentialHost(among: members) {
+            return RiskCause(.noFailover, key: shard.name) {
+                [(shard.name, "If \(host) failed, \(shard.name) could not acknowledge majority writes.")]
+            }
+        }
+        let down = set.members.indices.filter { isLeftDown($0, of: shard) }.map { set.members[$0].host }
+        guard !down.isEmpty, set.essentialHost(among: members.filter { !down.contains($0.host) }) != nil else {
+            return nil
+        }
+        return RiskCause(.noFailover, key: "\(shard.name) down", severity: Double(down.count)) {
+            [(shard.name, "With \(listed(down)) still down, \(shard.name) cannot survive another failure.")]
+        }
+    }
+
+    /// A member comes back by itself from a rolling update, and from a fault with a duration.
+    private func isLeftDown(_ index: Int, of shard: Shard) -> Bool {
+        let member = shard.replicaSet.members[index]
+        guard member.isConfigured, !member.isResponsive, tierUpdate?.isInProgress != true else { return false }
+        return !network.faults.contains { $0.until != nil && $0.kind.nodes.contains(.member(.shard(shard.id), index)) }
+    }
+}
+
+extension ReplicaSet {
+    /// A host without which these members could not elect a primary, or not acknowledge majority writes.
+    fileprivate func essentialHost(among running: [Member]) -> Substring? {
+        let majority = configuration.majority
+        let copies = min(majority, members.count { $0.votes > 0 && $0.isDataBearing })
+        return running.map(\.hostName).first { host in
+            let voters = running.filter { $0.votes > 0 && $0.hostName != host }
+            return voters.count < majority || voters.count(where: \.isDataBearing) < copies
+                || !voters.contains { $0.isDataBearing && $0.priority > 0 }
+        }
+    }
+}
+
+extension Member {
+    fileprivate var hostName: Substring { host.prefix { $0 != ":" } }
+}

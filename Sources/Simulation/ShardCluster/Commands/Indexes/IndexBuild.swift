@@ -1,0 +1,85 @@
+import BSON
+import QueryLanguage
+import ShardStorage
+import SimKernel
+
+/// A createIndexes that waits because the cluster has an `indexBuildRate`. Its indexes appear on all shards at its end.
+package struct IndexBuild: Sendable {
+    fileprivate let request: CommandRequest
+    fileprivate let namespace: Namespace
+    fileprivate let startedAt: Micros
+    fileprivate let scans: [(shard: ShardID, documents: Int)]
+
+    /// Long enough for loads to have switched to the new indexes when the reply arrives.
+    fileprivate static let commitTime: Micros = .seconds(1 as Int64)
+    /// Lower `opid`s belong to migrations.
+    fileprivate static let firstOperationNumber: Int64 = 1_000_000
+}
+
+extension Cluster {
+    /// Nil if the indexes can be created at once.
+    mutating func startIndexBuild(_ request: CommandRequest, on name: Namespace) -> OperationID? {
+        guard let rate = indexBuildRate, !request.hasScannedForIndexes else { return nil }
+        let scans = storingShards.map { (shard: $0, documents: self[$0].collections[name]?.count ?? 0) }
+        guard let documents = scans.map(\.documents).max(), documents > 0 else { return nil }
+        let build = IndexBuild(
+            request: request, namespace: name, startedAt: now, scans: scans.filter { $0.documents > 0 })
+        let operation = operations.open(.buildingIndex(build))
+        events.schedule(.indexBuilt(operation), at: now + .seconds(Double(documents) / Double(rate)))
+        if let limit = request.timeLimit { events.schedule(.blockedCommandExpires(operation), at: now + limit) }
+        return operation
+    }
+
+    /// Runs the command again, because the collection and the primaries may have changed.
+    mutating func finishIndexBuild(_ operation: OperationID) {
+        guard case .buildingIndex(let build) = operations[operation] else { return }
+        riskHistory.lastIndexBuild = now
+        var request = build.request
+        request.hasScannedForIndexes = true
+        switch start(request) {
+        case .reply(let reply, let latency): answer(operation, reply, latency: latency + IndexBuild.commitTime)
+        case .waiting(let other): operations[operation] = .following(other)
+        }
+    }
+
+    mutating func killIndexBuild(_ number: Int64) {
+        for (id, _) in indexBuilds where IndexBuild.firstOperationNumber + Int64(id.number) == number {
+            answer(id, CommandError.interruptedOperation.reply)
+        }
+    }
+
+    package func isBuildingIndex(on shard: ShardID) -> Bool {
+        indexBuildRate != nil
+            && indexBuilds.contains { _, build in
+                build.scans.contains { $0.shard == shard && $0.documents > scannedDocuments(of: build) }
+            }
+    }
+
+    /// For currentOp.
+    var indexBuildOperations: [(ShardID?, BSONDocument)] {
+        indexBuilds.flatMap { id, build in
+            build.scans.map { shard, total in
+                let done = min(total, scannedDocuments(of: build))
+                let operation: BSONDocument = [
+                    "type": "op", "desc": "IndexBuildsCoordinatorMongod-0", "active": true,
+                    "opid": .int64(IndexBuild.firstOperationNumber + Int64(id.number)),
+                    "secs_running": .int64((now - build.startedAt) / 1_000_000), "op": "command",
+                    "ns": .string(build.namespace.text), "command": .document(build.request.document),
+                    "msg": .string("Index Build: scanning collection: \(done)/\(total) \(100 * done / total)%"),
+                    "progress": ["done": .integer(done), "total": .integer(total)],
+                ]
+                return (shard, operation)
+            }
+        }
+    }
+
+    private var indexBuilds: [(OperationID, IndexBuild)] {
+        zip(operations.ids, operations.all).compactMap { id, state in
+            if case .buildingIndex(let build) = state { (id, build) } else { nil }
+        }
+    }
+
+    private func scannedDocuments(of build: IndexBuild) -> Int {
+        Int((now - build.startedAt).inSeconds * Double(indexBuildRate ?? 0))
+    }
+}
