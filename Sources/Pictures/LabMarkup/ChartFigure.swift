@@ -3,10 +3,11 @@ package import LabViews
 
 /// A chart with its title. It is drawn for a narrow and for a wide pane, and the style sheet shows the one that fits.
 package enum ChartFigure {
-    /// - Parameter height: The height of a chart's plot area.
-    package static func markup(_ picture: StepPicture, id: String, height: Double = 110) -> Markup {
+    private static let height: Double = 110
+
+    package static func markup(_ picture: StepPicture, id: String) -> Markup {
         switch picture {
-        case .chart(let data): markup(data, id: id, height: height)
+        case .chart(let data): markup(data, id: id)
         case .samples(let data): markup(data, id: id, isTable: true)
         case .rows(let title, let table, let note) where table.rows.isEmpty: empty(title, note: note ?? "")
         case .rows(let title, let table, let note):
@@ -38,7 +39,7 @@ package enum ChartFigure {
         "<figure class=\"chart\"><figcaption>\(title)</figcaption><p class=\"dim\">\(note)</p></figure>"
     }
 
-    package static func markup(_ chart: ChartData, id: String, isTable: Bool = false, height: Double = 110) -> Markup {
+    package static func markup(_ chart: ChartData, id: String, isTable: Bool = false) -> Markup {
         let data = chart.limited
         guard !data.isEmpty else { return empty(data.title, note: "No data yet.") }
         guard !isTable else {

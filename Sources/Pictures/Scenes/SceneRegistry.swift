@@ -19,6 +19,8 @@ package enum SceneRegistry {
         ReplicasScene.self,
         CloudScene.self,
         IndexScene.self,
+        AccountScene.self,
+        LoadTestScene.self,
     ]
 
     package static func scene(named kind: String) -> (any Scene.Type)? { all.first { $0.kind == kind } }

@@ -52,7 +52,7 @@ function title(card, isFolded) {
   if (!isFolded && card.querySelector('.question')) return card.querySelector('[data-predict]') ? 'a prediction' : 'a question'
   const answer = [...card.querySelectorAll('[data-answer]')].map(line).join('\n') || null
   return answer ?? words('.editor-link b') ?? words('.prose > :is(h3, h4)') ?? words('.ask') ?? words('legend')
-    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('#controls .try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? line(card.querySelector('.pin :is(h3, figcaption)')) ?? words('') ?? ''
+    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('.try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? line(card.querySelector('.pin :is(h3, figcaption)')) ?? words('') ?? ''
 }
 
 // A tick, a cross, or neither for a card that was skipped and for a prediction without a result.

@@ -37,7 +37,7 @@ function editorAbout(card) {
   const hasAction = (other) => other.matches('[data-kind=lines], [data-kind=task], :has(.editor-link)')
   const next = card.dataset.kind === 'prediction' && cards.slice(place).find(hasAction)
   const action = next || cards.slice(0, place + 1).findLast(hasAction)
-  if (!action?.matches('[data-kind=task]:not(:has(.editor-link, .line, #controls))')) return editorOf(action)
+  if (!action?.matches('[data-kind=task]:not(:has(.editor-link, .line, [data-settings]))')) return editorOf(action)
   // A function's tasks can have a card of their own.
   const earlier = cards.slice(0, cards.indexOf(action)).map(editorOf)
   return earlier.find((editor) => editor?.dataset.kind === 'function')

@@ -9,7 +9,7 @@ const root = document.documentElement
 function needsRoom(entry) {
   const input = entry.id.replace('exchange-', '')
   const isInCard = document.querySelector(`.line-reply[id$="-${input}"], .step-card[data-reply="${input}"]`)
-  return !isInCard || entry.querySelector('.chart, .error') !== null
+  return !isInCard || entry.querySelector('.error') !== null
 }
 
 // Makes room for the last entry and the command field.
@@ -26,7 +26,7 @@ export function fitShell() {
 }
 
 // Scrolls the log to its end, or to the start of the last entry if that is taller than the log.
-// A chart or an unfolded reply comes first. While the shell `isInUse`, a long entry takes more of the scene's space.
+// An unfolded reply comes first. While the shell `isInUse`, a long entry takes more of the scene's space.
 export function showLastEntry({ isInUse }) {
   const log = byId('log')
   const entry = byId('entries').lastElementChild
@@ -37,7 +37,7 @@ export function showLastEntry({ isInUse }) {
   log.scrollTop = 0
   const { top, bottom } = log.getBoundingClientRect()
   const start = Math.min(
-    (entry.querySelector('.chart, details[open]') ?? entry).getBoundingClientRect().top - top - 2,
+    (entry.querySelector('details[open]') ?? entry).getBoundingClientRect().top - top - 2,
     0,
   )
   log.scrollTop = start

@@ -131,7 +131,7 @@ function markButtons() {
 }
 
 function update(section, isSceneAction = false) {
-  for (const selector of ['#stage-tools', '#part-menus', '#scene-note', '.waits']) {
+  for (const selector of ['#stage-tools', '#chart-tabs', '#part-menus', '#scene-note', '.waits']) {
     const [own, other] = [stage.querySelector(selector), section.querySelector(selector)]
     if (own && other) morph(own, other)
   }
@@ -203,6 +203,7 @@ async function fetchPage(address) {
 
 async function switchView(link) {
   const section = (await fetchPage(link.href))?.getElementById('sandbox')
+  if (link.closest('#chart-tabs')) section?.querySelector('#player').removeAttribute('data-new')
   if (section) update(section)
   else location.assign(link.href)
 }
@@ -250,7 +251,7 @@ if (stage && !stage.querySelector('#timeline form')) {
   updateControls()
   stage.addEventListener('click', event => {
     if (event.target.closest('#scene .part')) player?.pause()
-    const link = event.target.closest('.transport a, #goal-link, #scene-note a')
+    const link = event.target.closest('.transport a, #goal-link, #scene-note a, #chart-tabs a')
     if (!link) return
     event.preventDefault()
     if (link.closest('.transport')) press(link)

@@ -2,7 +2,7 @@
 const SETTLE_MS = 350
 
 const byId = (id) => document.getElementById(id)
-const usableControls = () => document.querySelector('form #controls:enabled')
+const usableControls = () => document.querySelectorAll('form [data-settings]:enabled')
 
 function showValues(controls) {
   for (const slider of controls.querySelectorAll('.slider')) {
@@ -10,9 +10,10 @@ function showValues(controls) {
     slider.querySelector('[type=number]').value = value
     slider.querySelector('.shown-value').textContent = value
   }
-  const fieldOf = (name) => controls.querySelector(`[name="control-${name}"]:is(:checked, [type=number], [type=hidden])`)
+  const fieldOf = (name) => controls.querySelector(`[name="control-${name}"]:is(:checked, [type=number], [type=hidden], [type=text])`)
   const inserted = (text) => text.replace(/\$\{(\w+)\}/g, (whole, name) => {
     const field = fieldOf(name)
+    if (field?.type === 'text') return JSON.stringify(field.value)
     return field?.dataset.code === undefined ? field?.value ?? whole : inserted(field.dataset.code)
   })
   for (const code of controls.querySelectorAll('.real code')) {
@@ -41,19 +42,18 @@ function sendLater(milliseconds) {
 }
 
 function send() {
-  const controls = usableControls()
-  if (pending?.[0].field.isConnected) controls?.form.requestSubmit(controls.querySelector('[value=try]'))
+  const field = pending?.[0].field
+  if (field?.isConnected && field.matches(':enabled')) field.form?.requestSubmit(field.form.querySelector('.try button'))
   pending = null
 }
 
-let shownSettings = byId('controls')?.dataset.settings
+const shownSettings = new WeakMap([...usableControls()].map((controls) => [controls, controls.dataset.settings]))
 
 function update() {
-  const controls = usableControls()
-  if (controls) {
+  for (const controls of usableControls()) {
     // Going back to a try also moves the controls that the learner has changed since.
-    if (controls.dataset.settings !== shownSettings) controls.form.reset()
-    shownSettings = controls.dataset.settings
+    if (controls.dataset.settings !== shownSettings.get(controls)) controls.form.reset()
+    shownSettings.set(controls, controls.dataset.settings)
     for (const { field, ...state } of pending ?? []) Object.assign(field, state)
     showValues(controls)
   }
@@ -62,13 +62,13 @@ function update() {
 }
 
 document.addEventListener('input', ({ target }) => {
-  const controls = target.closest('#controls')
+  const controls = target.closest('[data-settings]')
   if (controls) showValues(controls)
-  if (controls && 'instant' in controls.dataset) schedule(controls, target)
+  if (controls && 'instant' in controls.dataset && target.type !== 'text') schedule(controls, target)
 })
 // Whatever the learner does next applies to the values that they see.
 document.addEventListener('submit', ({ target }) => {
-  if (target === usableControls()?.form) pending = null
+  if (target === pending?.[0].field.form) pending = null
   else send()
 }, true)
 for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, () => { isKeyboard = type === 'keydown' }, true)

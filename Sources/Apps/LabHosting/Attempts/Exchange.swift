@@ -14,15 +14,12 @@ package struct Exchange: Sendable {
     package let isExternal: Bool
     /// What the shell printed, unabridged.
     package let fullOutputs: [String]
-    /// The titles of the learner's charts after the input.
-    package let chartTitles: [String]
 
-    init(number: Int, text: String, effects: [Effect], isExternal: Bool, in session: Session) {
+    init(number: Int, text: String, effects: [Effect], isExternal: Bool) {
         self.number = number
         self.isExternal = isExternal
         self.text = text.abridged()
         self.effects = effects.map(\.abridged)
-        chartTitles = SandboxCharts(session.state.sandbox).built
         fullOutputs = effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
     }
 
@@ -64,7 +61,7 @@ extension Exchange {
     init(_ line: JournalLine, _ effects: [Effect], in session: Session) {
         self.init(
             number: line.n, text: line.input.line(isOnlyQuestion: session.step.quizzes.count == 1), effects: effects,
-            isExternal: line.input.isExternal, in: session)
+            isExternal: line.input.isExternal)
     }
 }
 

@@ -73,7 +73,7 @@ package final class Workspace: Sendable {
             throw .refused(texts.joined(separator: " "))
         }
         let exchange = Exchange(
-            number: number, text: typed.text, effects: effects, isExternal: typed.input.isExternal, in: next)
+            number: number, text: typed.text, effects: effects, isExternal: typed.input.isExternal)
         return followed(by: exchange, in: next, playable: newPlayable)
     }
 

@@ -66,6 +66,7 @@ struct StepPage {
         case .written(let question):
             WrittenText(question: question, prose: prose).lines(answer: writtenAnswer(question.id))
         case .fill(let fill): file(fill)
+        case .form(let form): TryText(plan: plan, surface: surface).form(form)
         case .controls(let block): TryText(plan: plan, surface: surface).controls(block, canRun: !isPast)
         case .exercise(let exercise): ExerciseText(prose: prose).lines(exercise, canRun: !isPast)
         case .pin(let title, let text): surface.sentence(prose.inline(title, .bold)) + prose.lines(text)

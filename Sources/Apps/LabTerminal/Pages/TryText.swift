@@ -19,6 +19,15 @@ struct TryText {
         return lines + ["  " + surface.paint(TrySettings(defaultsOf: block).input.line(), .cyan)]
     }
 
+    func form(_ form: FormPlan) -> [String] {
+        let settings = TrySettings(defaultsOf: form.block)
+        let reals = form.block.controls.flatMap { $0.counterparts + $0.initial.counterparts }
+        var lines = ["Type this, with the values that you choose:"]
+        lines += form.example.split(separator: "\n").flatMap { wrapped(String($0)) }.map { surface.paint($0, .cyan) }
+        lines += form.block.controls.flatMap { wrapped("\($0.label): \($0.spellings)", first: "- ") }
+        return lines + reals.flatMap { wrapped("In \($0.software): \(settings.inserted(into: $0.text))", first: "") }
+    }
+
     /// The real counterparts of the latest try's settings, then all tries.
     func results(_ results: [TryResult], latest: TryResult) -> [String] {
         var lines: [String] = []

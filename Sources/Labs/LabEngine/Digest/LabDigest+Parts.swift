@@ -77,6 +77,8 @@ extension LabDigest {
             digest.add("goal", String(block.points), CodeText.significant(block.value.text), block.better.rawValue)
         case .quiz(let block): add(block, to: &digest)
         case .written(let block): digest.add("written", String(block.points))
+        // The journal has the commands of a form, so it does not decide any points.
+        case .controls(let block) where block.isForm: break
         case .controls(let block):
             digest.add("controls", CodeText.significant(block.run.text))
             for control in block.controls {
@@ -137,6 +139,7 @@ extension LabDigest {
                 }
             case .controls(let block):
                 digest.add("controls", [block.button] + block.controls.map(\.label))
+                if block.isForm { digest.add("form", block.code + block.controls.map(\.validValues)) }
                 if block.isInstant || block.row != nil { digest.add("tries", "\(block.isInstant)", block.row ?? "") }
                 if let when = block.when { digest.add("try when", when.text) }
             case .exercise(let block):

@@ -17,6 +17,7 @@ package enum PlannedNode: Sendable {
     case fill(FillPlan)
     /// Its variables are replaced when it is shown or run.
     case controls(ControlsBlock)
+    case form(FormPlan)
     indirect case exercise(ExercisePlan)
     /// A text that stays in view until the step ends.
     case pin(title: String, Prose)
@@ -56,7 +57,7 @@ extension StepPlan {
     package var shownNodes: [PlannedNode] {
         let first: Int? = nodes.firstIndex { node in
             switch node {
-            case .shell, .controls, .check, .exercise: true
+            case .shell, .controls, .form, .check, .exercise: true
             default: false
             }
         }

@@ -89,7 +89,7 @@ struct StepPlanner {
         switch node {
         case .prose(let prose): .prose(prose)
         case .code(let block): .code(block)
-        case .controls(let block): .controls(block)
+        case .controls(let block): block.isForm ? .form(FormPlan(block: block, values: words)) : .controls(block)
         case .exercise(let block):
             .exercise(ExercisePlan(block, number: step.exercises.count { $0.line <= block.line }, words: words))
         case .pin(let title, let text): .pin(title: words.text(title), text)
@@ -251,6 +251,7 @@ enum HiddenMethods {
         case .code(let block): [block.text]
         case .shell(let plan): plan.commands.map { $0.text(entered: [:]) }
         case .controls(let block): block.code
+        case .form(let form): form.block.code
         default: []
         }
     }

@@ -10,7 +10,7 @@ extension Session {
         var source = evaluator
         var note: String?
         if let commands = shownExperiment(of: quiz), !hasRunOnly(lines: commands.count) {
-            note = "This is the result of the experiment as described, without other changes. Your own run may differ."
+            note = "This is the result of the step's commands alone. You skipped one, or made other changes."
             let pieces = [result, explanation].flatMap { TextValues.pieces($0 ?? "") }
             if pieces.contains(where: { if case .value = $0 { true } else { false } }) {
                 var copy = self
@@ -18,6 +18,8 @@ extension Session {
                 copy.state.shell.runsLabCode = true
                 for command in commands { _ = copy.state.run(command, stepStart: stepStart) }
                 source = copy.evaluator
+                let texts = [result, explanation].compactMap(\.self)
+                if texts.allSatisfy({ source.filled($0).markdown == evaluator.filled($0).markdown }) { note = nil }
             }
         }
         let fill = { (text: String) in source.filled(text).markdown }
@@ -43,7 +45,7 @@ extension Session {
                     if isBelowQuiz, CommandSpelling(command) == CommandSpelling(after) { return commands }
                 }
             case .check(let check) where check.kind == .keep: break
-            case .check, .goal, .fill, .controls: return nil
+            case .check, .goal, .fill, .controls, .form: return nil
             case .exercise(let exercise) where !exercise.isQuery: return nil
             default: break
             }

@@ -13,7 +13,8 @@ extension KeySet {
             YAMLKey("instant", .flag, "A change of a control runs the try, and shows its result."),
             YAMLKey(
                 "start", .cases(of: ControlsBlock.Start.self),
-                "Where tries start: at the beginning of the step, or by default at the state before the first try."),
+                "Where tries start: at the beginning of the step, or by default before the first try. `now` makes a form."
+            ),
             YAMLKey("row", .text, "What the list of tries calls a try, with the `${name}` of controls."),
         ])
 
@@ -26,6 +27,7 @@ extension KeySet {
             YAMLKey("label", .prose, "The words beside the control.", required: "Add `label: ...`"),
             YAMLKey("choice", .list(.mapping(controlOption)), "The values to choose from."),
             YAMLKey("slider", .mapping(slider), "A range of numbers."),
+            YAMLKey("text", .prose, "A text field of a form, with this placeholder."),
             YAMLKey("switch", .list(.prose, count: 2...2), "What the list of tries calls `false` and `true`."),
             YAMLKey(
                 "code", .list(code, count: 2...2), "What `${name}` becomes instead of `false` and `true`.",
@@ -34,7 +36,7 @@ extension KeySet {
             YAMLKey("default", .text, "The value at the start; by default the first."),
             YAMLKey("solution", .text, "A value that passes the step, for `test --strict`."),
             counterparts,
-        ], exactlyOne: ["choice", "slider", "switch"])
+        ], exactlyOne: ["choice", "slider", "switch", "text"])
 
     private static let controlOption = KeySet(
         "a choice",

@@ -5,6 +5,8 @@ package struct ControlsBlock: Sendable, Hashable {
         /// The state before the first try.
         case firstTry = "first-try"
         case step
+        /// The block is a form: its commands run like typed ones, and nothing is reverted.
+        case now
     }
 
     package let controls: [Control]
@@ -19,6 +21,8 @@ package struct ControlsBlock: Sendable, Hashable {
     /// Whether a change of a control runs the try.
     package let isInstant: Bool
     package let line: Int
+
+    package var isForm: Bool { start == .now }
 
     /// `run`, and the `code` of all options.
     package var code: [String] { [run.text] + controls.flatMap { $0.options.compactMap(\.code) } }
@@ -35,7 +39,7 @@ extension Substitution {
     }
 }
 
-/// A setting with a finite list of values. No other value is ever inserted into a command.
+/// A setting. Only its declared values, or a string literal, are ever inserted into a command.
 package struct Control: Sendable, Hashable {
     package enum Kind: Sendable, Hashable {
         case choice
@@ -43,6 +47,8 @@ package struct Control: Sendable, Hashable {
         case slider(step: String)
         /// Its values are `false` and `true`.
         case toggle
+        /// Its only option is the initial text.
+        case text(placeholder: String)
     }
 
     package struct Option: Sendable, Hashable {
@@ -51,6 +57,14 @@ package struct Control: Sendable, Hashable {
         package let counterparts: [Counterpart]
         /// What is inserted instead of the value.
         package var code: String?
+
+        /// One line as a string literal. Braces are escaped, so that it cannot name a variable of the lab.
+        static func text(_ text: String) -> Option {
+            let scalars = text.unicodeScalars.prefix(maxTextLength).filter { $0.value >= 0x20 }
+            let literal = scalars.map { #""\{"#.unicodeScalars.contains($0) ? "\\\($0)" : String($0) }.joined()
+            let value = String(String.UnicodeScalarView(scalars))
+            return Option(value: value, label: value, counterparts: [], code: "\"\(literal)\"")
+        }
     }
 
     /// How real software spells a setting.
@@ -61,6 +75,7 @@ package struct Control: Sendable, Hashable {
     }
 
     package static let maxCount: Int = 6
+    package static let maxTextLength: Int = 200
     package static let maxSliderSteps: Int = 200
     /// A slider's numbers are at most this large, and are whole multiples of `1 / resolution`.
     static let maxMagnitude: Double = 1_000_000_000
@@ -76,6 +91,16 @@ package struct Control: Sendable, Hashable {
     /// A value with which the step passes.
     package let solution: Option
 
+    package var isText: Bool { if case .text = kind { true } else { false } }
+
+    /// What a learner can write in the control's place in a form's commands.
+    package var spellings: String {
+        if isText { return "any text in quotes" }
+        guard options.contains(where: { $0.code != nil }) else { return validValues }
+        return options.map { "\($0.code == "" ? "nothing" : $0.code ?? $0.value) (\($0.label))" }.joined(
+            separator: ", ")
+    }
+
     /// The valid values for messages: "random, roundRobin" or "2 to 20 in steps of 2".
     package var validValues: String {
         guard case .slider(let step) = kind else { return options.map(\.value).joined(separator: ", ") }
@@ -87,6 +112,7 @@ package struct Control: Sendable, Hashable {
     package func option(_ value: String) -> Option? { Self.option(value, among: options, of: kind) }
 
     static func option(_ value: String, among options: [Option], of kind: Kind) -> Option? {
+        if case .text = kind { return .text(value) }
         guard case .slider = kind, value.contains("."), let number = Double(value) else {
             return options.first { $0.value == value }
         }

@@ -119,7 +119,7 @@ extension Step {
     }
 
     package var controls: ControlsBlock? {
-        for case .controls(let block) in nodes { return block }
+        for case .controls(let block) in nodes where !block.isForm { return block }
         return nil
     }
 

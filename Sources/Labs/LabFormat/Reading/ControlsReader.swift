@@ -3,15 +3,21 @@ extension BlockReader {
         guard let fields = fields(fence, of: .controls) else { return nil }
         let run: Excerpt? = fields.text("run")
         let when = fields.text("when")
-        let button: String = fields.text("button")?.text.trimmed ?? "Try these settings"
         let (row, isInstant): (String?, Bool) = (fields.text("row")?.text.trimmed, fields.flag("instant") ?? false)
         let start: ControlsBlock.Start = fields.choice("start", of: ControlsBlock.Start.self) ?? .firstTry
+        let button = fields.text("button")?.text.trimmed ?? (start == .now ? "Apply" : "Try these settings")
         guard let records = fields.records("settings") else { return nil }
         guard records.count <= Control.maxCount else {
             return invalid(at: fence.offset, "This block has more than \(Control.maxCount) controls", "Split the step")
         }
         let controls: [Control] = records.compactMap(control)
         guard let run, controls.count == records.count else { return nil }
+        if start != .now, controls.contains(where: \.isText) {
+            return invalid(at: fence.offset, "Only a form can have a text field", "Add `start: now`")
+        }
+        if start == .now, when != nil || row != nil {
+            return invalid(at: fence.offset, "A form has no tries", "Remove `when` and `row`")
+        }
         let codes: [String] = controls.flatMap { $0.options.compactMap(\.code) }
         let nested = Set<String>(codes.flatMap(Self.names))
         let used: Set<String> = nested.union(Self.names(in: run.text))
@@ -56,13 +62,15 @@ extension BlockReader {
         }
         guard fields.alternatives.count == 1, let entry = fields.alternatives.first else {
             return invalid(
-                at: fields.place, "A control must be of exactly one kind", "Give it `choice`, `slider` or `switch`")
+                at: fields.place, "A control must be of exactly one kind",
+                "Give it `choice`, `slider`, `switch` or `text`")
         }
         fields.reportKeys(notFor: entry)
         let values: ControlValues? =
             switch entry.key {
             case "choice": choice(fields)
             case "slider": fields.record(entry.value, of: "slider").flatMap(slider)
+            case "text": (.text(placeholder: fields.text("text")?.text ?? ""), [.text("")])
             default: toggle(fields)
             }
         guard let (kind, options) = values else { return nil }

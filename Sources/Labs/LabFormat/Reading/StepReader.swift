@@ -164,7 +164,8 @@ struct StepReader {
     }
 
     private mutating func readControls(_ fence: Fence) {
-        guard let first = step.controls else { return append(blocks.controls(fence).map(LabNode.controls)) }
+        let block = blocks.controls(fence)
+        guard let first = step.controls, block?.isForm != true else { return append(block.map(LabNode.controls)) }
         findings.report(
             .blockPlace, at: fence.offset, "This step already has a `controls` block on line \(first.line)",
             "Merge the two blocks")

@@ -15,6 +15,7 @@ package struct Card: Sendable {
         case question(QuizPlan)
         case written(QuestionID)
         case controls
+        case form(FormPlan)
         case exercise(ExercisePlan)
         /// The learner solves the card's tasks with any commands.
         case task
@@ -43,7 +44,7 @@ package struct Card: Sendable {
     /// Whether the learner works in the sandbox on this card.
     package var isHandsOn: Bool {
         switch action {
-        case .lines, .controls, .exercise, .task: true
+        case .lines, .controls, .form, .exercise, .task: true
         case .read, .question, .written: false
         }
     }

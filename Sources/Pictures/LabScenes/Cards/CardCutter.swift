@@ -48,6 +48,7 @@ package struct CardCutter {
             if hasProse, !fitsBeforeQuestion { endText() }
             end(with: node, .written(question.id))
         case .controls: end(with: node, .controls)
+        case .form(let form): end(with: node, .form(form))
         case .exercise(let exercise):
             end(with: node, .exercise(exercise))
             if exercise.isQuery { cards[cards.count - 1].tasks = [exercise.taskID] }

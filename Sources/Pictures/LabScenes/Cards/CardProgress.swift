@@ -28,6 +28,10 @@ package struct CardProgress {
             hasFailed = commands.contains { shown.reply(toLine: $0.number)?.hasFailed == true }
         case .exercise(let exercise):
             isStarted = step.number == shown.stepNumber && shown.lastResult(of: exercise) != nil
+        case .form(let form):
+            kind = .lines
+            isStarted = step.number == shown.stepNumber && form.lastUse(in: shown) != nil
+            isDone = isStarted
         case .controls:
             let hasTried: Bool = !shown.state.tries.results.isEmpty
             (kind, isDone, isStarted) = (.lines, hasTried, hasTried)

@@ -17,13 +17,15 @@ extension ChartData {
         self.init(
             title: title, form: form, xTitle: "time", yTitle: unit.isEmpty ? name : unit, axis: .time,
             lines: lines.lines)
+        self.unit = unit
     }
 
     /// From a learner's chart `{title, type, x, y, points: [{x, y, series?}]}`; dates become virtual time.
     package init(chart: BSONDocument, epochMs: Int64) {
         let points = chart["points"]?.array ?? []
         // If any x value is a string, all of them are treated as names.
-        let isNamed = points.contains { $0.document?["x"]?.string != nil }
+        let isStacked = chart["type"]?.string == "stacked"
+        let isNamed = isStacked || points.contains { $0.document?["x"]?.string != nil }
         var names: [String] = []
         var places: [String: Int] = [:]
         var isTime = false
@@ -49,9 +51,13 @@ extension ChartData {
             lines.add(Point(x: place, y: y), to: fields["series"].map(Self.name) ?? "")
         }
         self.init(
-            title: chart["title"]?.string ?? "", form: Form(rawValue: chart["type"]?.string ?? "") ?? .line,
-            xTitle: chart["x"]?.string ?? "", yTitle: chart["y"]?.string ?? "",
+            title: chart["title"]?.string ?? "",
+            form: isStacked ? .bar : Form(rawValue: chart["type"]?.string ?? "") ?? .line,
+            xTitle: (chart["xLabel"] ?? chart["x"])?.string ?? "", yTitle: (chart["unit"] ?? chart["y"])?.string ?? "",
             axis: isTime ? .time : names.isEmpty ? .number : .names(names), lines: lines.lines)
+        self.isStacked = isStacked
+        goal = chart["goal"]?.double
+        if chart["unit"] != nil || chart["metric"] != nil { unit = String(yTitle.unicodeScalars.prefix(20)) }
     }
 
     private static func name(_ value: BSONValue) -> String {

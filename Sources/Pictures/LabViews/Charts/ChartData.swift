@@ -68,7 +68,11 @@ package struct ChartData: Sendable, Hashable {
     /// In order of time.
     package var marks: [Mark] = []
     /// The position of each shard in the order in which they were added, which decides the colour of its series.
-    var shardOrder: [String: Int] = [:]
+    package internal(set) var shardOrder: [String: Int] = [:]
+    package internal(set) var unit: String = ""
+    package internal(set) var goal: Double?
+    /// Whether the bars of one x are parts of a whole.
+    package internal(set) var isStacked: Bool = false
     /// Series that `limited` has dropped.
     var omittedSeries = 0
 
@@ -93,7 +97,9 @@ package struct ChartData: Sendable, Hashable {
             }
             return Line(name: line.name, points: points)
         }
-        return ChartData(title: title, form: form, xTitle: xTitle, yTitle: yTitle + "/s", axis: axis, lines: rates)
+        var data = ChartData(title: title, form: form, xTitle: xTitle, yTitle: yTitle + "/s", axis: axis, lines: rates)
+        data.unit = unit + "/s"
+        return data
     }
 
     /// An x value as shown at the axis and in tables.
@@ -141,7 +147,7 @@ extension ChartData.Line {
     ///
     /// A gap is longer than eight times the median distance between points, or twice if they are sampled at a fixed
     /// interval. A line with very many gaps is not split.
-    var runs: [ChartData.Line] {
+    package var runs: [ChartData.Line] {
         let distances = zip(points, points.dropFirst()).map { $1.x - $0.x }.filter { $0 > 0 }.sorted()
         guard distances.count >= 3 else { return [self] }
         let median = distances[distances.count / 2]

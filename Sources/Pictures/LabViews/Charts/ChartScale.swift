@@ -1,8 +1,8 @@
 /// An axis that ends on round numbers.
-struct ChartScale: Hashable {
+package struct ChartScale: Hashable {
     let low: Double
     let high: Double
-    let ticks: [Double]
+    package let ticks: [Double]
 
     /// The largest magnitude on an axis, chosen so that the difference of two values is still finite.
     private static let limit = 1e300
@@ -11,7 +11,7 @@ struct ChartScale: Hashable {
     static func holds(_ number: Double) -> Bool { number.magnitude <= limit }
 
     /// At most `count` steps of 1, 2 or 5 times a power of ten, or of round seconds, minutes and hours.
-    init(covering range: ClosedRange<Double>, steps count: Int, isTime: Bool = false) {
+    package init(covering range: ClosedRange<Double>, steps count: Int, isTime: Bool = false) {
         var range = range
         // Widen a range that is too narrow to divide at floating-point precision.
         let minimum = max(max(abs(range.lowerBound), abs(range.upperBound)) * 1e-12, 1 / Self.limit)
@@ -38,7 +38,7 @@ struct ChartScale: Hashable {
     }
 
     /// A value's position, from 0 at the low end to 1 at the high end.
-    func share(_ value: Double) -> Double { (value - low) / (high - low) }
+    package func share(_ value: Double) -> Double { (value - low) / (high - low) }
 
     private static let clockSteps: [Double] = [
         1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200, 86_400,

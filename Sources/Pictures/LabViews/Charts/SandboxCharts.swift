@@ -1,5 +1,6 @@
 import BSON
 package import LabSandbox
+import QueryLanguage
 import ShardCluster
 
 /// Charts of a sandbox: its metrics, and those that the learner has built.
@@ -24,6 +25,12 @@ package final class SandboxCharts {
     package func chart(_ title: String) -> ChartData? {
         guard case .document(let chart)? = call("charts.get", [.string(title)]) else { return nil }
         return coloured(ChartData(chart: chart, epochMs: epochMs))
+    }
+
+    /// Why a chart can no longer be drawn.
+    package func problem(ofChart title: String) -> String? {
+        do { _ = try sandbox.call("charts.get", [.string(title)]) } catch { return error.message }
+        return nil
     }
 
     /// The samples of a metric, optionally only those of the `last` period, such as "10m".

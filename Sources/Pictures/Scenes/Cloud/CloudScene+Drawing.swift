@@ -7,7 +7,7 @@ extension Canvas {
 }
 
 extension CloudScene {
-    private static let maxDetails = 5
+    private static let maxDetails = 4
 
     package func draw(on canvas: Canvas, target: Self?) {
         drawZones(on: canvas)
@@ -21,6 +21,12 @@ extension CloudScene {
             ) {
                 if station.isGate { drawGate(station, on: canvas) } else { drawMachine(station, on: canvas) }
                 if canvas.isNarrow { drawRow(of: station, on: canvas) } else { drawDetails(of: station, on: canvas) }
+            }
+            if !canvas.isNarrow, let getsIn = admitsStranger(at: station) {
+                let next = canvas.places.body(station == .firewall ? .host : .login)
+                canvas.group("stranger") {
+                    drawStranger(at: canvas.places.body(station), next: next, getsIn: getsIn, on: canvas)
+                }
             }
             if !exists(station), target?.exists(station) == true {
                 canvas.rect(canvas.places.body(station).inset(-5, -5), .dashed, .accent, radius: 10)
@@ -45,7 +51,7 @@ extension CloudScene {
             let name = canvas.text(title, at: start, .bold, detail == nil ? .dim : ink, maxWidth: 60)
             canvas.text(detail ?? "", at: name.right.moved(6, 0), .small, ink, maxWidth: width)
         }
-        guard let project = snapshot.project, project.apiKeys > 0 else { return }
+        guard let project = snapshot.project, !project.apiKeys.isEmpty, learner == nil else { return }
         let text = project.mayChangeClusters ? "API key: manager" : "API key: read-only"
         let commands = [SceneCommand("List the API keys", "atlas.apiKeys(\(projectName))")]
         canvas.part("key", name: "API key", label: text, commands: commands) {
@@ -86,7 +92,7 @@ extension CloudScene {
     private func drawGate(_ station: CloudStation, on canvas: Canvas) {
         let body = canvas.places.body(station)
         guard exists(station) else { return canvas.rect(body, .dashed, .dim, radius: 5) }
-        let isOpen: Bool = obstacle(at: station) == nil
+        let isOpen = obstacle(at: station) == nil && (learner == nil || station.rawValue < passed)
         let (word, ink) = status(of: station)
         guard !canvas.isNarrow else {
             let length: Double = isOpen ? 17 : body.width / 2 + 4
@@ -129,6 +135,8 @@ extension CloudScene {
 
     private func status(of station: CloudStation) -> (String, Ink) {
         if station.isGate {
+            if learner != nil, station.rawValue > passed { return ("not tried", .dim) }
+            if station == .login, case .role? = snapshot.script?.mistake { return ("no role", .failure) }
             return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
         }
         if isStarting(station) { return ("starting", .dim) }
@@ -145,7 +153,7 @@ extension CloudScene {
 
     private func drawDetails(of station: CloudStation, on canvas: Canvas) {
         let column = canvas.places.cell(station)
-        let top = Point(column.centre.x, 149)
+        let top = Point(column.centre.x, 170)
         canvas.text(
             title(of: station), at: top, .bold, exists(station) ? .text : .dim, anchor: .middle,
             maxWidth: column.width - 4)
@@ -202,7 +210,7 @@ extension CloudScene {
 struct CloudLayout {
     let layout: SceneLayout
 
-    var you: Rect { layout.pick(Rect(0, 68, 52, 52), narrow: Rect(8, 0, 52, 20)) }
+    var you: Rect { layout.pick(Rect(0, 92, 52, 52), narrow: Rect(8, 0, 52, 20)) }
     var aws: Rect { layout.pick(Rect(64, 0, 286, 258), narrow: Rect(0, 25, 352, 82)) }
     var atlas: Rect { layout.pick(Rect(360, 0, 360, 258), narrow: Rect(0, 110, 352, 122)) }
 
@@ -218,7 +226,7 @@ struct CloudLayout {
     func body(_ station: CloudStation) -> Rect {
         let cell: Rect = cell(station)
         guard layout == .wide else { return Rect(centre: Point(34, cell.centre.y), 52, station.isGate ? 8 : 22) }
-        return Rect(centre: Point(cell.centre.x, 94), station.isGate ? 12 : cell.width - 16, station.isGate ? 76 : 60)
+        return Rect(centre: Point(cell.centre.x, 118), station.isGate ? 12 : cell.width - 16, station.isGate ? 76 : 60)
     }
 
     /// A point on the path, `distance` before it reaches a box.

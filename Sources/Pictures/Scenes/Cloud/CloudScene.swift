@@ -16,12 +16,15 @@ package struct CloudScene: Scene {
     let hostName: String
     let projectName: String
     let clusterName: String
+    /// The learner's address, if `parts` has one.
+    let learner: CIDRBlock?
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.cloudSubjects }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
         func planned(_ position: Int) -> String? { focus.names.dropFirst(position).first }
+        learner = planned(3).flatMap { CIDRBlock($0) }
         hostName = snapshot.host?.name ?? planned(0) ?? "load-host"
         projectName = snapshot.project?.name ?? planned(1) ?? "my-project"
         clusterName = snapshot.cluster?.name ?? planned(2) ?? "cluster"
@@ -30,7 +33,13 @@ package struct CloudScene: Scene {
     /// The whole path is drawn from the first step on, so a step may name stations that only later steps create.
     package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
-    package var caption: String {
+    package var extraParts: [String] { learner.map { [$0.addressText] } ?? [] }
+
+    package var captionIsFailure: Bool { intrusion != nil }
+
+    package var caption: String { progress + (intrusion.map { " " + $0 } ?? "") }
+
+    private var progress: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }
         guard let script = snapshot.script else { return "A test connection gets all the way to \(clusterName)." }
         return "The path is open, and \(script.name) \(script.state == .ended ? "has ended" : "is running")."

@@ -38,7 +38,9 @@ extension CloudScene {
         switch station {
         case .firewall:
             guard let firewall = snapshot.firewall else { return missing("there is no security group yet") }
-            return firewall.admitsLearner ? nil : refusal("no rule lets your address in on port 22")
+            let isAdmitted = learner.map { own in firewall.rules.contains { $0.port == 22 && $0.source.contains(own) } }
+            return firewall.admitsLearner && isAdmitted != false
+                ? nil : refusal("no rule lets your address in on port 22")
         case .host:
             guard let host = snapshot.host else { return missing("there is no load host yet") }
             if mistake == .apiKey { return refusal("Atlas refuses the script's API key or project") }
@@ -52,6 +54,7 @@ extension CloudScene {
                 ? nil : refusal("\(snapshot.host?.address ?? "the host") is not on the access list")
         case .login:
             guard snapshot.project?.users.isEmpty == false else { return missing("there is no database user yet") }
+            if case .role(let action)? = mistake { return refusal("the user is logged in, but may not \(action)") }
             return mistake == .login ? refusal("the script's user or password is not accepted") : nil
         case .cluster:
             guard let cluster = snapshot.cluster, cluster.state != .deleting else {
@@ -87,16 +90,30 @@ extension CloudScene {
         switch station {
         case .firewall:
             let rules = snapshot.firewall?.rules ?? []
-            return rules.map { ("\(source($0.source)) :\($0.port)", $0.source.isAddress ? .text : .warning) }
+            return rules.flatMap { rule -> [(text: String, ink: Ink)] in
+                let line: (String, Ink) = (
+                    "\(source(rule.source)) :\(rule.port)", rule.source.isAddress ? .text : .warning
+                )
+                guard learner != nil, rule.source.isAddress else { return [line] }
+                return [line, rule.source == learner ? ("(you)", .dim) : ("(somebody else)", .warning)]
+            }
         case .host:
             guard let host = snapshot.host else { return [] }
             return [(host.address, .text)]
                 + (host.tags + host.files.filter { !$0.hasSuffix(".log") }).map { ($0, .dim) }
         case .accessList:
-            return (snapshot.project?.accessList ?? []).map { (source($0), $0.isAddress ? .text : .warning) }
+            return (snapshot.project?.accessList ?? []).flatMap { block -> [(text: String, ink: Ink)] in
+                let line: (String, Ink) = (source(block), block.isAddress ? .text : .warning)
+                guard learner != nil, let owner = snapshot.owner(of: block) else { return [line] }
+                return [line, ("(\(owner))", owner == hostName ? .dim : .warning)]
+            }
         case .login:
             return (snapshot.project?.users ?? []).flatMap { user -> [(text: String, ink: Ink)] in
-                [(user.name, .text), (user.writesEverywhere ? "writes anywhere" : "limited rights", .dim)]
+                if user.writesEverywhere {
+                    return [(user.name, .text), ("writes anywhere", learner == nil ? .dim : .warning)]
+                }
+                return [(user.name, .text)]
+                    + user.roles.map { ($0.role == "readWrite" ? "writes " + $0.database : $0.role, .dim) }
             }
         case .cluster:
             guard let cluster = snapshot.cluster else { return [] }

@@ -63,6 +63,17 @@ struct IndexDrawing {
             }
             canvas.fill(path, kind == .returned ? .solid : .shade, kind.ink)
         }
+        var end = Point(width, bar.y - 11)
+        for (kind, name) in [
+            (EntryList.Kind.miss, "no match"), (.dropped, "matches, not returned"), (.returned, "returned"),
+        ] where shapes[kind] != nil {
+            let left = end.x - TextStyle.small.width(of: name) - 14
+            guard canvas.isFree(Rect(left - 4, end.y - 4, 14, 8)),
+                canvas.textIfFree(name, at: end, .small, kind.ink, anchor: .end)
+            else { break }
+            canvas.rect(Rect(left, end.y - 5, 10, 10), kind == .returned ? .solid : .shade, kind.ink, radius: 2)
+            end.x = left - 12
+        }
         drawBracket(under: zip(list.slices, boxes).filter { !$0.0.isEmpty }.map(\.1))
     }
 

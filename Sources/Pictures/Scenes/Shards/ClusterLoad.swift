@@ -10,6 +10,8 @@ struct ClusterLoad: Equatable {
     /// Queries per second.
     let offered: Double
     let answered: Double
+    /// Says so if the most frequent query asks several shards.
+    private var scatter: String = ""
 
     /// Nil without a load.
     init?(_ sandbox: Sandbox) {
@@ -17,6 +19,9 @@ struct ClusterLoad: Equatable {
         cpu = Dictionary(snapshot.shards.map { ($0.name, min($0.utilisation, 1)) }, uniquingKeysWith: max)
         offered = snapshot.queries.reduce(0) { $0 + $1.offeredRate }
         answered = snapshot.queries.reduce(0) { $0 + $1.throughput }
+        if let query = snapshot.queries.max(by: { $0.offeredRate < $1.offeredRate }), query.shards >= 1.95 {
+            scatter = " Every \"\(query.name)\" query goes to \(Int(query.shards.rounded())) shards."
+        }
         if offered == 0, busiest == 0 { return nil }
     }
 
@@ -27,6 +32,7 @@ struct ClusterLoad: Equatable {
 
     var overload: String? {
         guard !overloaded.isEmpty else { return nil }
+        guard scatter.isEmpty else { return "\(listed(overloaded)) cannot keep up." + scatter }
         let rates = [answered, offered].map { Figure.whole(Int($0.rounded())) }
         return "\(listed(overloaded)) cannot keep up: only \(rates[0]) of \(rates[1]) queries per second are answered."
     }

@@ -91,9 +91,12 @@ struct ShardRowsDrawing {
             shard.name, label: label.joined(separator: ", "), ink: scene.ink(ofShard: index),
             commands: scene.commands(forShard: shard.name)
         ) {
-            let isSlow = state?.ink == .warning && (missesLatencyGoal == true || canvas.misses("cpu"))
+            let isSlow =
+                [.warning, .failure].contains(state?.ink) && (missesLatencyGoal == true || canvas.misses("cpu"))
             if shard.hasPrimary, isSlow || scene.isQueried(row) {
-                canvas.rect(row.box, .tinted, isSlow ? .warning : .accent, radius: cornerRadius(of: row), key: "box")
+                canvas.rect(
+                    row.box, .tinted, isSlow ? state?.ink ?? .warning : .accent, radius: cornerRadius(of: row),
+                    key: "box")
             } else {
                 canvas.frame(row.box, shard.hasPrimary ? .normal : .down)
             }
@@ -141,6 +144,7 @@ struct ShardRowsDrawing {
         if !shard.hasPrimary { return ("no primary", .failure) }
         if shard.isDraining { return ("draining", .warning) }
         if let cpu = scene.work?.cpu[shard.name] {
+            if cpu >= 0.995 { return ("100 % CPU", .failure) }
             return (
                 "\(Figure.percent(cpu)) CPU", cpu >= Self.busy || canvas.exceeds("cpu", 100 * cpu) ? .warning : .dim
             )

@@ -2,7 +2,7 @@ package import BSON
 import PlatformCore
 import QueryLanguage
 package import ShardCluster
-import SimKernel
+package import SimKernel
 
 /// A chart's definition. Its points are recomputed each time it is drawn.
 package struct Chart: Sendable, Hashable {
@@ -14,8 +14,10 @@ package struct Chart: Sendable, Hashable {
     package let title: String
     package let source: Source
     package let type: String
+    /// The options `unit`, `xLabel` and `goal`, as far as they were given.
+    var labels = BSONDocument()
 
-    static let types = ["line", "bar", "area"]
+    static let types = ["line", "bar", "area", "stacked"]
 
     var document: BSONDocument {
         var document: BSONDocument = ["title": .string(title)]
@@ -24,6 +26,7 @@ package struct Chart: Sendable, Hashable {
         case .metric(let source): source.append(to: &document)
         }
         document.append("type", .string(type))
+        for (key, value) in labels { document.append(key, value) }
         return document
     }
 
@@ -39,6 +42,9 @@ package struct DocumentSource: Sendable, Hashable {
     package let x: String
     package let y: String
     package let series: String?
+    var aggregate: String?
+
+    static let aggregates: [String] = ["mean", "sum", "min", "max"]
 
     func append(to document: inout BSONDocument) {
         document.append("source", .string(namespace.text))
@@ -47,12 +53,32 @@ package struct DocumentSource: Sendable, Hashable {
         document.append("x", .string(x))
         document.append("y", .string(y))
         if let series { document.append("series", .string(series)) }
+        if let aggregate { document.append("aggregate", .string(aggregate)) }
     }
+}
+
+/// What a page needs to choose and colour charts. It is not part of the hash.
+package struct ChartHistory: Sendable {
+    /// When each chart was last created, the newest last.
+    package fileprivate(set) var drawn: [(title: String, time: Micros)] = []
+    /// The names of series, in the order of their first use.
+    package private(set) var series: [String] = []
+
+    mutating func add(_ title: String, points: [BSONDocument], at time: Micros) {
+        drawn = drawn.filter { $0.title != title } + [(title, time)]
+        let names = Set(points.compactMap { $0["series"]?.string }).subtracting(series)
+        series += names.sorted().prefix(min(20, 200 - series.count))
+    }
+}
+
+extension Platform {
+    package var chartHistory: ChartHistory { charts.history }
 }
 
 /// The charts of a sandbox, in the order of creation.
 struct ChartRegistry: Sendable {
     private(set) var charts: [Chart] = []
+    var history = ChartHistory()
 
     static let limit = 100
 
@@ -78,6 +104,7 @@ struct ChartRegistry: Sendable {
     mutating func remove(_ title: String) throws(CommandError) {
         _ = try chart(title)
         charts.removeAll { $0.title == title }
+        history.drawn.removeAll { $0.title == title }
     }
 
     func hash(into trace: inout TraceHash) {

@@ -65,8 +65,10 @@ extension Chart {
         title = try options.required("title")
         type = try options.string("type") ?? "line"
         guard Self.types.contains(type) else {
-            throw .badValue("charts.create: type must be line, bar or area, not \"\(type)\".")
+            throw .badValue("charts.create: type must be line, bar, area or stacked, not \"\(type)\".")
         }
+        for key in ["unit", "xLabel"] { if let text = try options.string(key) { labels.append(key, .string(text)) } }
+        if let goal = try options.number("goal") { labels.append("goal", .double(goal)) }
     }
 }
 
@@ -85,6 +87,10 @@ extension DocumentSource {
         self.init(
             namespace: try Namespace(parsing: try options.required("source")),
             filter: try options.options("filter")?.document ?? BSONDocument(), unwind: unwind,
-            x: try options.required("x"), y: try options.required("y"), series: try options.string("series"))
+            x: try options.required("x"), y: try options.required("y"), series: try options.string("series"),
+            aggregate: try options.string("aggregate"))
+        if let aggregate, !Self.aggregates.contains(aggregate) {
+            throw .badValue("charts.create: aggregate must be mean, sum, min or max, not \"\(aggregate)\".")
+        }
     }
 }

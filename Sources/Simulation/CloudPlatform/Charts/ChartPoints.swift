@@ -40,7 +40,28 @@ extension Chart {
             let order = BSONValue.compare(left.x, right.x)
             return order != 0 ? order < 0 : BSONValue.compare(left.series ?? .null, right.series ?? .null) < 0
         }
-        return points.map(\.document)
+        return source.aggregate.map { Self.combined(points.map(\.document), by: $0) } ?? points.map(\.document)
+    }
+
+    private static func combined(_ sorted: [BSONDocument], by aggregate: String) -> [BSONDocument] {
+        var rest = sorted[...]
+        var result: [BSONDocument] = []
+        while let first = rest.first {
+            let others = rest.dropFirst().prefix { point in
+                ["x", "series"].allSatisfy { BSONValue.compare(point[$0] ?? .null, first[$0] ?? .null) == 0 }
+            }
+            let values = rest.prefix(others.count + 1).map { $0["y"]?.double ?? 0 }
+            let y: Double? =
+                switch aggregate {
+                case "min": values.min()
+                case "max": values.max()
+                case "sum": values.reduce(0, +)
+                default: values.reduce(0, +) / Double(values.count)
+                }
+            result.append(first.setting("y", .double(y ?? 0)))
+            rest = rest.dropFirst(values.count)
+        }
+        return result
     }
 
     /// The row's value for an axis; nil if it has none.

@@ -18,6 +18,7 @@ extension Platform {
                 let chart = try Chart(try call.options(0, refusesUnknown: false))
                 let points = try platform.points(of: chart, cluster: &cluster)
                 try platform.charts.put(chart)
+                platform.charts.history.add(chart.title, points: points, at: platform.now)
                 return ["title": .string(chart.title), "points": .number(Int64(points.count))]
             },
             .reads("list", [], "Lists the charts.") { platform, _, _ in
@@ -44,7 +45,12 @@ extension Chart {
     /// The options common to all charts, plus `own`.
     static func options(_ own: [MethodOption]) -> [MethodOption] {
         [MethodOption("title", .text, "The title, which also identifies the chart.")] + own
-            + [MethodOption("type", .choice(types), "The chart type.", default: "\"line\"")]
+            + [
+                MethodOption("type", .choice(types), "The chart type.", default: "\"line\""),
+                MethodOption("unit", .text, "The unit of the values, such as \"s\"."),
+                MethodOption("xLabel", .text, "The title of the x axis."),
+                MethodOption("goal", .number(-1e15...1e15), "A value that is marked with a line."),
+            ]
     }
 }
 
@@ -57,6 +63,7 @@ extension DocumentSource {
         MethodOption("x", .text, "The path of the horizontal value."),
         MethodOption("y", .text, "The path of the vertical value."),
         MethodOption("series", .text, "The path that groups points into lines."),
+        MethodOption("aggregate", .choice(aggregates), "Combines the points of a series that share an x."),
     ]
 }
 

@@ -28,9 +28,9 @@ extension Platform {
             loads.queues[queueIndex].inserts += shares.count(on: shard.name)
             wait = max(wait, loads.queues[queueIndex].accept(batchOf: load, service: .seconds(total), at: now))
         }
-        var roundTrip = host.inClusterRegion ? ServiceModel.roundTripSeconds : ServiceModel.crossRegionRoundTripSeconds
+        var roundTrip = host.roundTripSeconds
         if primariesAnswer { roundTrip -= ServiceModel.majoritySeconds }
-        let making = Double(specification.batch) * ServiceModel.clientSecondsPerDocument * host.clientFactor
+        let making = host.seconds(toBuild: specification.batch)
         if concern.isUnacknowledged { return max(1, .seconds(making)) }
         let client = making + Double(commands) * roundTrip
         return max(1, wait + .seconds(client + slowest.reduce(0, +)))

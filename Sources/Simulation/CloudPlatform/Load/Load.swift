@@ -92,6 +92,14 @@ struct LoadHost: Sendable, Hashable {
     var clientFactor = 1.0
     var inClusterRegion = true
 
+    var roundTripSeconds: Double {
+        inClusterRegion ? ServiceModel.roundTripSeconds : ServiceModel.crossRegionRoundTripSeconds
+    }
+
+    func seconds(toBuild documents: Int64) -> Double {
+        Double(documents) * ServiceModel.clientSecondsPerDocument * clientFactor
+    }
+
     /// A host like proof 07's, in the cluster's region.
     static let reference = LoadHost()
 }

@@ -42,6 +42,11 @@ extension Load {
             "documents": .number(documents), "began": .date(VirtualDate.ms(began)),
         ]
         if let name { document.append("name", .string(name)) }
+        if owner != .learner {
+            document.append("hostSeconds", .double(host.seconds(toBuild: specification.batch)))
+            document.append(
+                "networkSeconds", .double(Double(specification.batch / ServiceModel.subInsert) * host.roundTripSeconds))
+        }
         if isPaused { document.append("paused", true) }
         guard hasQueries else { return document }
         for key in ["batch", "thinkTimeMs"] { document[key] = nil }

@@ -26,6 +26,10 @@ struct ProofScript: Sendable {
     var shardsChangedAt: Micros = 0
     /// Whether the learner has been prompted to add the next shard.
     var prompted = false
+    /// For scenes: when each client joined, when each shard was first seen to be ordered, and whether Atlas refused one.
+    var clientsSince: [Micros] = []
+    var ordersSince: [Micros] = []
+    var wasResizeRefused: Bool = false
 
     static let namespace = Namespace("shard_test", "test_coll")
     /// The interval at which the script polls Atlas for the cluster's state.

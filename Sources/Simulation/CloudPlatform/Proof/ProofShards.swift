@@ -17,6 +17,7 @@ extension Platform {
         case .failure(let error): log(index, "\(request): \(error.command.message)")
         case .success(let access):
             if let error = atlas.authorizeChange(access.key) {
+                scripts[index].wasResizeRefused = true
                 return log(index, "\(request): \(error.command.message)")
             }
             do {
@@ -31,6 +32,9 @@ extension Platform {
     /// Logs shards that have joined. In a manual run of version 1, prompts the learner when the next one is due.
     mutating func watchShards(_ index: Int, _ cluster: Cluster) {
         let present = cluster.presentShards
+        while scripts[index].ordersSince.count < atlas.cluster?.wantedShards ?? 0 {
+            scripts[index].ordersSince.append(now)
+        }
         if present.count != scripts[index].shards {
             scripts[index].shards = present.count
             scripts[index].shardsChangedAt = now

@@ -106,6 +106,7 @@ extension Platform {
             return end(index, error.message)
         }
         scripts[index].insertingSince = now
+        scripts[index].clientsSince = Array(repeating: now, count: specification.clients)
         scripts[index].shardsChangedAt = now
         scripts[index].shards = cluster.presentShards.count
         measure(index, cluster: &cluster)
@@ -165,6 +166,7 @@ extension Platform {
         loads.loads[load].specification.clients = count
         for client in present..<count {
             loads.loads[load].clients.append(.thinking)
+            scripts[index].clientsSince.append(now)
             queue.schedule(.batchDue(load: load, client: client), at: now)
         }
         log(index, "\(count) clients are inserting")

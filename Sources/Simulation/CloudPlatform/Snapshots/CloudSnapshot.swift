@@ -19,19 +19,21 @@ package struct CloudSnapshot: Sendable, Equatable {
         /// Each formatted like "owner: storage".
         package let tags: [String]
         package let files: [String]
+        package let perHour: Double
     }
 
     package struct Account: Sendable, Equatable {
         package struct User: Sendable, Equatable {
             package let name: String
             package let writesEverywhere: Bool
+            package let roles: [DatabaseUser.Role]
         }
 
         package let name: String
         package let accessList: [CIDRBlock]
         package let admitsHost: Bool
         package let users: [User]
-        package let apiKeys: Int
+        package let apiKeys: [APIKey]
         package let mayChangeClusters: Bool
     }
 
@@ -54,6 +56,8 @@ package struct CloudSnapshot: Sendable, Equatable {
         /// A wrong setting that keeps the script from inserting, even if the network lets it through.
         package enum Mistake: Sendable, Equatable {
             case apiKey, region, connectionString, login
+            /// The user may not do this, such as "write to shop".
+            case role(String)
         }
 
         package let name: String
@@ -63,6 +67,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         /// Documents inserted by all runs on this host.
         package let inserted: Int64
         package let running: Int
+        package var wasResizeRefused: Bool = false
     }
 
     package let firewall: Firewall?
@@ -70,6 +75,10 @@ package struct CloudSnapshot: Sendable, Equatable {
     package let project: Account?
     package let cluster: Database?
     package let script: Script?
+    package let allHosts: [Host]
+    package let clusterPerHour: Double
+    /// The files on the learner's machine.
+    package let localFiles: [String]
 }
 
 extension Platform {
@@ -101,7 +110,11 @@ extension Platform {
             },
             host: host.map(cloudHost), project: project.map { cloudAccount($0, host) },
             cluster: managed.map { cloudDatabase($0, host) },
-            script: host.flatMap { cloudScript(on: $0, project, cluster) })
+            script: host.flatMap { cloudScript(on: $0, project, cluster) }, allHosts: hosts.map(cloudHost),
+            clusterPerHour: rentals.open.filter { [.database, .storage].contains($0.rental.kind) }.reduce(0) {
+                $0 + $1.rental.perHour
+            },
+            localFiles: files.names(at: .workstation))
     }
 
     private func cloudHost(_ host: Instance) -> CloudSnapshot.Host {
@@ -109,15 +122,15 @@ extension Platform {
             name: host.name ?? host.id, type: host.type.name, region: host.region.name,
             address: host.address.addressText, isRunning: host.state == .running,
             tags: host.tags.filter { $0.key != "Name" }.map { "\($0.key): \($0.value)" },
-            files: files.names(at: .instance(host.id)))
+            files: files.names(at: .instance(host.id)), perHour: Prices.instance(host.type.name) ?? 0)
     }
 
     private func cloudAccount(_ project: Project, _ host: Instance?) -> CloudSnapshot.Account {
         CloudSnapshot.Account(
             name: project.name, accessList: project.accessList.map(\.block),
             admitsHost: host.map { project.admits($0.address) } ?? false,
-            users: project.users.map { .init(name: $0.username, writesEverywhere: $0.mayWrite("")) },
-            apiKeys: project.apiKeys.count, mayChangeClusters: project.apiKeys.contains(where: \.mayChangeClusters))
+            users: project.users.map { .init(name: $0.username, writesEverywhere: $0.mayWrite(""), roles: $0.roles) },
+            apiKeys: project.apiKeys, mayChangeClusters: project.apiKeys.contains(where: \.mayChangeClusters))
     }
 
     private func cloudDatabase(_ managed: AtlasCluster, _ host: Instance?) -> CloudSnapshot.Database {
@@ -135,7 +148,8 @@ extension Platform {
                 run.phase == .ended ? .ended : run.phase == .selectingServer ? .connecting : .inserting
             var mistake: CloudSnapshot.Script.Mistake?
             if state != .inserting, run.inserted == 0, hasCluster, project?.admits(host.address) == true {
-                mistake = !reaches(run, cluster) ? .connectionString : refusal(of: run, cluster) == nil ? nil : .login
+                mistake =
+                    !reaches(run, cluster) ? .connectionString : refusal(of: run, cluster).map(Self.mistake(behind:))
             }
             return CloudSnapshot.Script(
                 name: InserterSource.fileName, log: run.logName, state: state, mistake: mistake,
@@ -153,7 +167,8 @@ extension Platform {
         return CloudSnapshot.Script(
             name: ProofSource.fileName, log: ProofSource.logName, state: state,
             mistake: state == .ended && run.result.batches == 0 ? mistake(in: run.properties) : nil,
-            inserted: Int64(run.result.batches) * ProofPlan.batch, running: run.isRunning ? 1 : 0)
+            inserted: Int64(run.result.batches) * ProofPlan.batch, running: run.isRunning ? 1 : 0,
+            wasResizeRefused: run.wasResizeRefused)
     }
 
     private func mistake(in properties: ProofProperties) -> CloudSnapshot.Script.Mistake? {
@@ -162,6 +177,14 @@ extension Platform {
         guard case .success(let (project, key)) = access else { return .apiKey }
         if atlas.cluster == nil, !key.mayChangeClusters { return .apiKey }
         if atlas.cluster == nil, Region(atlas: properties.region) == nil { return .region }
-        return refusal(of: properties, in: project) == nil ? nil : .login
+        return refusal(of: properties, in: project).map(Self.mistake(behind:))
+    }
+
+    /// Reads the server's "not authorized on DATABASE".
+    private static func mistake(behind error: String) -> CloudSnapshot.Script.Mistake {
+        guard error.hasSuffix("Unauthorized"),
+            let database = error.split(separator: " ").drop(while: { $0 != "on" }).dropFirst().first
+        else { return .login }
+        return .role(database == "admin" ? "shard a collection" : "write to \(database)")
     }
 }

@@ -14,7 +14,7 @@ struct LabAction: Sendable {
         case start, again, resume, replay
         case newEdition = "new-edition"
         case giveUp = "give-up"
-        case exercise, stop, restart, write, code
+        case exercise, stop, restart, write, code, form
         /// Adds the drafts of written answers to the journal.
         case commit
         case runTry = "try"
@@ -69,6 +69,7 @@ struct LabAction: Sendable {
         case .undo: try await submit([TypedInput(.undo(number))])
         case .restart: try await submit([TypedInput(.restart)])
         case .runTry: try await submit([TypedInput(ControlsForm.input(from: fields))])
+        case .form: try await applyForm()
         case .code: try await submit([TypedInput(.exercise(number, fields["code"] ?? ""))])
         case .next: try await submit([TypedInput(.next)])
         case .solution: try await submit([TypedInput(.solution(run: false))])
@@ -99,6 +100,7 @@ struct LabAction: Sendable {
         case .giveUp: "#debrief"
         case .undo, .restart: "#tasks"
         case .runTry: "#controls"
+        case .form: "#form-\(number)"
         case .code: "#editor-\(number)"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
@@ -128,6 +130,15 @@ struct LabAction: Sendable {
                 return Outcome(live: live, reply: UnrecordedReply(text: line, output: output))
             }
         }
+    }
+
+    private func applyForm() async throws(HostingError) -> Outcome {
+        let step = try await attempt.state(shownBy: version).shown.session.step
+        for case .form(let form) in step.nodes where form.block.line == number {
+            guard let settings = ControlsForm.settings(of: form.block, from: fields) else { break }
+            return try await submit([TypedInput(.command(form.command(settings)))])
+        }
+        return try await reject("The form has changed. Choose its values again.")
     }
 
     private var blanks: [TypedInput] {

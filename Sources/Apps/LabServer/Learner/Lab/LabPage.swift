@@ -32,6 +32,8 @@ final class LabPage {
     var endOfShownStep: LiveAttempt?
     /// Whether the learner has asked for the end of a try instead of its deciding moment.
     var showsEnd = false
+    /// The tab that the learner has chosen: a chart from 1, or 0 for the scene.
+    var chartTab: Int?
     /// The sandbox after the author's solution.
     var goal: SessionState?
     /// A frame of the playback, to be shown instead of the present.

@@ -81,6 +81,7 @@ struct LabRoutes: Sendable {
                 page.shownStep = step
                 page.endOfShownStep = earlier
                 page.showsEnd = query["show"] == "end"
+                page.chartTab = query["chart"].flatMap { Int($0) }
                 page.goal = goal
                 page.still = still
                 page.draft = query["line"] ?? ""

@@ -97,7 +97,8 @@ struct StatusLine {
 
     /// The output itself, if it is short.
     private static func output(of exchange: Exchange) -> String {
-        guard let text = exchange.outputs.last else { return "Done." }
+        let outputs: [String] = exchange.effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
+        guard let text = outputs.last else { return "Done." }
         let isShort = text.dropFirst(maxLength).isEmpty && text.split(separator: "\n").count == 1
         guard isShort else { return "See the output in the shell." }
         return text.last.map { ".!?".contains($0) } == true ? text : "Output: \(text)."

@@ -99,6 +99,7 @@ struct StepText {
             QuestionBox(page: page, isCurrent: isCurrent).markup(
                 quiz, state: page.live.session.answers(ofStep: number)[quiz.number - 1])
         case .written(let question): WrittenBox(page: page, question: question).markup()
+        case .form(let form): ControlsForm(page: page, form: form, isCurrent: isCurrent).markup()
         case .controls(let block): ControlsForm(page: page, block: block, isCurrent: isCurrent).markup()
         case .exercise(let exercise): EditorView(page: page, exercise: exercise).card(inStep: number)
         case .picture(let block): block.isPinned ? "" : picture(block)

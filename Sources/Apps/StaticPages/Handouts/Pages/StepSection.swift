@@ -79,6 +79,11 @@ struct StepSection {
         case .fill(let fill): return code.file(fill, values: work?.fileValues ?? [:])
         case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
         case .written(let question): return written(question)
+        case .form(let form):
+            let rows: [Markup] = form.block.controls.map {
+                "<li>\(prose.values.text($0.label + ": " + $0.spellings))</li>"
+            }
+            return "\(Markup.listing(form.example))<ul>\(rows)</ul>"
         case .controls(let block): return controls(block)
         case .exercise(let exercise):
             let starter = [exercise.starter, exercise.test ?? ""].filter { !$0.isEmpty }.joined(separator: "\n")
@@ -191,7 +196,7 @@ struct StepSection {
 extension PlannedNode {
     fileprivate var isText: Bool {
         switch self {
-        case .prose, .code, .shell, .given, .fill, .controls, .exercise, .pin: true
+        case .prose, .code, .shell, .given, .fill, .controls, .form, .exercise, .pin: true
         case .quiz, .written, .check, .goal, .picture: false
         }
     }

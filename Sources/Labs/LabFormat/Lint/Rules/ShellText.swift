@@ -51,7 +51,7 @@ private struct ShellReader {
         for block in step.setup + step.given { setup(block) }
         let before = declared
         for block in step.shells { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
-        if let block = step.controls { controls(block) }
+        for case .controls(let block) in step.nodes { controls(block) }
         var solved = declared
         // Solutions and wrong answers run as a learner's code.
         let known: Set<String> = before.subtracting(linted.lab.secretNames)

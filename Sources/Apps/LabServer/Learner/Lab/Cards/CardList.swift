@@ -59,6 +59,7 @@ struct CardList {
             // One line fits above a prediction's result, which has a Continue of its own.
             let isToRead: Bool = replies.contains { $0.hasFailed || $0.isToRead && !(hasResult && $0.isOneLine) }
             return isToRead ? replies.map(\.input).max() : nil
+        case .form(let form): return form.lastUse(in: session)?.input
         case .controls where !session.state.tries.results.isEmpty:
             return session.journal.lines.last { if case .runTry = $0.input { true } else { false } }?.n
         case .exercise(let exercise) where session.lastResult(of: exercise) != nil:

@@ -9,6 +9,7 @@ import LabViews
 /// The reply to a line of the current step, below that line.
 struct ReplyBox {
     let page: LabPage
+    /// 0 for a form.
     let line: Int
 
     /// The characters that fit on a line of a card.
@@ -27,7 +28,7 @@ struct ReplyBox {
         return "\(box(reply.effects, input: reply.input))\(if: reply.hasFailed && !page.isReadOnly, advice)"
     }
 
-    private func box(_ effects: [Effect], input: Int) -> Markup? {
+    func box(_ effects: [Effect], input: Int) -> Markup? {
         let parts: [Markup] = effects.compactMap { effect in
             switch effect.abridged {
             case .output(let text, let briefs): output(text, briefs: briefs, input: input)
@@ -40,7 +41,7 @@ struct ReplyBox {
         guard !parts.isEmpty else { return nil }
         return """
             <div class="line-reply\(if: page.live.shown.playable?.number == input, " played")" id="reply-\(line)-\(input)"
-              role="group" aria-label="Reply to line \(line)" tabindex="0" translate="no">\(parts)</div>
+              role="group" aria-label="Reply\(if: line > 0, " to line \(line)")" tabindex="0" translate="no">\(parts)</div>
             """
     }
 

@@ -10,8 +10,7 @@ struct ShellBox {
     let page: LabPage
 
     func markup() -> Markup {
-        let charts = LoggedCharts(page.live.shown)
-        let entries = listed.map { entry($0, chart: charts.markup(below: $0)) }
+        let entries = listed.map(entry)
         return """
             <section id="shell" aria-labelledby="shell-head">
               <h2 id="shell-head" class="visually-hidden">Shell</h2>
@@ -47,9 +46,8 @@ struct ShellBox {
         }
     }
 
-    private func entry(_ exchange: Exchange, chart: Markup?) -> Markup {
-        // A chart changes with the sandbox, so its entry is always sent again.
-        guard exchange.number > page.knownInputs || chart != nil else {
+    private func entry(_ exchange: Exchange) -> Markup {
+        guard exchange.number > page.knownInputs else {
             return "<li id=\"exchange-\(exchange.number)\" data-keep></li>"
         }
         let input: Markup =
@@ -58,7 +56,6 @@ struct ShellBox {
             <li id="exchange-\(exchange.number)">
               \(if: showsInput(of: exchange), input)
               \(shownEffects(of: exchange).map(EffectMarkup(page: page, inputNumber: exchange.number).markup))
-              \(chart)
             </li>
             """
     }

@@ -27,10 +27,11 @@ struct StageView {
         var menus: Markup = ""
     }
 
-    private static let chartHeight: Double = 190
-
     func markup() -> Markup {
-        let content: Content = replacement ?? sceneContent
+        let tabs = ChartTabs(page: page, session: session)
+        let content = tabs.chart.map(chartContent) ?? replacement ?? sceneContent
+        let player: Markup =
+            tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
         let name: String = session.step.dashboard == nil ? "Scene" : "Dashboard"
         let frame = page.still?.frame
         let seconds = frame?.time ?? page.moment?.seconds ?? session.state.now.inSeconds
@@ -42,9 +43,10 @@ struct StageView {
                 <p id="caption"\(class: content.isFailure ? "failure" : "")>\(content.caption)</p>
                 <div id="stage-tools">\(page.part(content.tools))\(page.part(content.table))</div>
               </div>
+              \(tabs.markup(sceneName: name))
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="\(name)">\(page.part(content.picture))</div>
               <div id="part-menus">\(page.part(content.menus))</div>
-              <div class="stage-controls">\(page.part(PlayerView(page: page).markup()))<p id="scene-note">\(note)</p>\(waitButtons.map(page.part))</div>
+              <div class="stage-controls">\(page.part(player))<p id="scene-note">\(note)</p>\(waitButtons.map(page.part))</div>
             </section>
             """
     }
@@ -60,6 +62,13 @@ struct StageView {
             menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
     }
 
+    private func chartContent(_ chart: ChartScene) -> Content {
+        let picture = RenderedScene(chart, options: RenderOptions(layout: page.sceneLayout)).markup
+        return Content(
+            caption: chart.caption, picture: picture, tools: "\(if: isEditable, "\(copyButton)")",
+            table: table(of: chart))
+    }
+
     private var replacement: Content? {
         let tools: Markup = "\(if: isEditable, "\(copyButton)")"
         if let dashboard = StepDashboard(session) {
@@ -69,7 +78,8 @@ struct StageView {
         guard let block = session.sceneReplacement, let picture = StepPicture(block, in: session) else {
             return nil
         }
-        let figure: Markup = ChartFigure.markup(picture, id: "scene-chart", height: Self.chartHeight)
+        if case .chart(let data) = picture { return chartContent(ChartScene(data)) }
+        let figure: Markup = ChartFigure.markup(picture, id: "scene-chart")
         return Content(
             caption: page.replaced(block.title), picture: "<div class=\"replacement\">\(figure)</div>",
             tools: tools)
@@ -98,9 +108,9 @@ struct StageView {
 
     private static let goalCaption = "The dashed outlines show where the solution leads."
 
-    /// The scene menu. Nil if the step sets the scene, or no other scene is available.
+    /// The scene menu. Nil if a lab's step sets the scene, or no other scene is available.
     private var chooser: Markup? {
-        guard session.step.scene == nil, page.earlierStep == nil else { return nil }
+        guard session.step.scene == nil || page.address.isSandbox, page.earlierStep == nil else { return nil }
         let current = page.stage.scene.kind
         let scenes = SceneRegistry.available(in: session.state.sandbox)
         guard scenes.contains(where: { $0.kind != current }) else { return nil }

@@ -9,6 +9,8 @@ struct ControlsForm {
     private let block: ControlsBlock
     private let isCurrent: Bool
     private let settings: TrySettings
+    /// The last use of a form.
+    private var exchange: Exchange?
 
     private static let fieldPrefix: String = "control-"
 
@@ -20,6 +22,22 @@ struct ControlsForm {
             (isCurrent ? page.live : page.endOfShownStep)?.shown.session.settings ?? TrySettings(defaultsOf: block)
     }
 
+    init(page: LabPage, form: FormPlan, isCurrent: Bool) {
+        self.page = page
+        block = form.block
+        self.isCurrent = isCurrent
+        let use = (isCurrent ? page.live : page.endOfShownStep).flatMap { form.lastUse(in: $0.shown.session) }
+        settings = use?.settings ?? TrySettings(defaultsOf: form.block)
+        exchange = page.live.shown.exchanges.last { $0.number == use?.input }
+    }
+
+    /// Nil if a value is missing or not valid.
+    static func settings(of block: ControlsBlock, from fields: FormFields) -> TrySettings? {
+        var settings = TrySettings(defaultsOf: block)
+        settings.chosen = block.controls.compactMap { fields.all(fieldPrefix + $0.name).first.flatMap($0.option) }
+        return settings.chosen.count == block.controls.count ? settings : nil
+    }
+
     /// The session validates the values. A switch that is on sends two values, and the first one wins.
     static func input(from fields: FormFields) -> Input {
         var seen: Set<String> = []
@@ -29,6 +47,7 @@ struct ControlsForm {
 
     func markup() -> Markup {
         let fields: [Markup] = zip(block.controls, settings.chosen).map { field($0, value: $1.value) }
+        guard !block.isForm else { return form(fields) }
         return page.form(
             """
             <fieldset id="controls" aria-label="Controls" data-settings="\(settings.input.line())"\(if: block.isInstant, " data-instant")\(if: isShown, " data-shown")\(if: !isCurrent, " disabled")>
@@ -37,6 +56,20 @@ struct ControlsForm {
                 \(note)</div>
               \(if: isCurrent, outcome)
               \(counterparts)
+            </fieldset>
+            """)
+    }
+
+    private func form(_ fields: [Markup]) -> Markup {
+        let button = page.replaced(block.button)
+        return page.form(
+            number: block.line,
+            """
+            <fieldset id="form-\(block.line)" class="lab-form" aria-label="\(button)" data-settings="\(settings.input.line())"\(if: block.isInstant, " data-instant")\(if: !isCurrent, " disabled")>
+              \(fields)
+              <div class="try"><button name="do" value="form" class="main">\(button)</button></div>
+              \(counterparts)
+              \(exchange.flatMap { ReplyBox(page: page, line: 0).box($0.effects, input: $0.number) })
             </fieldset>
             """)
     }
@@ -73,7 +106,14 @@ struct ControlsForm {
     /// Without `autocomplete="off"`, going back to the page would restore values that are not those of the current try.
     private func field(_ control: Control, value: String) -> Markup {
         let (name, label): (String, String) = (Self.fieldPrefix + control.name, page.replaced(control.label))
+        let id = block.isForm ? "\(name)-\(block.line)" : name
         switch control.kind {
+        case .text(let placeholder):
+            return """
+                <label class="text"><span>\(label)</span>
+                  <input autocomplete="off" autocapitalize="off" spellcheck="false" type="text" name="\(name)" value="\(value)"
+                    maxlength="\(Control.maxTextLength)" placeholder="\(page.replaced(placeholder))"></label>
+                """
         case .choice:
             let options: [Markup] = control.options.map { option -> Markup in
                 """
@@ -82,17 +122,17 @@ struct ControlsForm {
                 """
             }
             return """
-                <div class="choice" role="radiogroup" aria-labelledby="\(name)"><span id="\(name)">\(label)</span>
+                <div class="choice" role="radiogroup" aria-labelledby="\(id)"><span id="\(id)">\(label)</span>
                   <div>\(options)</div></div>
                 """
         case .slider(let step):
             let (low, high): (String, String) = (control.options.first?.value ?? "", control.options.last?.value ?? "")
             let limits: Markup = """
-                min="\(low)" max="\(high)" step="\(step)" value="\(value)" aria-labelledby="\(name)"
+                min="\(low)" max="\(high)" step="\(step)" value="\(value)" aria-labelledby="\(id)"
                 """
             // Without a script a slider cannot show its value, so a number field takes its place.
             return """
-                <div class="slider"><span id="\(name)">\(label)</span>
+                <div class="slider"><span id="\(id)">\(label)</span>
                   <input autocomplete="off" type="range" \(limits)><input autocomplete="off" type="number" name="\(name)" \(limits) required>
                   <b><span class="shown-value">\(value)</span> \(control.unit.count > 3 ? "" : control.unit)</b></div>
                 """

@@ -1,0 +1,159 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+import Wording
+
+/// Everything in the cloud account that costs money or grants access.
+package struct AccountScene: Scene {
+    private struct Item {
+        let name: String
+        let lines: [String]
+        var risk: String?
+        var commands: [SceneCommand] = []
+
+        var details: [String] { lines + (risk.map { [$0] } ?? []) }
+    }
+
+    package static let kind: String = "account"
+    package static let title: String = "Cloud account"
+    package static let keywords: [String] = []
+
+    private let snapshot: CloudSnapshot
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.cloudSubjects }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
+    }
+
+    private var cluster: CloudSnapshot.Database? { snapshot.cluster?.state == .deleting ? nil : snapshot.cluster }
+    private var perHour: Double {
+        snapshot.allHosts.reduce(cluster == nil ? 0 : snapshot.clusterPerHour) { $0 + $1.perHour }
+    }
+
+    private func price(_ dollars: Double) -> String {
+        let cents = Int((100 * dollars).rounded())
+        return "$\(cents / 100).\(cents % 100 / 10)\(cents % 10)"
+    }
+
+    package var captionIsFailure: Bool { snapshot.script?.wasResizeRefused == true }
+
+    package var caption: String {
+        if captionIsFailure {
+            return "Atlas refused the script's request for a shard: its API key may not change clusters."
+        }
+        return
+            "The account pays for \(counted(snapshot.allHosts.count, "host")) and \(counted(cluster?.shards ?? 0, "shard"))."
+    }
+
+    package var headlines: [Headline] {
+        [
+            Headline(price(perHour), "Cost per hour"),
+            Headline("$" + Figure.whole(Int(168 * perHour + 0.5)), "Cost per week, even if idle"),
+        ]
+    }
+
+    package var level: Level? { Level("Dollars per hour", perHour) }
+
+    package var tables: [SceneTable] {
+        let rows = (hosts + atlas + [machine]).map { [$0.name, $0.details.joined(separator: ", ")] }
+        return [SceneTable("What the account has", columns: ["Name", "Details"], rows: rows)]
+    }
+
+    package func events(since earlier: Self) -> [SceneEvent] {
+        caption == earlier.caption ? [] : [SceneEvent(caption, isFailure: captionIsFailure)]
+    }
+
+    private var machine: Item {
+        let logs = snapshot.localFiles.filter { $0.hasSuffix(".log") }
+        return Item(name: "Your machine", lines: logs.isEmpty ? ["no log saved"] : logs)
+    }
+
+    private var hosts: [Item] {
+        snapshot.allHosts.map { host in
+            let logs = host.files.filter { $0.hasSuffix(".log") }.prefix(1)
+            let downloads = logs.map {
+                SceneCommand("Download \($0) (scp)", "files.write(\($0), files.read(\($0), \(host.name)))")
+            }
+            return Item(
+                name: host.name, lines: [host.tags.first ?? "no tags", price(host.perHour) + " per hour"] + logs,
+                commands: downloads + [
+                    SceneCommand("Terminate it (aws ec2 terminate-instances)", "ec2.terminateInstance(\(host.name))")
+                ])
+        }
+    }
+
+    private var atlas: [Item] {
+        guard let project = snapshot.project else { return [] }
+        var items: [Item] = []
+        if let cluster {
+            let size = (cluster.state == .updating ? "changing to " : "cluster of ") + counted(cluster.shards, "shard")
+            items.append(
+                Item(
+                    name: cluster.name, lines: [size, price(snapshot.clusterPerHour) + " per hour"],
+                    risk: captionIsFailure ? "new shard refused" : nil,
+                    commands: [
+                        SceneCommand(
+                            "Delete it (atlas clusters delete)", "atlas.deleteCluster(\(project.name), \(cluster.name))"
+                        )
+                    ]))
+        }
+        for key in project.apiKeys {
+            let role = (key.roles.first ?? "").split(separator: "_").dropFirst().joined(separator: " ").lowercased()
+            let readsData = key.roles.contains { $0 == "GROUP_OWNER" || $0.hasPrefix("GROUP_DATA") }
+            items.append(
+                Item(
+                    name: "API key", lines: [role, key.publicKey], risk: readsData ? "a thief gets the data" : nil,
+                    commands: [
+                        SceneCommand(
+                            "Delete it (atlas projects apiKeys delete)",
+                            "atlas.deleteApiKey(\(project.name), \(key.publicKey))")
+                    ]))
+        }
+        for block in project.accessList {
+            let owner = snapshot.owner(of: block)
+            items.append(
+                Item(
+                    name: "Access list entry", lines: [block.description] + (owner.map { ["admits " + $0] } ?? []),
+                    risk: owner == nil ? "admits a stranger" : nil,
+                    commands: [
+                        SceneCommand(
+                            "Delete it (atlas accessLists delete)",
+                            "atlas.deleteAccessListEntry(\(project.name), \(block.description))")
+                    ]))
+        }
+        return items
+    }
+
+    package func draw(on canvas: Canvas, target: Self?) {
+        let zones = Rect(0, 0, canvas.bounds.width, canvas.bounds.height - 22).rows(2, gap: canvas.pick(10, narrow: 4))
+        draw(hosts, titled: "AWS", in: zones[0], .owner(0), on: canvas)
+        draw(atlas, titled: "Atlas", in: zones[1], .owner(1), on: canvas)
+        let saved = "\(machine.name): \(machine.lines.joined(separator: ", "))"
+        canvas.text(saved, at: Point(12, canvas.bounds.maxY - 8), .bold, maxWidth: 330)
+    }
+
+    private func draw(_ items: [Item], titled title: String, in zone: Rect, _ ink: Ink, on canvas: Canvas) {
+        let gap = canvas.pick(12.0, narrow: 2)
+        let boxes = Rect(gap, zone.y + 20 + gap, zone.width - 2 * gap, zone.height - 20 - 2 * gap)
+            .columns(min(max(items.count, canvas.pick(4, narrow: 3)), 6), gap: gap)
+        canvas.rect(zone, .wash, ink, radius: 12)
+        let more = items.count > boxes.count ? " (\(boxes.count) of \(items.count))" : ""
+        canvas.text(title + more, at: Point(12, zone.y + 10 + gap / 2), .bold, ink, maxWidth: 200)
+        for (item, box) in zip(items, boxes) {
+            canvas.part(item.name, label: ([item.name] + item.details).joined(separator: ", "), commands: item.commands)
+            {
+                canvas.rect(
+                    box, item.risk == nil ? .outline : .tinted, item.risk == nil ? ink : .failure, radius: 9, key: "box"
+                )
+                let top = box.top.moved(0, 12 + gap / 2)
+                canvas.text(item.name, at: top, .bold, anchor: .middle, maxWidth: box.width - 2, key: "title")
+                for (row, line) in zip(1..., item.details) {
+                    canvas.text(
+                        line, at: top.moved(0, 18 * Double(row)), .small, line == item.risk ? .failure : .text,
+                        anchor: .middle, maxWidth: box.width - 2, key: "line")
+                }
+            }
+        }
+    }
+}

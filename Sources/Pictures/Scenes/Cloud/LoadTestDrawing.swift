@@ -1,0 +1,102 @@
+import CloudPlatform
+import SimKernel
+import Wording
+
+/// The batch times above a lane for each shard, which shows its CPU and ends with its data.
+struct LoadTestDrawing {
+    let run: LoadTestSnapshot
+    let canvas: Canvas
+
+    private var plot: Rect { Rect(62, 20, canvas.pick(570, narrow: 280), 122) }
+    private var minutes: Int { max(60, (run.minute(run.end) + 7) / 10 * 10) }
+
+    private func x(_ time: Micros) -> Double {
+        plot.x + plot.width * min(max((min(time, run.end) - run.began).inSeconds / Double(60 * minutes), 0), 1)
+    }
+
+    func draw() {
+        canvas.named(["clients"]) {
+            for (clients, from, to) in run.phases {
+                let box = Rect(x(from), 0, x(to) - x(from), plot.maxY)
+                canvas.rect(box, .wash, clients.isMultiple(of: 2) ? .dim : .rule, radius: 0, key: "phase")
+                canvas.textIfFree(
+                    box.width > 52 ? counted(clients, "client") : "\(clients)", at: box.top.moved(0, 9), .small, .text,
+                    anchor: .middle)
+            }
+        }
+        canvas.named(["batches"], drawBatches)
+        canvas.text("minute", at: Point(0, plot.maxY + 14), .small, maxWidth: 50)
+        for minute in stride(from: 0, through: minutes, by: (minutes + 59) / 60 * 5) {
+            let point = Point(plot.x + plot.width * Double(minute) / Double(minutes), plot.maxY + 14)
+            canvas.textIfFree("\(minute)", at: point, .small, anchor: .middle)
+        }
+        canvas.text("CPU of each shard (red: at its limit)", at: Point(plot.x, 177), .bold, maxWidth: plot.width)
+        canvas.textIfFree("Data on disk", at: Point(plot.maxX + 14, 177), .bold)
+        let lanes = Rect(plot.x, 188, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
+        for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
+            canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
+        }
+    }
+
+    private func drawBatches() {
+        let goal = canvas.goal(for: "batchTime")?.limit
+        let top = max(ChartGrid.roundedUp(run.durations.max(from: run.began) ?? 0), 16)
+        func y(_ seconds: Double) -> Double { plot.maxY - plot.height * min(seconds / top, 1) }
+        for value in [0, top / 2, top] {
+            canvas.text(
+                "\(Figure.compact(value)) s", at: Point(plot.x - 6, y(value) - 3), .small, anchor: .end, maxWidth: 50)
+        }
+        canvas.stroke(.line(Point(plot.x, plot.maxY), Point(plot.maxX, plot.maxY)), .dim, width: 1)
+        let points = samples(of: run.durations).map { Point($0.x, y($0.value)) }
+        canvas.textIfFree("Time per batch", at: Point(plot.x + 6, plot.y + 10), .bold, .accent)
+        canvas.textIfFree("\(Figure.whole(Int(run.documents))) documents", at: Point(plot.maxX + 14, 9), .bold)
+        if let goal {
+            let level = y(goal)
+            if points.contains(where: { $0.y < level }) {
+                canvas.fill(area(points.map { Point($0.x, min($0.y, level)) }, base: level), .shade, .failure)
+            }
+            canvas.stroke(.line(Point(plot.x, level), Point(plot.maxX, level)), .text, .dashed, width: 1, key: "goal")
+            canvas.textIfFree("goal: \(Figure.compact(goal)) s", at: Point(plot.maxX + 14, level), .small, .text)
+            let batches = run.durations.points(from: run.began)
+            let slow = batches.count { $0.value > goal }
+            canvas.textIfFree(
+                "\(slow) of \(batches.count) were slower", at: Point(plot.maxX + 14, level + 17), .small,
+                canvas.misses("batchTime") ? .failure : .dim)
+        }
+        canvas.stroke(.line(points), .accent, width: 2)
+    }
+
+    private func draw(_ shard: LoadTestSnapshot.Shard, in lane: Rect, _ ink: Ink) {
+        canvas.text(shard.name, at: Point(0, lane.centre.y), .small, ink, maxWidth: 60, key: "title")
+        let start = x(shard.joined ?? run.end)
+        let waiting = Rect(x(shard.ordered), lane.y, start - x(shard.ordered), lane.height)
+        if waiting.width > 1 { canvas.rect(waiting.inset(0, 1), .dashed, ink, key: "starting") }
+        if waiting.width > 46 { canvas.textIfFree("starting", at: waiting.centre, .small, ink, anchor: .middle) }
+        guard shard.joined != nil else { return }
+        canvas.rect(Rect(start, lane.y, x(run.end) - start, lane.height), .wash, ink, radius: 0, key: "lane")
+        let points = samples(of: shard.utilisation).map { Point($0.x, lane.maxY - lane.height * min($0.value, 1)) }
+        canvas.fill(area(points, base: lane.maxY), .shade, ink)
+        let full = points.split { $0.y > lane.y + 0.03 * lane.height }
+        canvas.fill(full.reduce(Path.line([])) { $0 + area(Array($1), base: lane.maxY) }, .solid, .failure)
+        guard !canvas.isNarrow else { return }
+        let most = canvas.extent(of: .nodeSize, needed: Double(run.shards.map(\.bytes).max() ?? 0))
+        let bar = Rect(lane.maxX + 14, lane.maxY - 7, 154 * Double(shard.bytes) / max(most, 1), 6)
+        canvas.rect(bar, .solid, ink, radius: 2, key: "data")
+        canvas.text(
+            "\(Figure.bytes(shard.bytes)), \(counted(Int(shard.chunks), "chunk"))", at: Point(bar.x, bar.y - 9), .small,
+            maxWidth: 154, key: "size")
+    }
+
+    /// The means of 120 equal periods of the axis.
+    private func samples(of series: Series) -> [(x: Double, value: Double)] {
+        let period = Micros(minutes) * 500_000
+        return stride(from: run.began, to: run.end, by: Int(period)).compactMap { time in
+            series.mean(from: time, to: min(time + period, run.end + 1)).map { (x(time + period / 2), $0) }
+        }
+    }
+
+    private func area(_ points: [Point], base: Double) -> Path {
+        guard let first = points.first, let last = points.last else { return .line([]) }
+        return .polygon(points + [Point(last.x, base), Point(first.x, base)])
+    }
+}
