@@ -11,8 +11,12 @@ package struct DataProblem: Error, Sendable, Hashable {
         self.remedy = remedy
     }
 
+    /// Where a lab has the options for reading a file.
+    package static let entry: String = "the file's entry in `data`"
+    package static let sampleRemedy: String = "Use a sample of the data"
+
     /// A remedy that adds a key to the file's entry in the lab.
-    static func adding(_ key: String) -> String { "Add `\(key)` to the file's entry in `data`" }
+    static func adding(_ key: String) -> String { "Add `\(key)` to \(entry)" }
 
     /// The key that gives a column a type.
     static func types(_ column: String, _ type: DataOptions.FieldType) -> String {

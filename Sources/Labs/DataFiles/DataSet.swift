@@ -10,6 +10,8 @@ package struct DataSet: Sendable {
     package internal(set) var documents: [BSONDocument] = []
     /// The line on which each document starts.
     package internal(set) var lines: [Int] = []
+    /// False if an `_id` had to be generated.
+    package internal(set) var hasOwnIDs: Bool = true
     /// Warnings about data that may not be read as the author intends.
     package internal(set) var warnings: [DataProblem] = []
 

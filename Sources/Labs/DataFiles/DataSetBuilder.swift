@@ -15,6 +15,7 @@ struct DataSetBuilder {
     /// The id of the next document: its own, or else one that depends only on its position.
     mutating func id(given: BSONValue?, line: Int) throws(DataProblem) -> BSONValue {
         guard let given else {
+            data.hasOwnIDs = false
             let number = UInt32(data.documents.count + 1)
             return .objectID(ObjectID(seconds: Self.idSeconds, maker: UInt64(idSeries), counter: number))
         }
@@ -44,7 +45,8 @@ struct DataSetBuilder {
 }
 
 extension DataProblem {
-    static let noDocuments = DataProblem(line: 1, "The file has no data", "Add some, or remove its entry from `data`")
+    package static let noDocuments = DataProblem(
+        line: 1, "The file has no data", "Add some, or remove its entry from `data`")
 
     static func documentTooLarge(line: Int) -> DataProblem {
         DataProblem(line: line, "This document is larger than MongoDB's limit of 16 MiB", "Split it")
@@ -53,6 +55,6 @@ extension DataProblem {
     static func tooManyDocuments(line: Int) -> DataProblem {
         DataProblem(
             line: line, "The file exceeds the limit of \(DataSet.maxDocuments) documents",
-            "Use a sample of the data")
+            sampleRemedy)
     }
 }

@@ -38,6 +38,10 @@ package enum TypedLine: Sendable, Hashable {
             self = .view(word: "clear", argument: "")
             return
         }
+        if trimmed.hasPrefix("help "), trimmed.allSatisfy({ $0.isLetter || " .".contains($0) }) {
+            self = .view(word: "help", argument: Self.split(trimmed[...]).1)
+            return
+        }
         guard trimmed.first == ":" else {
             self = trimmed.isEmpty ? .empty : .input(.command(line))
             return

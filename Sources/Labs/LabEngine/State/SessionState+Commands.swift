@@ -35,6 +35,11 @@ extension SessionState {
         {
             error.remedy = "Did you mean :\(words.joined(separator: " "))?"
         }
+        if error.remedy.isEmpty, error.code != nil,
+            ["$oid", "$date"].contains(where: { error.message.split(separator: " ").contains($0) })
+        {
+            error.remedy = "Wrap pasted Extended JSON in EJSON.deserialize(...), or see help(\"import\")."
+        }
         return .error(error, source: text)
     }
 

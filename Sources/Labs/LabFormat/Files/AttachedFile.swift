@@ -67,7 +67,7 @@ extension LabFiles {
         case .tooLarge(let bytes):
             DataProblem(
                 "It is \((bytes + (1 << 20) - 1) >> 20) MiB, and the limit is \(AttachedFile.maxBytes >> 20) MiB",
-                "Use a sample of the data")
+                DataProblem.sampleRemedy)
         }
     }
 }

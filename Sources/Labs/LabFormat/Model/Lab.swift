@@ -12,6 +12,7 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var description: String?
     /// The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.
     package internal(set) var language: String?
+    package internal(set) var tags: [String] = []
     package internal(set) var author: String?
     /// The parts of the version in the front matter's `shardlab`.
     package internal(set) var release: [Int]?

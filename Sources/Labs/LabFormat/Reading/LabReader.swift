@@ -54,8 +54,8 @@ struct LabReader {
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
         lab.scene = fields.text("scene").map(document.findings.reference)
+        lab.tags = fields.texts("tags")?.map(\.text) ?? []
         // These keys are validated, but not shown anywhere.
-        _ = fields.texts("tags")
         for key in ["capability", "source"] { _ = fields.text(key) }
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []

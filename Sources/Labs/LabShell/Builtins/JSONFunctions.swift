@@ -85,13 +85,24 @@ let ejsonNamespace = MemberTable(
             return try machine.checked(indented, at: call.span)
         },
         Method("parse", [.string("text")], .computes, "Parses an Extended JSON string.") { machine, call in
-            let text = try machine.text(of: call[0], at: call.span)
-            try machine.countParsing(text, at: call.span)
-            do throws(BSONError) {
-                return machine.value(of: try ExtendedJSON.parse(text))
-            } catch {
-                throw Interruption.error(
-                    ShellError("SyntaxError", "Invalid Extended JSON: \(error.message).", at: call.span))
-            }
+            try machine.parseExtendedJSON(try machine.text(of: call[0], at: call.span), call)
+        },
+        Method(
+            "deserialize", [.any("value")], .computes,
+            "Converts the $oid, $date and similar objects of a pasted export.",
+            example: "EJSON.deserialize({ $date: \"2026-01-01T00:00:00Z\" })", since: 18
+        ) { machine, call in
+            try machine.parseExtendedJSON(ExtendedJSON.relaxed(try machine.bson(of: call[0], at: call.span)), call)
         },
     ])
+
+extension Machine {
+    fileprivate mutating func parseExtendedJSON(_ text: String, _ call: Call) throws(Interruption) -> Value {
+        try countParsing(text, at: call.span)
+        do throws(BSONError) {
+            return value(of: try ExtendedJSON.parse(text))
+        } catch {
+            throw .error(ShellError("SyntaxError", "Invalid Extended JSON: \(error.message).", at: call.span))
+        }
+    }
+}

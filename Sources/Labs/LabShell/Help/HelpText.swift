@@ -4,7 +4,25 @@ import Signatures
 /// The shell's help, generated from the method tables.
 package enum HelpText {
     /// Names that `help(...)` knows.
-    static let topics: [String] = Tables.all.map(\.name) + Array(aliases.keys) + CommandHelp.examples.keys.sorted()
+    static let topics: [String] =
+        Tables.all.map(\.name) + Array(aliases.keys) + CommandHelp.examples.keys.sorted() + guides.keys.sorted()
+
+    /// Help on tasks that are not one method.
+    private static let guides: [String: String] = [
+        "import": """
+        Loading your own data
+          From a CSV or JSON file: shardlab shell --load FILE
+          In the browser: choose "Try shard keys" on the home page.
+          Pasted Extended JSON: db.orders.insertMany(EJSON.deserialize([...]))
+        """,
+        "shard key": """
+        The shard key's values decide which shard stores a document.
+          Compare keys: cluster.compareKeys("shop.orders")
+          Examine an indexed key: db.orders.analyzeShardKey({ customer: 1 })
+          Set it: sh.shardCollection("shop.orders", { customer: 1 })
+          Change it: sh.reshardCollection("shop.orders", { customer: "hashed" })
+        """,
+    ]
 
     private static let aliases = [
         "db": "database", "db.collection": "collection", "wait": "global", "functions": "global",
@@ -30,7 +48,7 @@ package enum HelpText {
     /// The methods of a namespace or a kind of value; nil for an unknown name.
     package static func topic(_ name: String) -> String? {
         guard let table = Tables.byName[aliases[name] ?? name] else {
-            return method(name) ?? CommandHelp.text(name)
+            return method(name) ?? CommandHelp.text(name) ?? guides[name]
         }
         var lines = ["\(table.name): \(table.summary)", ""]
         lines += columns(table.methods.map { ($0.signature, $0.summary) })

@@ -31,4 +31,6 @@ package struct ShellLimits: Sendable, Hashable {
     package static let command = ShellLimits(steps: 5_000_000, outputBytes: 1 << 20, objects: 2_000_000)
     /// The limits for one check block.
     package static let check = ShellLimits(steps: 5_000_000, outputBytes: 1 << 16, objects: 2_000_000)
+    /// For a value that is given outside a shell.
+    package static let literal = ShellLimits(steps: 50_000, outputBytes: 1 << 20, objects: 50_000)
 }

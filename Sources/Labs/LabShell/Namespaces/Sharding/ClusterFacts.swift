@@ -17,7 +17,7 @@ extension Machine {
         return document
     }
 
-    fileprivate func namespace(_ value: Value, at span: SourceSpan) throws(Interruption) -> Namespace {
+    func namespace(_ value: Value, at span: SourceSpan) throws(Interruption) -> Namespace {
         do {
             return try Namespace(parsing: string(value))
         } catch {
@@ -166,6 +166,7 @@ let clusterTable = platformTable(
         ) { machine, call in
             machine.value(of: .document(try machine.documentCountsByShard(call)), plain: true)
         },
+        compareKeysMethod,
         Method(
             "migrations", [.document("window").optional], .reads, "Finished migrations, oldest first.",
             example: "cluster.migrations({ last: \"1h\" })"

@@ -1,0 +1,63 @@
+package import DataFiles
+import Foundation
+package import LabFormat
+package import LabSandbox
+import Wording
+
+/// A user's own export, read like a data file of a lab.
+package struct DataFile: Sendable {
+    package let name: String
+    package let data: DataSet
+    /// The file's name as an identifier of the shell.
+    package let collection: String
+    /// The line of front matter that loads it, for a lab that has `attached`.
+    package let frontMatter: String
+    package let attached: AttachedFile
+
+    package static let database: String = "test"
+    package static let exportCommand: String =
+        #"mongoexport --uri URI --collection NAME --query '{"$sampleRate": 0.01}' --out sample.json"#
+    package static let tooLarge: DataProblem = DataProblem(
+        "The file is larger than the limit of \(AttachedFile.maxBytes >> 20) MiB", DataProblem.sampleRemedy)
+
+    /// - Parameter options: Further keys of an entry of `data`, such as `dates: day-first`.
+    package init(name: String, bytes: [UInt8], options: String = "") throws(DataProblem) {
+        guard bytes.count <= AttachedFile.maxBytes else { throw Self.tooLarge }
+        self.name = name
+        let content = try FileContent.decoding(bytes)
+        let start = content.text.first { $0 > UInt8(ascii: " ") } ?? 0
+        let suffix = name.lowercased().split(separator: ".").last ?? ""
+        let isJSON = suffix.contains("json") || !suffix.hasSuffix("sv") && "[{".utf8.contains(start)
+        attached = AttachedFile(path: isJSON ? "data.json" : "data.csv", content: content)
+        let words = name.prefix { $0 != "." }.prefix(60).split { !$0.isASCII || !$0.isLetter && !$0.isNumber }
+        collection = (words.first?.first?.isLetter == true ? words : ["data"] + words).joined(separator: "_")
+        let keys = ["file: \(attached.path)", "into: \(Self.database).\(collection)", options.filter { !$0.isNewline }]
+        frontMatter = "data: [{ \(keys.filter { !$0.isEmpty }.joined(separator: ", ")) }]"
+        let parsed = parseLab(
+            text: Lab.freeSource(title: "Data", frontMatter: frontMatter, step: "Data"), path: "", attached: [attached])
+        guard let entry = parsed.lab?.data.first, parsed.isPlayable else {
+            throw DataProblem(
+                "Invalid options for reading it: \(parsed.diagnostics.first?.message ?? options)",
+                "Write them like `dates: day-first, missing: [NA]`")
+        }
+        data = try content.dataSet(entry.options).get()
+    }
+
+    package var namespace: String { "\(Self.database).\(collection)" }
+
+    package var loadedMessage: String { "Loaded \(counted(data.documents.count, "document")) into \(namespace)." }
+
+    package func load(into sandbox: inout Sandbox) throws(DataProblem) { try sandbox.load(data, into: namespace) }
+}
+
+extension DataProblem {
+    /// The problem of a file that belongs to no lab.
+    ///
+    /// - Parameter optionsPlace: Where the user gives options for reading it, such as `--read`.
+    package func text(file: String, optionsPlace: String) -> String {
+        let start = "\(file)\(line.map { ", line \($0)" } ?? ""): \(message)."
+        if remedy == Self.sampleRemedy { return "\(start) Export a sample: \(DataFile.exportCommand)" }
+        return remedy.isEmpty || self == .noDocuments
+            ? start : "\(start) \(remedy.replacingOccurrences(of: Self.entry, with: optionsPlace))."
+    }
+}

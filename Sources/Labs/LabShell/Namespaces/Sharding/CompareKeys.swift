@@ -1,0 +1,69 @@
+import BSON
+import LabSandbox
+import QueryLanguage
+import ShardCluster
+import Signatures
+
+private let keyOptions: [MethodOption] = [
+    MethodOption("keys", .other("an array of shard keys"), "Without it, keys are proposed."),
+    MethodOption("queries", .other("an array of filters or pipelines"), "A value can be \"$$doc.field\"."),
+    MethodOption("order", .text, "The field that tells the order of arrival."),
+    MethodOption("size", .text, "The size of the real collection, such as \"500GB\"."),
+]
+
+let compareKeysMethod: Method = Method(
+    "compareKeys", [.string("namespace"), .options(keyOptions).optional], .reads,
+    "How shard keys would divide a collection, its inserts and its queries. It shards nothing.",
+    example: "cluster.compareKeys(\"shop.orders\", { keys: [{ _id: 1 }, { _id: \"hashed\" }] })", since: 18
+) { machine, call in try machine.compareKeys(call) }
+
+extension Machine {
+    /// A larger collection is sampled.
+    private static let maxComparedDocuments: Int = 50_000
+
+    fileprivate mutating func compareKeys(_ call: Call) throws(Interruption) -> Value {
+        let name = try namespace(call[0], at: call.span)
+        let given = try options(call[1], at: call.span)
+        // This only measures, so a scene must not show it as the learner's query.
+        let sandbox = world.simulation
+        let requests = sandbox?.shellRequests
+        defer { if let requests { sandbox?.shellRequests = requests } }
+        let collection = BSONValue.string(name.collection)
+        let indexes = try documents([("listIndexes", collection)], on: name.database, name.collection, call.span)
+        let count = try command(["count": collection], on: name.database, at: call.span)["n"]?.int64 ?? 0
+        var stages: [BSONValue] = [["$sort": ["_id": 1]]]
+        if count > Self.maxComparedDocuments {
+            stages.insert(["$sample": ["size": .integer(Self.maxComparedDocuments)]], at: 0)
+        }
+        let sample = try documents(
+            [("aggregate", collection), ("pipeline", .array(stages)), ("cursor", [:])], on: name.database,
+            name.collection, call.span)
+        let keys = given["keys"]?.array?.count ?? 8
+        try step(sample.count * (1 + keys) + given.bytes.count * 16 * max(keys, 8), at: call.span)
+        do throws(CommandError) {
+            var options = try KeyComparison.Options(given)
+            options.unique = indexes.filter { $0["unique"]?.truthy == true }.compactMap { $0["key"]?.document?.keys }
+            return value(of: .document(try KeyComparison(of: sample, options).document), plain: true)
+        } catch {
+            throw .error(ShellError("", error.message, at: call.span))
+        }
+    }
+}
+
+extension KeyComparison.Options {
+    fileprivate init(_ given: BSONDocument) throws(CommandError) {
+        self.init()
+        for (name, value) in given {
+            switch (name, value) {
+            case ("keys", .array(let list)) where list.allSatisfy({ $0.document != nil }):
+                keys = list.compactMap(\.document)
+            case ("queries", .array(let list)): queries = list
+            case ("order", .string(let field)): order = field
+            case ("size", .string(let text)): try setSize(text)
+            default:
+                throw .badValue(
+                    "Invalid option \(name). Give keys and queries as arrays, and order and size as strings.")
+            }
+        }
+    }
+}

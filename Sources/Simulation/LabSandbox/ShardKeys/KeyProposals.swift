@@ -1,0 +1,44 @@
+import BSON
+import ShardCluster
+
+extension KeySample {
+    static let maxProposals: Int = 8
+
+    /// The keys that people usually consider, sound or not.
+    ///
+    /// - Parameter wanted: The fields of each unique index and query.
+    func proposals(for wanted: [[String]]) -> [BSONDocument] {
+        let usable = survey.filter {
+            $0.arrays == 0 && $0.ranged.count > 1 && (try? ShardKeyPattern([$0.name: 1])) != nil
+        }
+        let groups = wanted.map { $0.compactMap { name in usable.first { $0.name == name && $0.type != .bool } } }
+        let others = usable.filter { $0.name != order && $0.nulls < $0.values.count / 10 + 1 && $0.type != .double }
+            .sorted { $0.appeal > $1.appeal }
+        let fields = groups.compactMap(\.first) + groups.flatMap { $0.dropFirst() }
+        let unique = (fields + others).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
+        func keys(startingWith columns: [SampleColumn]) -> [BSONDocument] {
+            let lists = columns.map { column -> [BSONDocument] in
+                let name = column.name
+                guard !column.isNearlyUnique, name != unique else { return [[name: "hashed"], [name: 1]] }
+                let second = groups.first { $0.count > 1 && $0[0] === column }?[1].name ?? order ?? unique
+                let ranged: [BSONDocument] = second == name ? [] : [[name: 1, second: 1]]
+                return [[name: 1, unique: "hashed"], [name: "hashed"]] + ranged + [[name: 1]]
+            }
+            return (0..<4).flatMap { round in lists.compactMap { $0.dropFirst(round).first } }
+        }
+        var candidates = Array(keys(startingWith: fields).prefix(Self.maxProposals - 1))
+        if let order, usable.contains(where: { $0.name == order }) { candidates.append([order: 1]) }
+        candidates += [[unique: "hashed"]] + keys(startingWith: Array(others.prefix(3)))
+        var seen: Set<BSONDocument> = []
+        return Array(candidates.filter { seen.insert($0).inserted }.prefix(Self.maxProposals))
+    }
+}
+
+extension SampleColumn {
+    fileprivate var isNearlyUnique: Bool { 100 * ranged.count >= 99 * values.count }
+
+    /// Fields with many values come first. A number is more often an amount than an identifier.
+    fileprivate var appeal: Int {
+        examples.first?.isNumber == true && !name.lowercased().hasSuffix("id") ? ranged.count / 50 : ranged.count
+    }
+}

@@ -1,0 +1,127 @@
+import BSON
+import ShardCluster
+import Wording
+
+/// A reason against a shard key.
+package struct KeyWeakness: Sendable {
+    package enum Kind: String, Sendable {
+        case missingField, hashedFractions, fewValues, largeValue, monotonic, bursts, hotChunk, scatterGather
+    }
+
+    package let kind: Kind
+    /// A few words for a table.
+    package let summary: String
+    package let message: String
+
+    package static let lab: String = "mongodb/shard-keys"
+
+    /// The number of the step of `lab` that teaches it.
+    package var step: Int {
+        switch kind {
+        case .monotonic: 1
+        case .fewValues, .hashedFractions, .scatterGather: 2
+        case .largeValue, .hotChunk: 4
+        case .missingField, .bursts: 6
+        }
+    }
+}
+
+extension KeyReport {
+    private static let chunkBytes: Int64 = 128 << 20
+    /// Without the collection's size, a value is called large above this share.
+    private static let largeShare: Double = 0.05
+
+    mutating func findWeaknesses(in chunks: SampleChunks, isOrdered: Bool) {
+        checkFields(chunks)
+        checkValues(chunks)
+        if isOrdered { checkInserts(chunks) }
+        let first = chunks.pattern.fields[0]
+        for (index, query) in queries.enumerated() where query.kind == .all {
+            add(
+                .scatterGather, "Query \(index + 1) asks every shard",
+                "Query \(index + 1) asks every shard, because it does not limit \(first.name) to "
+                    + (first.hashed ? "single values." : "a value or a range."))
+        }
+    }
+
+    private mutating func add(_ kind: KeyWeakness.Kind, _ summary: String, _ message: String) {
+        weaknesses.append(KeyWeakness(kind: kind, summary: summary, message: message))
+    }
+
+    private mutating func checkFields(_ chunks: SampleChunks) {
+        for (field, column) in zip(chunks.pattern.fields, chunks.columns) {
+            let missing = Double(column.nulls) / Double(column.values.count)
+            if missing >= 0.01 {
+                add(
+                    .missingField, "\(field.name) can be missing",
+                    "\(field.name) is missing or null in \(Figure.percent(missing)) of the documents. "
+                        + "They all count as one value.")
+            }
+            if field.hashed, column.hashed.count < column.ranged.count {
+                add(
+                    .hashedFractions, "Hashing drops fractions",
+                    "Hashing drops the fractions of \(field.name), so 2.1 and 2.9 count as one value.")
+            }
+        }
+    }
+
+    private mutating func checkValues(_ chunks: SampleChunks) {
+        let ranking = chunks.ranking
+        let hasFew = ranking.count < SampleChunks.maxCount && ranking.ranks.count >= 10 * ranking.count
+        if hasFew {
+            add(
+                .fewValues, "Only \(counted(ranking.count, "value"))",
+                "The key has only \(counted(ranking.count, "value")), so there can be no more chunks than that.")
+        }
+        guard let share = largestValue, largestCount >= Self.minSightings,
+            largestBytes.map({ $0 > Self.chunkBytes })
+                ?? (share > Self.largeShare && (!hasFew || share * Double(ranking.count) > 1.5))
+        else { return }
+        let position = ranking.first(ranking.mostFrequent)
+        let value = listed(chunks.columns.map { "\($0.name) \($0.values[position].excerpt)" })
+        let size = largestBytes.map { " That is about \(Figure.bytes($0)), and a chunk should hold 128 MB." } ?? ""
+        add(
+            .largeValue, "One value cannot be split",
+            "\(capitalised(Self.percent(share))) of the documents have \(value), and can never be split.\(size)")
+    }
+
+    private mutating func checkInserts(_ chunks: SampleChunks) {
+        let column = chunks.columns[0]
+        let leading = column.ranged
+        let share = Figure.percent(hottestChunk ?? 0)
+        if isHot, !chunks.pattern.fields[0].hashed {
+            let unseen = chunks.inserts.filter { chunks.inserts.contains(leading.first(leading.ranks[$0])) }
+            for (end, verb, place) in [(chunks.starts.count - 1, "grows", "last"), (0, "falls", "first")]
+            where 4 * unseen.count(where: { chunks.chunk(of: $0) == end }) > chunks.inserts.count {
+                return add(
+                    .monotonic, "The key only \(verb)",
+                    "\(column.name) only \(verb), so the \(place) chunk takes \(share) of the inserts.")
+            }
+        }
+        if chunks.ranking.hasRuns {
+            let result =
+                isHot
+                ? "so one chunk at a time takes \(share) of the inserts."
+                : "and go to the same chunk. If such runs are long in the whole collection, one shard at a time is hot."
+            return add(.bursts, "Equal values arrive together", "Equal values arrive one after another, \(result)")
+        }
+        guard isHot else { return }
+        var message = "One chunk takes \(share) of the inserts, and more shards would not relieve it."
+        if let hotSpot, let group = groups.first(where: { $0.chunks.count > 1 && $0.chunks.contains(hotSpot) }) {
+            message =
+                "Old documents of \(column.name) \(group.value) can be split, but its new ones sort together. "
+                + message
+        }
+        add(.hotChunk, "Inserts crowd into one chunk", message)
+    }
+}
+
+extension Ranking {
+    /// Whether neighbouring documents have equal values far more often than by chance.
+    fileprivate var hasRuns: Bool {
+        let total = Double(ranks.count)
+        let chance = (0..<count).reduce(0.0) { $0 + Double(frequency($1) * frequency($1)) } / (total * total)
+        let equal = zip(ranks, ranks.dropFirst()).count { $0 == $1 }
+        return equal >= KeyReport.minSightings && Double(equal) / total - chance > 0.25
+    }
+}

@@ -1,0 +1,61 @@
+import BSON
+import QueryLanguage
+import ShardCluster
+
+/// The chunks that a key cuts the oldest nine tenths of a sample into, and where the newest tenth goes.
+struct SampleChunks {
+    let pattern: ShardKeyPattern
+    let columns: [SampleColumn]
+    /// By the whole key.
+    let ranking: Ranking
+    /// The positions of the documents that count as inserts; empty if inserts cannot be measured.
+    let inserts: Range<Int>
+    /// For each chunk, the position of a document with its lowest key.
+    private(set) var starts: [Int] = []
+    private var chunksByRank: [Int] = []
+
+    /// As many as reshardCollection makes.
+    static let maxCount: Int = 90
+    static let windowDocuments: Int = 200
+    static let minDocuments: Int = 10 * windowDocuments
+
+    init(_ pattern: ShardKeyPattern, columns: [SampleColumn], isOrdered: Bool) {
+        self.pattern = pattern
+        self.columns = columns
+        let rankings = zip(pattern.fields, columns).map { $0.hashed ? $1.hashed : $1.ranged }
+        let ranking = rankings.dropFirst().reduce(rankings[0]) { $0.refined(by: $1) }
+        self.ranking = ranking
+        let total = ranking.ranks.count
+        let oldCount = isOrdered && total >= Self.minDocuments ? total - total / 10 : total
+        inserts = oldCount..<total
+        let old = ranking.sorted.filter { $0 < oldCount }
+        for index in 0..<Self.maxCount {
+            let position = old[index * oldCount / Self.maxCount]
+            if starts.last.map({ ranking.ranks[$0] }) != ranking.ranks[position] { starts.append(position) }
+        }
+        for (chunk, end) in (starts.dropFirst().map { ranking.ranks[$0] } + [ranking.count]).enumerated() {
+            chunksByRank += repeatElement(chunk, count: end - chunksByRank.count)
+        }
+    }
+
+    func chunk(of position: Int) -> Int { chunksByRank[ranking.ranks[position]] }
+
+    /// Each chunk's share of the inserts, for one window after the other. Totals would hide a hot spot that moves.
+    var windows: [[Double]] {
+        (0..<inserts.count / Self.windowDocuments).map { window in
+            var counts = [Double](repeating: 0, count: starts.count)
+            for position in inserts.dropFirst(window * Self.windowDocuments).prefix(Self.windowDocuments) {
+                counts[chunk(of: position)] += 1
+            }
+            return counts.map { $0 / Double(Self.windowDocuments) }
+        }
+    }
+
+    /// The bounds of the chunks, from MinKey to MaxKey.
+    var bounds: [KeyBound] {
+        let inner = starts.dropFirst().map { position in
+            KeyBound(BSONDocument(columns.enumerated().map { ($1.name, pattern.routed($1.values[position], at: $0)) }))
+        }
+        return [pattern.globalMin] + inner + [pattern.globalMax]
+    }
+}
