@@ -23,7 +23,12 @@ extension LabSite {
     package func startJobs() {
         let store = labs.store
         jobs.poll(for: "expired rows", after: 60, every: 600) {
-            [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: WallTime.now()) }]
+            [
+                Job("scratch expiry") { _ in
+                    try store.deleteExpiredScratch(clock: WallTime.now())
+                    try UploadedSample(in: store).deleteIfExpired()
+                }
+            ]
         }
         guard access != .owner else { return }
         jobs.poll(for: "passback", every: 1, due: passback.dueJobs)

@@ -86,8 +86,9 @@ extension HostedAttempt {
 
     private func load(_ opening: Opening, from labs: LabProvider) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         if let point = StartingPoint.hosted(as: key.lab) {
+            let edition = if let sample = point.sample { try sample.edition(on: host) } else { try point.edition() }
             // A replay reads a practice seed from the journal. Any other seed would depend on a lab's id.
-            return (try openUnstored(point.edition(), key.identity.unrelatedPractice, head(of: nil)), nil)
+            return (try openUnstored(edition, key.identity.unrelatedPractice, head(of: nil)), nil)
         }
         let lab = try labs.lab(key.lab)
         let opened: (LiveAttempt, SavedAttempt?)

@@ -12,13 +12,18 @@ package struct StartingPoint: Sendable {
     let setup: String
     /// Markdown with `shell` blocks to try.
     let text: String
+    /// If set, it supplies the setup and the text when the sandbox is opened.
+    var sample: ShardedSample?
 
     /// Folders whose names start with a dot are not searched for labs, so no lab has such an id.
     private static let topic = ".sandbox/"
 
     package var labID: String { Self.topic + name }
 
-    package static func named(_ name: String) -> StartingPoint? { all.first { $0.name == name } }
+    package static func named(_ name: String) -> StartingPoint? {
+        all.first { $0.name == name }
+            ?? ShardedSample(name: name).map { StartingPoint(name: name, title: "", setup: "", text: "", sample: $0) }
+    }
 
     /// Nil for the id of an ordinary lab.
     package static func hosted(as labID: String) -> StartingPoint? {
@@ -26,38 +31,15 @@ package struct StartingPoint: Sendable {
     }
 
     /// An empty path marks a session without a lab, as in `shardlab shell`.
-    func edition() throws(HostingError) -> LabEdition {
-        let parsed = parseLab(text: source, path: "")
+    func edition(loading file: DataFile? = nil) throws(HostingError) -> LabEdition {
+        let source = Lab.freeSource(
+            title: "Free sandbox",
+            frontMatter: "sandbox: \(sandbox)\n\(file?.frontMatter ?? "database: shop")\nscene: \(name)",
+            setup: "```shell setup\(file == nil ? "" : " before-data")\n\(setup)\n```", step: title, text: text)
+        let parsed = parseLab(text: source, path: "", attached: file.map { [$0.attached] } ?? [])
         guard let lab = parsed.lab, parsed.isPlayable else {
             throw .invalidFile("Starting point \(name): \(parsed.diagnostics.map(\.rendered).joined(separator: " "))")
         }
         return LabEdition(lab: lab, enhancements: [])
-    }
-
-    private var source: String {
-        """
-        ---
-        title: Free sandbox
-        difficulty: beginner
-        minutes: 1
-        modes: [lab]
-        sandbox: \(sandbox)
-        database: shop
-        scene: \(name)
-        ---
-
-        ```shell setup
-        \(setup)
-        ```
-
-        ## \(title)
-
-        ```step
-        minutes: 1
-        points: 0
-        ```
-
-        \(text)
-        """
     }
 }

@@ -12,6 +12,7 @@ struct SandboxRoutes: Sendable {
         FinishRoutes(host: host, labs: labs, images: .library(labs)).add(to: router)
         SubmissionRoutes(host: host, labs: labs).add(to: router)
         ReviewRoutes(host: host, labs: labs).add(to: router)
+        KeysRoutes(services: services).addPage(to: router)
         PictureRoutes(host: host, labs: labs).add(to: router)
     }
 }

@@ -14,24 +14,12 @@ package enum ClusterShell {
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
-    package static func session(sandbox: String, seed: UInt64) throws(PlainError) -> Session {
-        let text = """
-            ---
-            title: A cluster
-            difficulty: beginner
-            minutes: 1
-            modes: [lab]
-            sandbox: \(sandbox)
-            ---
-
-            ## Try commands
-
-            ```step
-            minutes: 1
-            points: 0
-            ```
-            """
-        let parsed = parseLab(text: text, path: path)
+    package static func session(sandbox: String, seed: UInt64, loading file: DataFile? = nil) throws(PlainError)
+        -> Session
+    {
+        let text = Lab.freeSource(
+            title: "A cluster", frontMatter: "sandbox: \(sandbox)\n\(file?.frontMatter ?? "")", step: "Try commands")
+        let parsed = parseLab(text: text, path: path, attached: file.map { [$0.attached] } ?? [])
         guard let lab = parsed.lab, parsed.isPlayable else {
             throw PlainError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
         }
@@ -66,15 +54,17 @@ extension TypedLine {
 /// Shows what the commands of `shardlab shell` print, without a lab's pages and points.
 package struct ClusterDisplay: Display {
     let base: any Display
+    private let contents: String
 
-    package init(base: any Display) {
+    package init(base: any Display, loaded file: DataFile? = nil) {
+        contents = file?.loadedMessage ?? "This is an empty cluster."
         self.base = base
     }
 
     package func welcome(_ session: Session) throws {
         try base.showLines(
             [
-                "This is an empty cluster. Type help for shell commands, or :help for session commands. Nothing is saved."
+                "\(contents) Type help for shell commands, or :help for session commands. Nothing is saved."
             ],
             word: "welcome")
     }

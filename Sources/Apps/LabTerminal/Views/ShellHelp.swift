@@ -16,7 +16,8 @@ struct ShellHelp {
     }
 
     static func lines(_ name: String, run: (String) -> ShellResult) -> Result<[String], PlainError> {
-        guard name.allSatisfy({ $0.isLetter || $0.isNumber || "._$".contains($0) }) else {
+        guard name.allSatisfy({ $0.isLetter || $0.isNumber || "._$".contains($0) }) || HelpText.topic(name) != nil
+        else {
             return .failure(PlainError("No help found for \(name). Try :help sh or :help load.start."))
         }
         let result = run("help(\"\(name)\")")

@@ -22,6 +22,8 @@ struct SandboxCommand: ParsableCommand {
 
     @OptionGroup var cluster: SandboxClusterOptions
 
+    @OptionGroup var loading: LoadOptions
+
     @Flag(help: "Also open a port for every member of a replica set.")
     var members = false
 
@@ -50,6 +52,7 @@ struct SandboxCommand: ParsableCommand {
         // With a page, the web server handles the signals itself.
         let stop: TerminationSignals? = web || webPort != nil ? nil : TerminationSignals()
         var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
+        try loading.load(into: &sandbox)
         try access.createUser(in: &sandbox)
         let owner = SandboxOwner(
             sandbox,

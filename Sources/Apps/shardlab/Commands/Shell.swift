@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import LabEngine
 import LabLibrary
 import LabShell
 import LabTerminal
@@ -37,6 +38,8 @@ struct ShellCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Read commands from a file, one per line. Use - for standard input.", valueName: "file"))
     var script: String?
 
+    @OptionGroup var loading: LoadOptions
+
     @Flag(help: "Print one JSON object per line.")
     var json = false
 
@@ -50,6 +53,9 @@ struct ShellCommand: ParsableCommand {
     func validate() throws {
         guard !tier.isEmpty, tier.allSatisfy({ $0.isLetter || $0.isNumber }) else {
             throw ValidationError("--tier must be a size such as M40.")
+        }
+        guard uri == nil || loading.load == nil else {
+            throw ValidationError("--load fills a simulated cluster. For a real one, use mongoimport.")
         }
         guard uri == nil || (shards, replicas, tier, seed) == (2, 3, "M40", 1) else {
             throw ValidationError(
@@ -75,11 +81,13 @@ struct ShellCommand: ParsableCommand {
 
     func run() throws {
         if let uri { return try run(on: uri) }
+        let file = try loading.file()
         let session = try ClusterShell.session(
-            sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
+            sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed, loading: file)
         let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
         let result = try player.play(
-            PersistedSession(session), ClusterDisplay(base: player.display(RunCall())), resumeCommand: "shardlab shell")
+            PersistedSession(session), ClusterDisplay(base: player.display(RunCall()), loaded: file),
+            resumeCommand: "shardlab shell")
         try result.check()
     }
 }

@@ -74,7 +74,10 @@ struct ShardRequestsDrawing {
             return "\(ShardRowsDrawing.count(total)) \(inflected("insert", for: total))"
         }
         if scene.data.axis?.query != nil { return "1 query" }
-        guard scene.isLoaded else { return "idle" }
+        guard scene.isLoaded else {
+            return scene.queryRate > 0
+                ? Figure.compact(scene.queryRate) + canvas.pick(" queries/s", narrow: " req/s") : "idle"
+        }
         if scene.options.contains(.batchTime), let seconds = scene.load?.lastBatchSeconds {
             return Figure.decimal(seconds, places: 1) + canvas.pick(" s per batch", narrow: " s/batch")
         }

@@ -58,7 +58,10 @@ extension ShardsScene {
             let all: String = asked.count == 2 ? "both" : "all \(asked.count)"
             let several: String = asked.count == data.shards.count ? all : "\(asked.count)"
             let shards = asked.count == 1 ? "only \(data.shards[first].name)" : "\(several) shards"
-            sentences.append("The query asked \(shards).")
+            sentences.append(
+                queryOnlyLooksTargeted
+                    ? "The query is not targeted: it asked \(shards) because no other has chunks."
+                    : "The query asked \(shards).")
         }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
@@ -134,7 +137,10 @@ extension ShardsScene {
             headlines.append(Headline(Figure.percent(hottest.share), label, measure: "inserts"))
         }
         if let asked = data.axis?.query?.shards.count {
-            headlines.append(Headline("\(asked) of \(data.shards.count)", "Shards asked", measure: "asked"))
+            headlines.append(
+                queryOnlyLooksTargeted
+                    ? Headline("All", "Chunks searched", measure: "asked")
+                    : Headline("\(asked) of \(data.shards.count)", "Shards asked", measure: "asked"))
         }
         if headlines.isEmpty, data.documents > 0, let name = data.namespace?.collection {
             headlines.append(

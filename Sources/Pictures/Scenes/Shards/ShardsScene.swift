@@ -21,6 +21,8 @@ package struct ShardsScene: Scene {
 
     let data: ShardingSnapshot
     let load: InsertLoadSnapshot?
+    /// The queries per second that loads send to the collection.
+    let queryRate: Double
     /// The fraction of time that each shard is busy; empty without a load.
     let utilisation: [String: Double]
     let atlas: RequestedCluster?
@@ -64,6 +66,9 @@ package struct ShardsScene: Scene {
         let draining = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
         let namespace = Self.namespace(among: wanted, draining: draining, in: sandbox)
         load = namespace.flatMap(sandbox.platform.insertLoadSnapshot)
+        let queries =
+            sandbox.platform.queryNames.isEmpty ? [] : sandbox.platform.queriesSnapshot(in: sandbox.cluster).queries
+        queryRate = queries.filter { $0.namespace == namespace }.reduce(0) { $0 + $1.offeredRate }
         var data = sandbox.cluster.shardingSnapshot(of: namespace, arriving: load?.sample ?? [], since: focus.start)
         stalledShard = Self.stalledShard(in: data)
         documentsToDrain =
@@ -158,6 +163,11 @@ package struct ShardsScene: Scene {
         canvas.named(["keys"]) {
             KeyAxisDrawing(scene: self, canvas: canvas).draw()
         }
+    }
+
+    /// Whether the last query skipped shards only because they have no chunks.
+    var queryOnlyLooksTargeted: Bool {
+        data.axis?.query.map { $0.spans == nil && $0.shards.count < data.shards.count } ?? false
     }
 
     var isLoaded: Bool { load?.isRunning == true }

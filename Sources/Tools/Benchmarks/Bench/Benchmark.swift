@@ -28,7 +28,7 @@ package struct Benchmark: Sendable {
     package static let all: [Benchmark] = [
         .proof07, .proof07Billion, .kernel, .traffic, .mm1, .calls, .nodes32, .clusterReady, .version, .replayOverview,
         .replaySetup, .replayExecute, .verify, .regrade, .copying, .insert, .insertMajority, .dataFile, .find,
-        .findMajority, .findScale, .curious, .queries, .queryPrices,
+        .findMajority, .findScale, .curious, .queries, .queryPrices, .keys,
         .fork,
         .balancerRound,
         .elasticDay, .swarm, .elasticSwarm,

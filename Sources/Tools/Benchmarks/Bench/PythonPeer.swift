@@ -11,8 +11,8 @@ struct PythonPeer {
             let output: String = PythonScript(source: script).output(of: python, showsErrors: false)
         else { return nil }
         let words = output.split(whereSeparator: \.isWhitespace)
-        guard words.count == 2, let value = Double(words[0]) else { return nil }
-        return BenchResult.Peer(name: "\(library) \(words[1]), \(work)", value: value)
+        guard words.count >= 2, let value = Double(words[0]) else { return nil }
+        return BenchResult.Peer(name: "\(library) \(words[1...].joined(separator: " ")), \(work)", value: value)
     }
 
     var absence: String { PythonScript.missingLibraryMessage(for: library) }

@@ -78,8 +78,10 @@ struct CataloguePage {
         for course in overview.sections {
             let isPath: Bool = course.course != nil && course.course?.id == overview.catalogue.introductoryCourse
             sections += section(course, isPath: isPath, isCompact: followsPath)
+            if isPath { sections += KeysPage.invitation(for: visitor) }
             followsPath = followsPath || isPath
         }
+        if !followsPath { sections += KeysPage.invitation(for: visitor) }
         guard overview.isLimitedToClasses else { return sections }
         return """
             <details class="library">

@@ -53,6 +53,7 @@ struct FinishPage {
             \(gradePanel)
             \(CaseOffer(session: session, address: address, access: visitor.access, prose: prose).panel)
             \(showsRules ? rules(in: section) : nil)
+            \(if: showsRules && overview != nil && plan.lab.tags.contains("sharding"), KeysPage.invitation(for: visitor))
             <div class="panels">\(scene)\(steps)</div>
             \(session.isFinished ? nextSteps(in: section) : nil)
             \(session.isFinished && !showsRules ? concepts : nil)

@@ -6,11 +6,11 @@ package struct ReturnPath: Sendable {
 
     package static let field = "next"
     private static let maxBytes = 2_000
-    private static let starts = ["/labs/", "/courses/", "/join/", LabAddress.sandboxPath]
+    private static let starts = ["/labs/", "/courses/", "/join/", LabAddress.sandboxPath, KeysRoutes.path]
 
     /// Nil unless it is one of the learners' pages, so a link cannot send anybody to another site.
-    init?(_ text: String?) {
-        guard let text, text.utf8.count <= Self.maxBytes, Self.starts.contains(where: text.hasPrefix),
+    init?(_ text: String?, below starts: [String] = Self.starts) {
+        guard let text, text.utf8.count <= Self.maxBytes, starts.contains(where: text.hasPrefix),
             text.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != UInt8(ascii: "\\") }),
             !text.prefix(while: { $0 != "?" }).lowercased().replacing("%2e", with: ".").contains("..")
         else { return nil }

@@ -1,0 +1,64 @@
+import LabEngine
+import LabSandbox
+import LabViews
+
+/// What a visitor asks of the page that compares shard keys.
+struct KeysForm: Sendable {
+    /// Empty for the bundled sample.
+    let upload: String
+    let options: String
+    let question: KeyQuestion
+    /// The row whose details are shown.
+    let shown: Int?
+    private let pairs: [(name: String, value: String)]
+
+    static let optionsLabel: String = "How to read the file"
+
+    init(_ fields: FormFields) {
+        func texts(_ name: String) -> [String] { fields.all(name).map(FormFields.message).filter { !$0.isEmpty } }
+        upload = fields["data"] ?? ""
+        options = fields.message("read")
+        shown = fields.number("show")
+        pairs = fields.pairs.filter { $0.name != "show" }
+        let typed = KeyQuestion(
+            keys: texts("key"), queries: texts("query"), unique: texts("unique"), order: texts("order").first,
+            size: texts("size").first)
+        question = pairs.isEmpty ? SampleInvoices.question : typed
+    }
+
+    func path(showing row: Int) -> String {
+        let parts = pairs.map { "\(LabAddress.encoded($0.name))=\(LabAddress.encoded($0.value))&" }
+        return "\(KeysRoutes.path)?\(parts.joined())show=\(row)#key"
+    }
+
+    /// Each list ends with an empty field, so adding an entry needs no script.
+    func markup(for comparison: KeyComparison?) -> Markup {
+        let queries = question.queries.enumerated().map { field("Query \($0 + 1)", "query", $1) }
+        let keys = question.keys.enumerated().map { field("Your key \($0 + 1)", "key", $1) }
+        let names = (comparison?.fields ?? []).map { field -> Markup in "<option value=\"\(field.name)\"></option>" }
+        return """
+            <form action="\(url: KeysRoutes.path)" spellcheck="false" autocapitalize="off" autocomplete="off">
+              <input type="hidden" name="data" value="\(upload)">
+              <div class="pair">
+                \(field("Full collection size", "size", question.size, hint: "such as 500 GB"))
+                <label>Order of arrival
+                  <input name="order" list="fields" value="\(question.order ?? "")" placeholder="\(comparison?.order ?? "a field")">
+                </label>
+              </div>
+              <datalist id="fields">\(names)</datalist>
+              \(queries)
+              \(field("Add a query", "query", hint: #"{ field: "$$doc.field" }"#))
+              <p class="dim"><code>"$$doc.field"</code> takes its values from the file.</p>
+              \(field("Unique index (optional)", "unique", question.unique.first, hint: "field, other"))
+              \(keys)
+              \(field("Try another key", "key", hint: #"{ field: 1, other: "hashed" }"#))
+              \(if: !upload.isEmpty, field(Self.optionsLabel + " (optional)", "read", options, hint: "dates: day-first, missing: [NA]"))
+              <button class="main">Compare</button>
+            </form>
+            """
+    }
+
+    private func field(_ label: String, _ name: String, _ value: String? = nil, hint: String = "") -> Markup {
+        "<label>\(label) <input name=\"\(name)\" value=\"\(value ?? "")\" placeholder=\"\(hint)\"></label>"
+    }
+}

@@ -1,0 +1,138 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabSandbox
+import LabTerminal
+import LabViews
+
+/// A form beside a table of shard keys, and the details of one of them.
+struct KeysPage: Sendable {
+    let form: KeysForm
+    let visitor: Visitor
+    var comparison: KeyComparison?
+    var warnings: [String] = []
+    var problem: String?
+
+    private static let title: String = "Try shard keys"
+
+    /// The link on the home page, and at the end of a lab on sharding.
+    static func invitation(for visitor: Visitor) -> Markup {
+        """
+        <section class="invitation card">
+          <div>
+            <h2>Which shard key suits \(visitor.isOwner ? "your data" : "a collection")?</h2>
+            <p>Compare keys on a sample\(if: visitor.isOwner, " or on your own export"), and see where inserts and queries would go.</p>
+          </div>
+          <a class="button" href="\(url: KeysRoutes.path)">\(title)</a>
+        </section>
+        """
+    }
+
+    func markup() -> String {
+        let notes = (warnings + (comparison?.notes ?? [])).map { note -> Markup in "<li>\(note)</li>" }
+        return SiteFrame.page(
+            Self.title, visitor: visitor, style: "keys", banner: visitor.learnerView?.banner,
+            head: """
+                <link rel="stylesheet" href="\(url: PageFiles.address("keys.css"))">
+                <script type="module" src="\(url: PageFiles.address("keys.js"))"></script>
+                """,
+            """
+            <div class="keys-form">
+              <h1>\(Self.title)</h1>
+              \(source)
+              \(form.markup(for: comparison))
+            </div>
+            <div class="keys-results">
+              \(problem.map { "<p class=\"notice\" role=\"alert\">\($0)</p>" })
+              \(if: !notes.isEmpty, "<ul class=\"keys-notes\" role=\"list\">\(notes)</ul>")
+              \(comparison.map(results))
+              <details class="dim">
+                <summary>The file must be a fair sample. Confirm your choice with <code>analyzeShardKey</code>.</summary>
+                <p>Export a random 1 %: <code>\(DataFile.exportCommand)</code></p>
+                <p>On the cluster, index the key and run <code>db.NAME.analyzeShardKey(KEY)</code>.</p>
+              </details>
+            </div>
+            """)
+    }
+
+    private var source: Markup {
+        let fields = comparison.map { comparison -> Markup in
+            let rows = comparison.fields.map { field -> Markup in "<dt>\(field.name)</dt><dd>\(field.example)</dd>" }
+            return "<details><summary>\(KeysText(comparison).size)</summary><dl translate=\"no\">\(rows)</dl></details>"
+        }
+        let delete: Markup =
+            "<form method=\"post\" action=\"\(url: KeysRoutes.deletePath)\"><button class=\"small\">Delete</button></form>"
+        let upload: Markup = """
+            <form method="post" action="\(url: KeysRoutes.uploadPath)" enctype="multipart/form-data" id="upload">
+              <label>Your own export, as CSV or JSON
+                <input type="file" name="file" required data-max-bytes="\(AttachedFile.maxBytes)" data-refusal="\(KeysRoutes.tooLarge)">
+              </label>
+              <button class="small">Upload</button>
+              <p class="dim" role="status">It stays on this computer, for a day.</p>
+            </form>
+            """
+        return """
+            <div class="keys-file">
+              <div><b>\(UploadedSample.name(of: form.upload))</b> \(form.upload.isEmpty || !visitor.isOwner ? "<span class=\"tag on\">Sample</span>" : delete)</div>
+              \(fields)
+              \(visitor.isOwner ? upload : "<p class=\"dim\">For your own data, run <code>shardlab keys FILE</code> on your computer.</p>")
+            </div>
+            """
+    }
+
+    private func results(_ comparison: KeyComparison) -> Markup {
+        let text = KeysText(comparison)
+        // The sample opens with a key that looks sound and is not.
+        let trap = comparison.keys.firstIndex { form.upload.isEmpty && $0.weaknesses.first?.kind == .hotChunk }
+        let wanted = form.shown ?? form.question.keys.indices.last ?? trap ?? 0
+        let shown = comparison.keys.indices.contains(wanted) ? wanted : 0
+        let rows = comparison.keys.enumerated().map { row, key -> Markup in
+            let cells = text.cells(of: key).map { cell -> Markup in
+                "<td\(class: cell.isWeak ? "weak" : "")>\(cell.text)</td>"
+            }
+            let summary =
+                key.refused == nil ? key.weaknesses.first?.summary ?? "Nothing found" : "MongoDB would refuse it"
+            return """
+                <tr>
+                  <th scope="row"><a href="\(url: form.path(showing: row))"\(if: row == shown, " aria-current=\"true\"")><code>\(key.text)</code></a></th>
+                  \(cells)<td\(class: key.refused == nil ? "" : "error")>\(summary)</td>
+                </tr>
+                """
+        }
+        let headings = (["Shard key"] + text.headings + ["Watch out for"]).map { title -> Markup in
+            "<th scope=\"col\">\(title)</th>"
+        }
+        let legend = KeysText.legend.map { entry -> Markup in "<p><b>\(entry.term):</b> \(entry.meaning)</p>" }
+        return """
+            <div class="card wide"><table><thead><tr>\(headings)</tr></thead><tbody>\(rows)</tbody></table></div>
+            \(details(of: comparison.keys[shown], text))
+            <details class="dim"><summary>What the columns mean</summary>\(legend)</details>
+            """
+    }
+
+    private func details(of key: KeyReport, _ text: KeysText) -> Markup {
+        let point = ShardedSample.startingPoint(
+            upload: form.upload, options: form.options, key: key.text, queries: form.question.queries)
+        let open = point.map { point -> Markup in
+            "<a class=\"button\" href=\"\(url: LabAddress(lab: point.labID).path())\">Open in the sandbox</a>"
+        }
+        let weaknesses = key.weaknesses.map { weakness -> Markup in
+            let path = LabAddress(lab: KeyWeakness.lab).path("", [("step", String(weakness.step))])
+            return
+                "<li class=\"weak\">\(weakness.message) <a href=\"\(url: path)\">Learn why in step \(weakness.step)</a></li>"
+        }
+        return """
+            <section class="card" id="key">
+              <header><h2><code>\(key.text)</code></h2>\(key.refused == nil ? open : nil)</header>
+              <ul role="list">
+                \(key.refused.map { "<li class=\"weak error\">\($0)</li>" })
+                \(if: key.refused == nil && weaknesses.isEmpty, "<li>No weakness was found.</li>")
+                \(weaknesses)
+                \(text.ranges(of: key).map { range -> Markup in "<li>\(range)</li>" })
+                \(if: key.queries.isEmpty, "<li>Add your frequent queries, to see which of them would ask every shard.</li>")
+              </ul>
+              \(InsertMap(key: key).markup())
+            </section>
+            """
+    }
+}

@@ -1,0 +1,68 @@
+import DataFiles
+import Foundation
+import HTTPTypes
+import Hummingbird
+import LabEngine
+import LabFormat
+import LabHosting
+import QueryLanguage
+import Storage
+
+/// The page that compares shard keys. Its state is its address.
+struct KeysRoutes: Sendable {
+    let services: SiteServices
+
+    static let path: String = "/keys"
+    static let uploadPath: String = "/keys/upload"
+    static let deletePath: String = "/keys/delete"
+    static let tooLarge: String = DataFile.tooLarge.text(file: "Upload refused", optionsPlace: "")
+
+    /// It parses the file and the queries, so it belongs in a worker.
+    func addPage(to router: SiteRouter) {
+        router.get(Self.path, for: .signedIn) { [host = services.host] request, context in
+            let visitor = try context.visitor
+            let form = KeysForm(request.query)
+            let page = try await host.runSerially(for: visitor.person.learner) { Self.page(form, visitor, on: host) }
+            return await host.render(for: visitor.person.learner) {
+                .page(page.markup(), status: page.problem == nil ? .ok : .unprocessableContent)
+            }
+        }
+    }
+
+    /// Only for a personal server, so that nobody's data ends up on a class server.
+    func addUploads(to router: SiteRouter) {
+        let upload = UploadedSample(in: services.host.store)
+        router.post(Self.uploadPath, for: .signedIn) { request, _ in
+            let form: MultipartForm
+            do {
+                form = try await services.forms.upload(of: request, maxBytes: AttachedFile.maxBytes)
+            } catch let error as SiteError where error.status == .contentTooLarge {
+                throw SiteError(error.status, Self.tooLarge)
+            }
+            guard let file = form.files.first else { throw SiteError(.badRequest, "Choose a CSV or JSON file.") }
+            let id = try await services.host.render(for: "") { try upload.save(file.bytes, name: file.name) }
+            return .seeOther("\(Self.path)?data=\(LabAddress.encoded(id))")
+        }
+        router.post(Self.deletePath, for: .signedIn) { _, _ in
+            try await services.host.render(for: "") { try upload.delete() }
+            return .seeOther(Self.path)
+        }
+    }
+
+    private static func page(_ form: KeysForm, _ visitor: Visitor, on host: LabHost) -> KeysPage {
+        var page = KeysPage(form: form, visitor: visitor)
+        func text(_ problem: DataProblem) -> String {
+            problem.text(file: UploadedSample.name(of: form.upload), optionsPlace: "\"\(KeysForm.optionsLabel)\"")
+        }
+        do throws(DataProblem) {
+            let file = try UploadedSample.file(form.upload, options: form.options, on: host)
+            page.warnings = file.data.warnings.map(text)
+            do { page.comparison = try form.question.answer(on: file, addsProposals: true) } catch {
+                page.problem = error.message
+            }
+        } catch {
+            page.problem = text(error)
+        }
+        return page
+    }
+}

@@ -1,0 +1,62 @@
+import ArgumentParser
+import DataFiles
+import Foundation
+import LabEngine
+import LabFormat
+import LabSandbox
+import LabTerminal
+import LabViews
+import SystemIO
+
+/// How a user's own data file is read.
+struct DataFileOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp("How to read the file, such as 'dates: day-first, missing: [NA]'.", valueName: "options"))
+    var read: String?
+
+    /// - Parameter path: `-` for standard input.
+    func file(at path: String) throws(PlainError) -> DataFile {
+        let name = path == "-" ? "stdin" : URL(filePath: path).lastPathComponent
+        let data: Data?
+        do {
+            let handle = path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(filePath: path))
+            data = try handle.read(upToCount: AttachedFile.maxBytes + 1)
+        } catch {
+            let reason = FileManager.default.fileExists(atPath: path) ? "it is not a readable file" : "no such file"
+            throw PlainError("Cannot read \(path): \(reason).")
+        }
+        do {
+            let file = try DataFile(name: name, bytes: Array(data ?? Data()), options: read ?? "")
+            for warning in file.data.warnings { Console.warn(Self.text(of: warning, in: name)) }
+            return file
+        } catch {
+            throw PlainError(Self.text(of: error, in: name))
+        }
+    }
+
+    fileprivate static func text(of problem: DataProblem, in file: String) -> String {
+        TerminalText.cleanLine(problem.text(file: file, optionsPlace: "--read"))
+    }
+}
+
+/// `--load`, for the commands that start a cluster without a lab.
+struct LoadOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp("Load a CSV or JSON file: orders.csv becomes test.orders.", valueName: "file"),
+        completion: .file())
+    var load: String?
+
+    @OptionGroup var reading: DataFileOptions
+
+    func validate() throws {
+        guard load != nil || reading.read == nil else { throw ValidationError("--read requires --load.") }
+    }
+
+    func file() throws(PlainError) -> DataFile? { try load.map(reading.file) }
+
+    func load(into sandbox: inout Sandbox) throws(PlainError) {
+        guard let file = try file() else { return }
+        do { try file.load(into: &sandbox) } catch { throw PlainError(DataFileOptions.text(of: error, in: file.name)) }
+        Console.printError(file.loadedMessage)
+    }
+}

@@ -1,0 +1,85 @@
+import Foundation
+import LabEngine
+import SystemIO
+
+extension Benchmark {
+    /// `shardlab keys` as a whole process, and the same questions on a real server if `mongod` is on the PATH.
+    static let keys = Benchmark(name: "keys") { () throws -> [BenchResult] in
+        let file = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(UUID().uuidString).json")
+        defer { try? FileManager.default.removeItem(at: file) }
+        let bench = KeysBench(file: file)
+        let small = try bench.cost(documents: 10_000)
+        let large = try bench.cost(documents: 100_000)
+        let real = bench.peer.measured()
+        let work = "8 keys and 4 queries on 100,000 documents, CPU time of the whole process, median of 3"
+        return [
+            .time(
+                "keys", seconds: large.seconds, wanted: 2,
+                conditions: Conditions.with(work + (real == nil ? "; mongod or pymongo was not found" : "")),
+                peers: real.map { [$0] } ?? []),
+            BenchResult(
+                name: "keys-memory", value: large.bytes, unit: "B", better: .lower, wanted: 400e6,
+                conditions: Conditions.with("peak resident memory of that process")),
+            BenchResult(
+                name: "keys-growth", value: large.seconds / small.seconds, unit: "x", better: .lower, wanted: 12,
+                conditions: Conditions.with("CPU time for 100,000 documents, divided by that for 10,000")),
+        ]
+    }
+}
+
+private struct KeysBench {
+    let file: URL
+
+    private static let keys: [String] = [
+        #"{"tenant":1}"#, #"{"tenant":"hashed"}"#, #"{"tenant":1,"created":1}"#, #"{"tenant":1,"number":"hashed"}"#,
+        #"{"number":1}"#, #"{"number":"hashed"}"#, #"{"created":1}"#, #"{"day":"hashed"}"#,
+    ]
+    private static let queries: [String] =
+        SampleInvoices.question.queries + [
+            #"{ created: { $gte: "$$doc.created" } }"#, #"[{ $match: { day: "$$doc.day" } }]"#,
+        ]
+
+    func cost(documents: Int) throws -> (seconds: Double, bytes: Double) {
+        try Data(SampleInvoices.bytes(count: documents)).write(to: file)
+        let options = Self.keys.flatMap { ["--key", $0] } + Self.queries.flatMap { ["--query", $0] }
+        let costs = try (0..<3).map { _ -> (seconds: Double, bytes: Double) in
+            let process = try ChildProcess(
+                .task, executable: "/proc/self/exe", arguments: ["keys", file.path, "--order", "created"] + options)
+            _ = try? FileHandle(fileDescriptor: process.socket, closeOnDealloc: true).readToEnd()
+            var status: Int32 = 0
+            var usage = rusage()
+            guard wait4(process.id, &status, 0, &usage) > 0, status == 0 else {
+                throw PlainError("shardlab keys failed during the benchmark.", kind: .bug)
+            }
+            let times = [usage.ru_utime, usage.ru_stime].map { Double($0.tv_sec) + Double($0.tv_usec) / 1e6 }
+            return (times.reduce(0, +), Double(usage.ru_maxrss) * 1_024)
+        }
+        return costs.sorted { $0.seconds < $1.seconds }[1]
+    }
+
+    var peer: PythonPeer {
+        PythonPeer(
+            library: "pymongo", work: "wall time of importing, indexing and analyzeShardKey",
+            script: """
+                \(WireScript.servers)
+
+                from bson import json_util
+                with contextlib.ExitStack() as stack:
+                    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="shardlab-bench-"))
+                    with socket.create_server(("127.0.0.1", 0)) as probe:
+                        port = probe.getsockname()[1]
+                    options = ["--bind_ip", "127.0.0.1", "--port", str(port), "--replSet", "keys", "--dbpath", folder]
+                    spawn(stack, [], ["mongod", "--nounixsocket", *options], stdout=subprocess.DEVNULL)
+                    client = connect(stack, port)
+                    client.admin.command("replSetInitiate")
+                    wait_until(lambda: client.admin.command("hello")["isWritablePrimary"])
+                    documents = [json_util.loads(line) for line in open(\(file.path.debugDescription))]
+                    start = time.perf_counter()
+                    client.test.invoices.insert_many(documents)
+                    for key in [\(Self.keys.joined(separator: ", "))]:
+                        client.test.invoices.create_index(list(key.items()))
+                        client.admin.command("analyzeShardKey", "test.invoices", key=key, readWriteDistribution=False)
+                    print(time.perf_counter() - start, "on", build(client))
+                """)
+    }
+}
