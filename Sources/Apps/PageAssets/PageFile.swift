@@ -16,11 +16,14 @@ package struct PageFile: Sendable {
             "charts", "stage", "exercises", "sandbox", "catalogue", "account", "grade", "help", "phone", "board",
             "review", "tiles", "growing", "editor", "results",
         ],
-        "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions"],
+        "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions", "guide"],
         "handout.css": ["base", "prose", "images", "charts", "results", "handout", "summary", "handout-print"],
         "summary.css": ["summary", "cheat-sheet"],
+        "keys.css": ["keys"],
         "lab-picker.css": ["lab-picker"],
         "live-sandbox.css": ["live-sandbox"],
+        "demo.css": ["demo"],
+        "manual.css": ["manual"],
         "preview.css": ["preview"],
     ]
 

@@ -20,6 +20,7 @@ struct ShardLab: ParsableCommand {
                 name: "Learn",
                 subcommands: [
                     Run.self, Serve.self, List.self, Show.self, Submit.self, Report.self, Add.self, Remove.self,
+                    Docs.self,
                 ]),
             CommandGroup(
                 name: "Teach",
@@ -27,7 +28,7 @@ struct ShardLab: ParsableCommand {
             CommandGroup(
                 name: "Write labs",
                 subcommands: [New.self, Preview.self, Lint.self, Test.self, Schema.self, PackCommand.self]),
-            CommandGroup(name: "Connect", subcommands: [SandboxCommand.self, ShellCommand.self]),
+            CommandGroup(name: "Connect", subcommands: [SandboxCommand.self, ShellCommand.self, Keys.self]),
             CommandGroup(name: "Operate", subcommands: [StoreCommand.self, LTICommand.self, Bench.self, Version.self]),
         ])
 
@@ -36,6 +37,7 @@ struct ShardLab: ParsableCommand {
           shardlab run scale-out/overview        Start the first lab in the terminal.
           shardlab serve --host 0.0.0.0          Run a class that joins in a browser.
           shardlab verify work --csv grades.csv  Grade a folder of submissions.
+          shardlab docs late credit              Search the manual.
         """
 
     /// Parses the arguments, runs the command and ends the process with its exit code.
@@ -100,7 +102,7 @@ struct ShardLab: ParsableCommand {
         let text = fullMessage(for: error)
         if exitCode(for: error) == .success {
             do {
-                try Console.print(text == helpMessage() ? overview(from: text) : text)
+                try Console.print(text == helpMessage() ? overview(from: text) : Docs.linking(text))
                 return .success
             } catch {
                 return fail(with: error)

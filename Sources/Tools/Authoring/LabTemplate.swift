@@ -35,6 +35,8 @@ package enum LabTemplate {
 
         \(placeholders[1]). Variables, such as ${count}, get a different value for each learner.
 
+        <!-- The tutorial: shardlab docs write/FirstLab. Every block and key: shardlab docs reference/LabFormat -->
+
         ## Insert documents
 
         ```step

@@ -28,10 +28,10 @@ struct RoleTests {
             "GET /health", "GET /healthz", "GET /readyz", "GET /files/{version}", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /lti/login", "POST /lti/login", "POST /lti/launch",
             "POST /lti/deep-link", "GET /lti/jwks", "GET /lti/register", "GET /preview", "POST /preview",
-            "GET /preview/version",
+            "GET /preview/version", "GET /docs", "GET /docs/{topic}/{name}",
         ]
         /// The routes below these only concern the caller's own work and account.
-        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join", "driver-port"]
+        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "keys", "account", "join", "driver-port"]
         /// The list has only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"

@@ -25,6 +25,7 @@ extension SiteRouter {
         router.add(middleware: ConcurrencyMiddleware())
         router.add(middleware: HelpMiddleware(services: authenticator.services))
         router.addPageFiles()
+        ManualRoutes.add(to: router, host: authenticator.services.host)
         monitoring?.addHealth(to: router, services: authenticator.services)
         if access != .owner { monitoring?.addMetrics(to: router) }
         return router
@@ -47,9 +48,13 @@ extension SiteRouter {
             let assignments = AssignmentRoutes(services: services, labs: labs)
             add(middleware: AssignmentMiddleware(routes: assignments))
             assignments.add(to: self)
+            add(middleware: HiddenNames())
+            HiddenNames.addRoute(to: self, forms: services.forms)
             LearnerView.addRoute(to: self)
             HelpRoutes(services: services, labs: labs).add(to: self)
             DashboardRoutes(services: services, labs: labs).add(to: self)
+        } else {
+            KeysRoutes(services: services).addUploads(to: self)
         }
         DraftRoutes(services: services, labs: labs).add(to: self)
         HomeRoutes(host: services.host, labs: labs, authenticator: authenticator).add(to: self)

@@ -8,6 +8,8 @@ struct LinkHints {
     /// Nil outside a session.
     var plan: LabPlan?
     var currentStep = 1
+    /// Whether the files are pages of the manual instead of labs.
+    var isManual: Bool = false
 
     /// Nil if the link cannot be followed, or if its text already names the target.
     func hint(for destination: String, text: String) -> String? {
@@ -20,6 +22,7 @@ struct LinkHints {
         case .lab(let id, let anchor):
             if let plan, id == plan.lab.id { return step(at: anchor, in: plan, text: text) }
             if id == file { return nil }
+            if isManual { return "shardlab docs \(id)" + (anchor.map { "#\($0)" } ?? "") }
             return "shardlab run \(id)" + (anchor.map { ", at \"\($0.replacing("-", with: " "))\"" } ?? "")
         case .enhancements(let topic, let anchor):
             return plan?.enhancement(topic: topic, anchor: anchor).map { ":text \($0.id)" }

@@ -3,6 +3,7 @@ import Authoring
 import Foundation
 import LabFormat
 import LabLibrary
+import LabTerminal
 import SystemIO
 
 /// Finds mistakes in labs, enhancements and courses.
@@ -69,6 +70,10 @@ struct Lint: ParsableCommand {
                 diagnostics = try LintPaths.diagnostics(paths, in: library)
             }
             try format.print(diagnostics, arguments: name.map { [$0] } ?? paths, unsaved: unsaved)
+            if format == .text, TerminalFacts.now().isOutputTerminal, let rule = diagnostics.first?.rule {
+                try Console.print(
+                    "\nFor the rule, see: shardlab docs \(rule)\nFor the syntax:    shardlab docs lab format")
+            }
             if diagnostics.contains(where: { $0.severity == .error }) { throw ExitStatus.failed }
         }
     }

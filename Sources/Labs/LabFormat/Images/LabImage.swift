@@ -45,7 +45,7 @@ package struct LabImage: Sendable {
     }
 
     /// Recognises the format by the content, whatever the file's name. Linear in the size.
-    static func check(_ bytes: [UInt8]) -> Result<LabImage, ImageProblem> {
+    package static func check(_ bytes: [UInt8]) -> Result<LabImage, ImageProblem> {
         let image: LabImage
         do throws(ImageProblem) {
             if bytes.starts(with: PNGReader.signature.prefix(4)) {

@@ -183,8 +183,8 @@ extension Library {
     }
 }
 
-/// The labs, enhancements and courses that are part of the program, by path: `labs/topic/name.md` as they are now, and
-/// `released/VERSION.tar.gz` for those of earlier releases.
+/// The files that are part of the program, by path: `labs/topic/name.md` for today's labs, `released/VERSION.tar.gz` for
+/// those of earlier releases, and `Docs/` for the manual.
 enum BundledFiles {
     private static let places = Dictionary(
         uniqueKeysWithValues: (0..<bundled_file_count()).compactMap { index in

@@ -16,6 +16,16 @@ package struct ClassFrame {
             }
         }
 
+        fileprivate var manualPath: String {
+            switch self {
+            case .live: "teach/Classes#dashboard"
+            case .gradebook: "teach/Grades"
+            case .people: "teach/Classes#people"
+            case .labs: "teach/Assignments"
+            case .settings: "teach/Classes"
+            }
+        }
+
         fileprivate var title: String {
             switch self {
             case .live: "Live"
@@ -46,6 +56,7 @@ package struct ClassFrame {
             <nav class="tabs" aria-label="Class">\(Tab.allCases.filter(isAllowed).map(link))</nav>
             \(joining)
             <a class="button small" href="\(url: address.path(LearnerView.part))">View as a learner</a>
+            <a class="account" href="\(url: ManualRoutes.path)/\(tab.manualPath)">Manual</a>
             """
         return Self.page(
             "\(title) - \(labClass.name)", bar: bar, script: script, notice: notice,

@@ -1,0 +1,31 @@
+import Hummingbird
+import LabFormat
+import LabHosting
+import LabLibrary
+
+/// The manual needs no sign-in, because it also explains how to get one.
+enum ManualRoutes {
+    static let path: String = "/docs"
+
+    static func add(to router: SiteRouter, host: LabHost) {
+        // All readers share one queue, so that they cannot crowd out learners.
+        let queue = "\nmanual"
+        router.get(path, for: .anonymous) { request, _ in
+            let query = request.query["q"] ?? ""
+            return .page(
+                await host.render(for: queue) { query.isEmpty ? ManualPage.contents : ManualPage.results(for: query) })
+        }
+        router.get(path + "/:topic/:name", for: .anonymous) { request, context in
+            let topic = try context.parameters.require("topic")
+            let name = try context.parameters.require("name")
+            if topic == "images", let image = Manual.image(named: name) {
+                return StaticFile(type: image.info.format.mediaType, bytes: image.bytes, isCompressible: false)
+                    .response(to: request, cacheControl: "max-age=3600")
+            }
+            guard let entry = Manual.entry(named: "\(topic)/\(name)") else {
+                throw SiteError(.notFound, "Page not found.")
+            }
+            return .page(await host.render(for: queue) { ManualPage.page(entry) })
+        }
+    }
+}

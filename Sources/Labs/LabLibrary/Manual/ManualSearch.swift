@@ -1,0 +1,101 @@
+import Foundation
+import LabFormat
+
+/// Ranks the sections of the manual with BM25.
+package enum ManualSearch {
+    package struct Hit: Sendable {
+        package let section: ManualSection
+        /// The paragraph, item or table row that matches best, as plain text.
+        package let excerpt: String
+    }
+
+    private struct Document {
+        let section: ManualSection
+        let length: Int
+        var counts: [String: Double] = [:]
+        let titleTerms: Set<String>
+
+        init(_ section: ManualSection) {
+            self.section = section
+            let body = section.blocks.flatMap(\.passages).flatMap(terms)
+            length = body.count
+            titleTerms = Set(terms(in: section.title.plainText))
+            for term in body + terms(in: section.fullTitle) { counts[term, default: 0] += 1 }
+        }
+
+        func weight(of term: String) -> Double {
+            guard let count = counts[term] else { return 0 }
+            let saturated = 2.2 * count / (count + 0.6 + 0.6 * min(Double(length), 1_000) / 200)
+            return saturated + (titleTerms.contains(term) ? 1.2 : 0)
+        }
+    }
+
+    private static let maxHits: Int = 10
+    private static let maxTerms: Int = 20
+    private static let maxExcerptLength: Int = 240
+    private static let stopWords: Set<Substring> = Set(
+        "a an and are can do does for how i in is my of on the to what with".split(separator: " "))
+    private static let documents: [Document] = Manual.entries.flatMap(Manual.sections).map(Document.init)
+
+    package static func hits(for query: String) -> [Hit] {
+        let wanted = terms(in: query).prefix(maxTerms).map { term in
+            (
+                term: term,
+                rarity: log(1 + Double(documents.count) / Double(1 + documents.count { $0.counts[term] != nil }))
+            )
+        }
+        let scored = documents.map { document in
+            let matches = wanted.map { $0.rarity * document.weight(of: $0.term) }.filter { $0 > 0 }
+            // Most questions are answered by a guide, and few by the pages for contributors.
+            let id = document.section.page.id
+            let priority = id.hasPrefix("internals/") ? 0.6 : id.hasPrefix("reference/") ? 0.85 : 1
+            return (section: document.section, score: matches.reduce(0, +) * Double(matches.count) * priority)
+        }
+        return scored.filter { $0.score > 0 }.sorted { $0.score > $1.score }.prefix(maxHits).map { section, _ in
+            let passages = section.blocks.flatMap(\.passages).map { text in
+                let own = Set(terms(in: text))
+                return (text: text, score: wanted.reduce(0) { $0 + (own.contains($1.term) ? $1.rarity : 0) })
+            }
+            let best = passages.max { $0.score < $1.score }?.text ?? ""
+            return Hit(
+                section: section,
+                excerpt: best.count > maxExcerptLength ? best.prefix(maxExcerptLength) + "\u{2026}" : best)
+        }
+    }
+
+    /// Word stems in lower case. A hyphenated name also counts as a whole, and "back up" as "backup".
+    private static func terms(in text: String) -> [String] {
+        let words = text.lowercased().utf8.split { $0 != UInt8(ascii: "-") && isalnum(Int32($0)) == 0 }.map(
+            Substring.init)
+        var terms: [String] = []
+        for word in words {
+            let parts = word.split(separator: "-")
+            if parts.count > 1 { terms.append(stem(parts.joined()[...])) }
+            if word == "up", let last = terms.last { terms.append(last + "up") }
+            terms += parts.filter { !stopWords.contains($0) }.map(stem)
+        }
+        return terms
+    }
+
+    private static func stem(_ word: Substring) -> String {
+        var stem = word
+        for suffix in ["s", "ing", "ed", "e"]
+        where stem.utf8.count > suffix.utf8.count + 2 && stem.hasSuffix(suffix) && !stem.hasSuffix("ss") {
+            stem.removeLast(suffix.count)
+        }
+        return String(stem)
+    }
+}
+
+extension ProseBlock {
+    fileprivate var passages: [String] {
+        switch self {
+        case .paragraph(let texts), .heading(_, let texts): [texts.plainText]
+        case .code(_, let text): text.split(separator: "\n").map(String.init)
+        case .quote(let inner), .alert(_, let inner), .details(_, _, let inner): inner.flatMap(\.passages)
+        case .list(_, _, let items): items.joined().flatMap(\.passages)
+        case .table(let table): table.rows.map { $0.map(\.plainText).joined(separator: " \u{B7} ") }
+        case .footnotes, .rule: []
+        }
+    }
+}
