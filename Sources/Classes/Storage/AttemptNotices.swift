@@ -16,7 +16,7 @@ extension Attempt {
         case .keptOld where editionOffer != nil: break
         case .keptOld where needsRegrade:
             lines.append(
-                "The lab has changed since you started. You will continue with the old edition until your instructor regrades it. A new attempt uses the new edition."
+                "The lab has changed since you started. You will continue with the old edition in this attempt. A new attempt uses the new edition."
             )
         case .keptOld:
             lines.append(

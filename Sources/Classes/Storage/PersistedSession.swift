@@ -50,6 +50,11 @@ package struct PersistedSession {
         }
     }
 
+    /// Continues from another state of a demonstration. A stored session cannot.
+    package mutating func rewind(to start: Session) {
+        if attempt == nil { session = start }
+    }
+
     /// Demonstrations are not stored, and neither is practice that starts at a chosen step.
     package static func isStored(mode: Mode, startsAtStep: Bool) -> Bool { mode != .demo && !startsAtStep }
 }

@@ -7,7 +7,7 @@ const MIN_REPLY_HEIGHT = 88
 
 const byId = (id) => document.getElementById(id)
 const cards = () => [...document.querySelectorAll('#text[data-cards] .step-card')]
-const demoButton = () => document.querySelector('#main-button[value=demonstrate]')
+const isDemo = document.body.matches('.demo')
 const progress = () => byId('text').querySelectorAll('[data-done], .line.ran, #debrief').length
 const awaitsContinue = (card) => ['read', 'result'].includes(card.dataset.kind) || isHeld(card)
 const lastReply = (card) => [...card.querySelectorAll('.line-reply')].at(-1)
@@ -23,18 +23,19 @@ try {
 }
 
 // `open` is the card whose action is due, and `current` may be a result that is shown before it.
-let step = { text: null }
+export let step = { text: null }
 
 // Whether the learner's last action was in the cards or the scene. Safari does not focus a button that is tapped.
 let isPressed = false
 
+let Order = CardOrder
 const resizing = new ResizeObserver(() => step.current && !showsAll && enter(step.current, false, true))
 
 function beginStep(text) {
   const { learner, attempt, step: number } = byId('content').dataset
   const lab = new URL(text.dataset.cards, location.origin)
   for (const name of ['scene', 'tab']) lab.searchParams.delete(name)
-  const order = new CardOrder(lab.pathname + lab.search, `${learner} ${attempt} ${number}`)
+  const order = new Order(lab.pathname + lab.search, `${learner} ${attempt} ${number}`)
   // Advice below the tasks makes the pane shorter.
   resizing.disconnect()
   resizing.observe(text)
@@ -79,7 +80,7 @@ function showCard(card, view) {
   const isFoldable = !showsAll && ['folded', 'reopened'].includes(view)
   setButtons(fold, isFoldable ? [['fold', ('failed' in card.dataset ? 'Failed: ' : '') + title(card, true), mark(card)]] : [])
   fold.firstChild?.setAttribute('aria-expanded', view === 'reopened')
-  const hasContinue = view === 'current' && awaitsContinue(card) && !showsAll && !demoButton()
+  const hasContinue = view === 'current' && awaitsContinue(card) && !showsAll && !isDemo
   const onward = 'failed' in card.dataset ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
   setButtons(actions, [
     ...hasContinue && (isResult(card) ? !step.order.hasLeft(card) : !viewing.isUnfinished) ? [onward] : [],
@@ -95,7 +96,7 @@ function showNext(all) {
   if (viewing.isUnfinished) button = current && isResult(current) && !step.order.hasLeft(current) ? null : ['skip', 'Skip the playback']
   else if (isSkippable && open.dataset.kind === 'prediction') button = ['continue', 'Skip this prediction']
   else if (isSkippable && next) button = ['continue', `Next: ${title(next, false)}`]
-  setButtons(byId('next-card'), button && !showsAll ? [button] : [])
+  setButtons(byId('next-card'), button && !showsAll && !isDemo ? [button] : [])
   byId('next-card').classList.toggle('ready', !current && !button && !showsAll && byId('tasks').querySelector('.tag.on') !== null)
 }
 
@@ -115,7 +116,14 @@ function contextOf(current, all) {
   return isNeeded ? source : null
 }
 
-function update() {
+// A demonstration turns the cards by its own rules.
+export function useOrder(type) {
+  Order = type
+  step.text = null
+  update()
+}
+
+export function update() {
   const text = byId('text')
   if (!text.dataset.cards) return grow([], true)
   if (text !== step.text) beginStep(text)
@@ -133,7 +141,7 @@ function update() {
   const place = step.open ? all.indexOf(step.open) : all.length
   const context = contextOf(step.current, all)
   for (const [index, card] of all.entries()) {
-    const isAnswered = card.matches('[data-done]:has(.question)') && !demoButton()
+    const isAnswered = card.matches('[data-done]:has(.question)') && !isDemo
     const isPast = step.order.hasLeft(card) || isAnswered || !isResult(card) && index < place + (viewing.isUnfinished ? 1 : 0)
     // A written question blocks nothing, so it stays in view until it is answered or skipped.
     const isOwed = isPast && card.dataset.kind === 'written' && !step.order.hasLeft(card)
@@ -245,11 +253,8 @@ document.addEventListener('click', (event) => {
   const link = event.target.closest?.('a[href^="#"]')
   if (link) return openTarget(link.getAttribute('href'))
   const button = event.target.closest?.('button')
-  if (button) isPressed = isInCards(button) || button === demoButton()
-  // In a demo, the main button also turns the cards that have nothing to play.
-  const isTurning = button && button === demoButton() && !showsAll && step.current && awaitsContinue(step.current)
-    && !step.order.hasLeft(step.current)
-  const action = actions[isTurning ? 'continue' : button?.dataset.card]
+  if (button) isPressed = isInCards(button) || isDemo
+  const action = actions[button?.dataset.card]
   if (!action) return
   event.preventDefault()
   action(button.closest('.step-card'))

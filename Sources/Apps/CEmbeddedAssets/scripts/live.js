@@ -64,7 +64,7 @@ async function update() {
   clearTimeout(timer)
   const started = ++generation
   try {
-    const response = await fetch(live.dataset.source, { signal: AbortSignal.timeout(timeoutMs) })
+    const response = await fetch(live.dataset.source, { headers: { 'X-Fetched': '1' }, signal: AbortSignal.timeout(timeoutMs) })
     const text = await response.text()
     if (started !== generation) return
     if ([401, 403, 404].includes(response.status)) {
@@ -93,7 +93,7 @@ live.addEventListener('click', ({ target }) => {
 // A reply is sent without leaving the page, so that other drafts and the scroll position stay.
 live.addEventListener('submit', async (event) => {
   const { target: form, submitter } = event
-  if (form.dataset.state === 'refused') return
+  if (form.id === 'names' || form.dataset.state === 'refused') return
   event.preventDefault()
   if (form.dataset.state === 'sending') return
   form.dataset.state = 'sending'

@@ -70,8 +70,14 @@ function addSelectionButtons(form) {
   form.querySelector('.lab-group').before(buttons)
 }
 
+function showMinutes(form) {
+  const minutes = all('[data-minutes]:has(:checked)', form).reduce((sum, row) => sum + Number(row.dataset.minutes), 0)
+  form.querySelector('#total-minutes b').textContent = `${minutes} min`
+}
+
 const labsForm = document.getElementById('labs')
 if (labsForm) addSelectionButtons(labsForm)
+labsForm?.addEventListener('change', () => showMinutes(labsForm))
 for (const group of all('.lab-group')) connectCourse(labsForm, group)
 for (const picker of all('.picker')) addNameFilter(picker)
 offerTimeZone()

@@ -28,6 +28,22 @@ extension HostedAttempt {
         return live
     }
 
+    /// Stores a demonstration that has gone back, in place of the stored one.
+    func replaceScratch(with live: inout LiveAttempt) throws(HostingError) {
+        guard case .library = host.source else { return }
+        let token = Token.random()
+        let changes: [Scratch.Change] =
+            [.remove(token: nil), .start(token: token, origin: live.ownOrigin, addsLearner: host.addsLearners)]
+            + live.session.journal.lines.map { .append($0, index: $0.n, token: token) }
+        let all = [(key.scratch.copy, Scratch.Change.remove(token: nil))] + changes.map { (key.scratch, $0) }
+        do throws(StoreError) {
+            for case let error? in try host.store.apply(all, clock: WallTime.now()) { throw error }
+        } catch {
+            throw .progress(error)
+        }
+        live.stored.ownToken = token
+    }
+
     /// Stores the last input of the shown workspace.
     func saveScratch(_ live: inout LiveAttempt) async -> StoreError? {
         guard let line = live.shown.session.journal.lines.last else { return nil }

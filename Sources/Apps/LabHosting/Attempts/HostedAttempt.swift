@@ -1,4 +1,4 @@
-package import LabEngine
+import LabEngine
 import LabFormat
 import LabShell
 import Storage
@@ -72,13 +72,6 @@ package struct HostedAttempt: Sendable {
         guard await slot.playbackLock.acquire() else { throw .busy }
         defer { slot.playbackLock.release() }
         return try await host.computations.run(kind, for: key.learner) { .success(body()) }.get()
-    }
-
-    /// The next input of a demonstration; nil at its end. Finding it can mean playing a solution.
-    package func nextDemonstrated(in live: LiveAttempt) async throws(HostingError) -> Input? {
-        try await host.computations.run(.repeatable, for: key.learner) {
-            .success(live.session.nextDemonstrated)
-        }.get()
     }
 
     // MARK: Scheduling

@@ -22,7 +22,9 @@ package struct LiveAttempt: Sendable {
     package var savedID: Int64? { stored.id }
     package var pageCache: PageCache { box.value.pageCache }
     var earlierStepCache: PageCache { box.value.earlierStepCache }
-    private var box = CopyOnWrite((stored: Stored(), pageCache: PageCache(), earlierStepCache: PageCache()))
+    var demoCache: PageCache { box.value.demoCache }
+    private var box = CopyOnWrite(
+        (stored: Stored(), pageCache: PageCache(), earlierStepCache: PageCache(), demoCache: PageCache()))
 
     /// The state that is compared with the store, in addition to its journals.
     struct Stored: Sendable {

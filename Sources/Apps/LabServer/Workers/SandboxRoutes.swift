@@ -13,6 +13,7 @@ struct SandboxRoutes: Sendable {
         SubmissionRoutes(host: host, labs: labs).add(to: router)
         ReviewRoutes(host: host, labs: labs).add(to: router)
         KeysRoutes(services: services).addPage(to: router)
+        GuideRoutes(services: services, labs: labs).add(to: router)
         PictureRoutes(host: host, labs: labs).add(to: router)
     }
 }

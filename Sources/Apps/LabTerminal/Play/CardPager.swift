@@ -57,6 +57,11 @@ struct CardPager {
         return keys(session, surface) == oldKeys ? [] : keys(session, surface)
     }
 
+    /// Whether a demo has more to show before it plays the inputs of a card.
+    func isBefore(card: Int) -> Bool { isSceneDue || isCardDue || current < min(card, cards.count) }
+
+    mutating func open(card: Int) { left = Set(cards.indices.prefix(card)) }
+
     /// The number of the current card's exercise.
     var exercise: Int? {
         if current < cards.count, case .exercise(let exercise) = cards[current].action { exercise.number } else { nil }
@@ -84,6 +89,7 @@ struct CardPager {
 
     /// The current card's next command or first try, or what ends the step; nil if Enter leaves the card.
     private func inputForEnter(in session: Session) -> Input? {
+        if session.plan.mode == .demo { return nil }
         guard current < cards.count else {
             guard session.hasEnded(step: session.stepNumber) else { return session.step.isReading ? .next : .check }
             // There is no way back to a goal that is still open.
@@ -100,7 +106,9 @@ struct CardPager {
     /// Shows what is due, or else leaves the current card, for Enter on an empty line.
     mutating func turn(in session: Session, on surface: Surface, room: Int) -> [String] {
         if !isSceneDue, !isCardDue, current < cards.count {
-            if isRequiredPrediction(current) { return surface.sentence("This prediction cannot be skipped.") }
+            if isRequiredPrediction(current), session.plan.mode != .demo {
+                return surface.sentence("This prediction cannot be skipped.")
+            }
             left.insert(current)
             advance(session)
             if !isCardDue { return surface.sentence("This card is not done yet.") + keys(session, surface) }
@@ -147,6 +155,7 @@ struct CardPager {
     private mutating func updateProgress(_ session: Session) {
         let earlier: [CardProgress] = progress
         progress = cards.map { CardProgress(of: $0, in: session.step, session: session, verdicts: verdicts) }
+        guard session.plan.mode != .demo else { return }
         // Undo returns to a card.
         for (index, before) in earlier.enumerated() where before.isDone && !progress[index].isDone {
             left.remove(index)
@@ -155,6 +164,7 @@ struct CardPager {
 
     private func firstOpen(_ session: Session) -> Int {
         if session.hasEnded(step: session.stepNumber) { return cards.count }
+        if session.plan.mode == .demo { return cards.indices.first { !left.contains($0) } ?? cards.count }
         let isOpen = { (index: Int) in !left.contains(index) && (!progress[index].isDone || isHeld(index)) }
         let isOwed = { (index: Int) in !progress[index].isDone && [.task, .question].contains(progress[index].kind) }
         let reachable = 0..<(cards.indices.first { isOwed($0) && isOpen($0) }.map { $0 + 1 } ?? cards.count)
@@ -201,6 +211,10 @@ struct CardPager {
 
     private func keys(_ session: Session, _ surface: Surface) -> [String] {
         let line = KeyLine(session: session, surface: surface)
+        if session.plan.mode == .demo {
+            let isTask = current < cards.count && progress[current].kind == .task && !session.typicalMistakes.isEmpty
+            return [""] + line.lines(["Enter to continue"] + (isTask ? [":wrong for a typical mistake"] : [])) + [""]
+        }
         guard current < cards.count else {
             var words = line.ending
             if inputForEnter(in: session) != nil { words[0] = "Enter or " + words[0] }

@@ -10,6 +10,8 @@ import Wording
 package struct LabRun {
     /// Seconds before each command of a demonstration, so that an audience can read it.
     private static let demoPause = 1.2
+    private static let presenterNotice: String =
+        "Enter continues. Type a command to try it, or :wrong for a typical mistake."
 
     /// Nil to open the next lab of the course.
     private let lab: String?
@@ -152,9 +154,10 @@ package struct LabRun {
             try UnstoredSession.opened(edition, identity, mode: mode, step: step)
         }
         session.limits = limits
-        guard mode == .demo else {
+        guard mode == .demo, !player.isTyped else {
+            let notice = mode == .demo ? [Self.presenterNotice] : step.map(UnstoredSession.notice) ?? []
             return try player.play(
-                session, player.display(call), resumeCommand: call.text, notice: step.map(UnstoredSession.notice) ?? [])
+                session, player.display(call), resumeCommand: call.text, notice: notice)
         }
         let pause = player.facts.isOutputTerminal && !player.isJSON ? Self.demoPause : 0
         var demo = DemoLoop(

@@ -2,6 +2,7 @@ import LabDrivers
 import LabEngine
 import LabFormat
 import LabLibrary
+import LabScenes
 import LabShell
 import LabViews
 import SimKernel
@@ -33,6 +34,7 @@ struct RunLoop {
     private let limits: InputLimits
     private var held: Set<String>
     private var cards: CardPager?
+    private var demo: Demo?
     private var outcome = ScriptOutcome()
 
     init(
@@ -138,6 +140,8 @@ struct RunLoop {
             line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz, openExercise: openExercise)
         if depth == 0, let cards { typed = cards.meaning(of: typed, in: session) }
         switch typed {
+        case .empty where session.plan.mode == .demo: return try continueDemo()
+        case .view("wrong", let choice) where session.plan.mode == .demo: try playMistake(choice)
         case .empty: try showCards { $0.turn(in: $1, on: $2, room: $3) }
         case _ where !session.hasLab && typed.needsLab:
             try refuse("This command is only available in a lab. Type :help for a list.")
@@ -220,6 +224,48 @@ struct RunLoop {
                 if let input = persisted.session.input(for: move) { try echoed(input) }
             }
             try echoed(.check)
+        }
+    }
+
+    private mutating func currentDemo() -> Demo? {
+        if demo?.isScript(of: persisted.session) != true { demo = Demo(persisted.session) }
+        if StopRequest.process.isRequested { demo = nil }
+        return demo
+    }
+
+    /// Shows the next card, or plays what the current one asks for. Returns false at the end of the lab.
+    private mutating func continueDemo() throws -> Bool {
+        guard let action = currentDemo()?.next(in: persisted.session) else { return !persisted.session.isFinished }
+        if cards?.isBefore(card: action.card) == true {
+            try showCards { $0.turn(in: $1, on: $2, room: $3) }
+        } else {
+            try play(action)
+        }
+        return true
+    }
+
+    private mutating func playMistake(_ choice: String) throws {
+        let all = Array(zip(1..., persisted.session.typicalMistakes))
+        guard let mistake = all.first(where: { ["\($0)", $1.title, "\"\($1.title)\""].contains(choice) })?.1 else {
+            let lines = all.map {
+                TerminalText.cleanLine(":wrong \($0)  \(persisted.session.plan.values.plain($1.title))")
+            }
+            return try display.showLines(all.isEmpty ? ["This step has no wrong answers."] : lines, word: "wrong")
+        }
+        guard let action = currentDemo()?.play(mistake) else { return }
+        cards?.open(card: action.card)
+        try play(action)
+    }
+
+    private mutating func play(_ action: Demo.Action) throws {
+        if let notice = action.notice { try display.showLines([TerminalText.cleanLine(notice)], word: "notice") }
+        if let start = action.start {
+            persisted.rewind(to: start)
+            for input in action.kept { _ = try persisted.handle(input, showsProgress: showsProgress) }
+            try showCards { $0.lines(after: [.undone(inputs: [])], in: $1, on: $2, room: $3) }
+        }
+        for input in action.inputs {
+            if case .runShown = input { try perform(input, promptWidth: nil) } else { try echoed(input) }
         }
     }
 

@@ -38,7 +38,7 @@ package struct SessionPlayer {
     package func display(_ call: RunCall, allowsSolutions: Bool = true) -> any Display {
         if isJSON { return JSONDisplay() }
         return TextDisplay(
-            currentSurface: surface, call: call, library: library, showsCards: showsCards && call.mode != .demo,
+            currentSurface: surface, call: call, library: library, showsCards: showsCards,
             allowsSolutions: allowsSolutions, window: showsCards ? window : nil)
     }
 

@@ -21,6 +21,8 @@ final class SharedSession: @unchecked Sendable {
         }
     }
 
+    func rewind(to start: Session) { lock.withLock { persisted.rewind(to: start) } }
+
     /// See `DriverPort.Handler`.
     func handle(_ events: [ExternalEvent]) -> ExternalResult? {
         lock.withLock {

@@ -90,7 +90,9 @@ struct TextDisplay: Display {
             let end =
                 session.isFinished
                 ? "The demonstration has finished. All checks passed."
-                : "The demonstration stopped because a check failed."
+                : session.journal.lines.last?.input == .check && !session.hasPassed(step: session.stepNumber)
+                    ? "The demonstration stopped because a check failed."
+                    : "The demonstration stopped in step \(session.stepNumber)."
             return try print(surface.invitation(end, lead: "Try it yourself:", "shardlab run \(session.plan.lab.id)"))
         }
         if session.isFinished {

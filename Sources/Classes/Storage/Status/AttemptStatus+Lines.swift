@@ -23,6 +23,7 @@ extension AttemptStatus {
             update(tasks)
         }
         updateScore(line)
+        noteMistakes(line, outcome)
         // Tasks are not evaluated after a driver's commands, or when an upgrade adds its line.
         if !line.input.isExternal, !line.switchesBehaviour {
             noteUnchecked(outcome?.uncheckedPoints ?? 0, at: line.clock(after: lastInput))
@@ -103,5 +104,6 @@ extension AttemptStatus {
 
     private mutating func noteProgress() {
         (secondsWithoutProgress, errorsInARow) = (0, 0)
+        mistakes?.failedChecks = 0
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import LabEngine
 
 /// The stored form: words separated by spaces, with `-` for nil and each list preceded by its length.
@@ -33,6 +34,7 @@ extension AttemptStatus {
             writer.add(version.clock)
             writer.words.append(version.digest)
         }
+        if let mistakes { writer.add(mistakes) }
         return writer.words.joined(separator: " ")
     }
 
@@ -52,6 +54,7 @@ extension AttemptStatus {
             choices = reader.list { Choice(step: $0.int(), quiz: $0.int(), bits: $0.int()) } ?? []
             written = reader.list { $0.written() } ?? []
         }
+        if !reader.hasReadAll { mistakes = reader.mistakes() }
         guard reader.hasReadAll, !steps.isEmpty else { return nil }
     }
 }
@@ -73,6 +76,16 @@ private struct WordWriter {
 
     mutating func add<Number: BinaryInteger>(_ numbers: Number?...) {
         for number in numbers { words.append(number?.description ?? "-") }
+    }
+
+    mutating func add(_ mistakes: AttemptStatus.Mistakes) {
+        add(mistakes.failedChecks, mistakes.entries.count)
+        for entry in mistakes.entries { add(entry.step << 32 | Int(entry.key)) }
+        add(mistakes.answers.count)
+        for answer in mistakes.answers {
+            words.append(answer.text.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? "")
+            add(answer.step, answer.quiz, answer.isRight ? 1 : 0)
+        }
     }
 
     mutating func add(_ history: [Activity.Reached]) {
@@ -114,6 +127,19 @@ private struct WordReader {
 
     mutating func written() -> AttemptStatus.Written {
         .init(question: QuestionID(step: int(), number: int()), line: int(), clock: number(), digest: word())
+    }
+
+    mutating func mistakes() -> AttemptStatus.Mistakes {
+        var mistakes = AttemptStatus.Mistakes(failedChecks: int())
+        mistakes.entries = (list { $0.int() } ?? []).map { .init(step: $0 >> 32, key: UInt32(truncatingIfNeeded: $0)) }
+        mistakes.answers = list { $0.answer() } ?? []
+        return mistakes
+    }
+
+    private mutating func answer() -> JudgedAnswer {
+        let word = word()
+        let text = word.utf8.contains(UInt8(ascii: "%")) ? word.removingPercentEncoding : word
+        return JudgedAnswer(step: int(), quiz: int(), isRight: int() == 1, text: text ?? "")
     }
 
     mutating func list<Element>(_ element: (inout WordReader) -> Element) -> [Element]? {

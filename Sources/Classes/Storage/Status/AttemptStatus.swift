@@ -58,6 +58,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package internal(set) var choices: [Choice] = []
     /// Oldest first.
     package internal(set) var written: [Written] = []
+    package internal(set) var mistakes: Mistakes?
 
     package init() {}
 
@@ -82,7 +83,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
 
     /// Whether the learner was stuck at their last input, however long ago that was.
     package var isStuck: Bool {
-        !currentStep.hasEnded && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
+        !currentStep.hasEnded
+            && (secondsWithoutProgress >= Self.stuckSeconds || max(errorsInARow, failedChecks) >= Self.stuckErrors)
     }
 
     package func helpTaken(in header: JournalHeader) -> HelpTaken {

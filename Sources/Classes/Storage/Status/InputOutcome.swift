@@ -8,6 +8,9 @@ package struct InputOutcome: Sendable, Hashable, Codable {
     let tasks: TaskStates?
     /// The points that a check would add.
     let uncheckedPoints: Int
+    /// Keys of `Lab.mistakes`.
+    private(set) var mistakes: [UInt32]?
+    private(set) var answers: [JudgedAnswer]?
 
     /// `verdicts` are what a check would find after the input.
     package init(session: Session, effects: [Effect], verdicts: [Verdict]) {
@@ -18,6 +21,8 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         // A free prediction holds from the start, which is no progress.
         tasks = TaskStates(ordered.filter { !$0.isOptional }.map { ($0.id, $0.part, $0.state != .fails) })
         uncheckedPoints = session.uncheckedPoints(given: verdicts)
+        mistakes = session.mistakes(in: effects)
+        answers = session.judgedAnswers(in: effects)
     }
 
     /// Used to rebuild a status: the store keeps only the unchecked points with each line.

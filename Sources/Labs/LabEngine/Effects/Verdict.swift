@@ -28,6 +28,8 @@ package struct Verdict: Sendable, Hashable {
     package var quantity: Quantity?
     /// What is wrong, as a plain sentence by the author. It is known if there are reasons, and after a try.
     package var problem: String?
+    /// The line of the check on which that advice starts.
+    var adviceLine: Int?
     /// True for a prediction without points, which always holds.
     package var isOptional = false
 

@@ -59,7 +59,7 @@ extension StepPlan {
     package var exerciseCode: [String] { exercises.flatMap { [$0.starter] + ($0.answers + $0.wrongs).map(\.code) } }
 
     /// What a learner is shown as the solution: up to `limit` routes, and the answer of each query.
-    func shownSolutions(limit: Int = .max) -> [NamedSolution] {
+    package func shownSolutions(limit: Int = .max) -> [NamedSolution] {
         let answers = queryExercises.map { NamedSolution(name: $0.title, text: $0.answer) }
         // If the queries are the only tasks, the shown commands are examples.
         let routes = answers.isEmpty || !checks.isEmpty ? solutions : solutions.filter { !$0.isOwn }

@@ -7,7 +7,7 @@ package struct LabPlan: Sendable {
     /// The enhancements that the played steps name; in expert mode without their code.
     package let enhancements: [Enhancement]
     /// The other enhancements in the same files, which a text may link to.
-    private let otherEnhancements: [Enhancement]
+    let otherEnhancements: [Enhancement]
     package let mode: Mode
     /// The case that is played. `lab` still has the parts of all cases.
     package let labCase: LabCase?

@@ -19,7 +19,7 @@ extension Session {
     }
 
     /// Plays the current step's first solution, unless the step has passed.
-    mutating func solveStep() throws(SessionError) {
+    package mutating func solveStep() throws(SessionError) {
         guard !hasPassed(step: stepNumber) else { return }
         let proof = StepProof(entry: self)
         let (result, end) = proof.solution(proof.routes[0])

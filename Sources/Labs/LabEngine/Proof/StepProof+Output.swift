@@ -45,9 +45,8 @@ extension StepProof {
     var blockRuns: [BlockRun] {
         guard !step.shells.isEmpty else { return [] }
         func runs(solvesTasks: Bool) -> [BlockRun] {
-            var session = entry
             var commands = shownCommands[...]
-            return zip(step.shells, session.playLesson(solvesTasks: solvesTasks)).map { shell, effects in
+            return zip(step.shells, entry.playLesson(solvesTasks: solvesTasks)).map { shell, effects in
                 defer { commands = commands.dropFirst(effects.count) }
                 return BlockRun(
                     expected: shell.expectedOutput, commands: Array(commands.prefix(effects.count)), effects: effects)

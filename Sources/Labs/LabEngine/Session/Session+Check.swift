@@ -90,7 +90,8 @@ extension Session {
         var verdict = Verdict(
             .check, check.title, holds ? .holds : .fails, points: points, of: check.points, reasons: outcome.reasons)
         verdict.quantity = outcome.quantity
-        verdict.problem = problem(in: outcome.firstAdvice)
+        verdict.problem = problem(in: outcome.firstReason?.message)
+        verdict.adviceLine = outcome.firstReason?.adviceLine
         return verdict
     }
 

@@ -38,8 +38,8 @@ struct CheckEvaluator {
         /// Omits assertions that are false only because of a value that an earlier reason names.
         let reasons: [Reason]
         let quantity: Quantity?
-        /// The advice of the first false assertion, if it was asked for.
-        let firstAdvice: String?
+        /// The reason of the first false assertion, if it was asked for.
+        let firstReason: Reason?
     }
 
     /// - Parameter measures: Whether to evaluate the check's quantity in the same run.
@@ -54,7 +54,7 @@ struct CheckEvaluator {
         let reasons = failures.prefix(explains ? .max : advises ? 1 : 0).map { reason(for: $0, $1, of: check) }
         return Outcome(
             holds: result.outcomes.map(\.holds), reasons: explains ? reasons : [], quantity: quantity,
-            firstAdvice: reasons.first?.message)
+            firstReason: reasons.first)
     }
 
     private func reason(for assertion: CheckScript.Assertion, _ outcome: AssertionOutcome, of check: CheckPlan)

@@ -17,7 +17,8 @@ package struct Activity: Sendable, Hashable, Codable {
     package var givenUpSteps: Int?
     /// Commands that differ from those that the lab shows or names as solutions. A run of external commands counts once.
     package var ownCommands: Int
-    /// The parts that failed at a `:check` at least once, sorted by step and id.
+    /// The parts that failed at a `:check` at least once, sorted by step and id. A question or an exercise only counts
+    /// once it has been answered.
     package var failures: [Failure]
     /// A hash of the inputs, and one of the inputs with their arrival times.
     package var inputsHash: String
@@ -101,11 +102,14 @@ package struct Activity: Sendable, Hashable, Codable {
 
     private static func failures(_ lines: [JournalLine]) -> [Failure] {
         var found: [String: Failure] = [:]
-        for line in lines {
+        var tried: Set<String> = []
+        for line in lines where line.record.refused != true {
+            if case .answer(let number, _) = line.input { tried.insert("\(line.record.step) quiz-\(number)") }
+            if case .exercise(let number, _) = line.input { tried.insert("\(line.record.step) exercise-\(number)") }
             let verdicts = line.record.verdicts ?? []
             for (verdict, part) in zip(verdicts, RecordedVerdict.ids(verdicts)) {
                 let key = "\(line.record.step) \(part)"
-                if !verdict.holds {
+                if !verdict.holds, tried.contains(key) || ![.quiz, .exercise].contains(verdict.part) {
                     found[key, default: Failure(step: line.record.step, part: part, title: "", times: 0, solved: false)]
                         .times += 1
                 }

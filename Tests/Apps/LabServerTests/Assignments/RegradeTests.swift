@@ -94,7 +94,7 @@ struct RegradeTests {
 
         #expect(try await upload(count: 2).body.contains("3 attempts are"))
         for user in [hit, unchecked] {
-            #expect(try await site.get(Self.page, as: user).body.contains("until your instructor regrades it"))
+            #expect(try await site.get(Self.page, as: user).body.contains("old edition in this attempt"))
             try await site.post(Self.page, ["do": "new-edition"], as: user)
         }
         let preview = try await preview()

@@ -27,6 +27,8 @@ package final class SiteRouter {
         case assignmentRules
         /// The assignment's limits on modes and attempts. The lab must still be open.
         case attemptRules
+        /// Withholding a page while names are hidden. The route must then show no name and no grade.
+        case hiddenNames
     }
 
     private(set) var rules: [Route: Rule] = [:]

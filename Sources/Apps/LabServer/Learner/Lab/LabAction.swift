@@ -8,7 +8,8 @@ import Storage
 struct LabAction: Sendable {
     /// The values of the field `do`.
     enum Kind: String, CaseIterable {
-        case line, play, fill, reveal, answer, check, hint, undo, next, solution, demonstrate
+        case line, play, fill, reveal, answer, check, hint, undo, next, solution
+        case demonstrate, back, mistake
         case copy
         case leaveCopy = "leave-copy"
         case start, again, resume, replay
@@ -49,7 +50,8 @@ struct LabAction: Sendable {
 
     /// The number of inputs that the form's page showed, if `live` continues from there.
     func shownInputs(of live: LiveAttempt) -> Int {
-        kind == .newEdition ? 0 : version?.inputs(continuedBy: live.pageVersion) ?? 0
+        [.newEdition, .demonstrate, .back, .mistake].contains(kind)
+            ? 0 : version?.inputs(continuedBy: live.pageVersion) ?? 0
     }
 
     /// Whether the form's page showed the same attempt and sandbox as `live`.
@@ -73,7 +75,9 @@ struct LabAction: Sendable {
         case .code: try await submit([TypedInput(.exercise(number, fields["code"] ?? ""))])
         case .next: try await submit([TypedInput(.next)])
         case .solution: try await submit([TypedInput(.solution(run: false))])
-        case .demonstrate: try await demonstrate()
+        case .demonstrate: try await present(.next)
+        case .back: try await present(.back)
+        case .mistake: try await present(.mistake(number))
         case .copy: Outcome(live: try await attempt.setTrial(true, version: version))
         case .leaveCopy: Outcome(live: try await attempt.setTrial(false))
         case .start: Outcome(live: try await attempt.view().live)
@@ -103,7 +107,7 @@ struct LabAction: Sendable {
         case .form: "#form-\(number)"
         case .code: "#editor-\(number)"
         case .line, .stop: "#command"
-        case .copy, .leaveCopy, .demonstrate: "#sandbox"
+        case .copy, .leaveCopy, .demonstrate, .back, .mistake: "#sandbox"
         case .next, .start, .again, .resume, .replay, .newEdition, .exercise, nil: ""
         }
     }
@@ -187,15 +191,8 @@ struct LabAction: Sendable {
         return try await submit(inputs.map { TypedInput($0) })
     }
 
-    private func demonstrate() async throws(HostingError) -> Outcome {
-        guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
-        let live = try await attempt.view().live
-        // The form does not name its input, so only the version can tell that it was played.
-        if version?.distance(to: live.pageVersion) == 1 || isRepeated && live.pageVersion != version {
-            return Outcome(live: live)
-        }
-        let next = try await attempt.nextDemonstrated(in: live)
-        return try await submit(next.map { [TypedInput($0)] } ?? [])
+    private func present(_ request: DemoRequest) async throws(HostingError) -> Outcome {
+        Outcome(live: try await attempt.present(request, version: version))
     }
 
     private func resume(_ id: Int64) async throws(HostingError) -> Outcome {

@@ -69,9 +69,12 @@ struct LabHeader {
         )
     }
 
-    /// Steps that were reached are links; later ones only have their numbers.
+    /// Steps that were reached are links; later ones only have their numbers. A demo opens any step.
     private func step(_ step: StepPlan) -> Markup {
         let (number, current) = (step.number, session.stepNumber)
+        if session.plan.mode == .demo {
+            return StepLink(page: page, step: step).markup(path: page.address.path("", [("present", String(number))]))
+        }
         let path = page.address.path("", number == current ? [] : [("step", String(number))])
         return StepLink(page: page, step: step).markup(path: number <= current ? path : nil)
     }

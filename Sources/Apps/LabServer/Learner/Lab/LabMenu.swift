@@ -44,6 +44,7 @@ struct LabMenu {
         return """
             <li><a href="\(url: address.path("finish"))">Results</a></li>
             \(if: page.visitor.enrolment != nil, rules)
+            \(page.visitor.learnerView.map { "<li><a href=\"\(url: ClassAddress(id: $0.classID).guide(to: address.lab))\">Guide for staff</a></li>" })
             \(if: canSubmit, "<li><a href=\"\(url: address.path("submission"))\">Download your submission</a></li>")
             \(accountLinks)
             """

@@ -81,9 +81,11 @@ final class LabPage {
         let shell = shell
         let text = StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup()
         return PageFrame.page(
-            review.map { "\($0.work.who) - \(title)" } ?? title, style: isReadOnly ? "lab review" : "lab",
+            review.map { "\($0.work.who) - \(title)" } ?? title,
+            style: isReadOnly ? "lab review" : isDemo ? "lab demo" : "lab",
             head: """
                 <script type="module" src="\(url: PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
+                \(if: isDemo, demoFiles)
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
             """
@@ -105,6 +107,13 @@ final class LabPage {
             </main>
             \(part(places))
             """)
+    }
+
+    private var demoFiles: Markup {
+        """
+        <link rel="stylesheet" href="\(url: PageFiles.address("demo.css"))">
+        <script type="module" src="\(url: PageFiles.address("demo.js"))"></script>
+        """
     }
 
     private func header(_ title: String) -> Markup {
@@ -194,6 +203,7 @@ final class LabPage {
     var earlierStep: Int? { shownStep.flatMap { (1..<live.session.stepNumber).contains($0) ? $0 : nil } }
 
     var isReadOnly: Bool { review != nil }
+    var isDemo: Bool { live.session.plan.mode == .demo }
 
     /// Whether the learner is trying something on a copy of the sandbox.
     var isOnCopy: Bool { live.trial != nil }

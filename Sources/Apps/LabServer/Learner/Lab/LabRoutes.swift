@@ -67,6 +67,14 @@ struct LabRoutes: Sendable {
     }
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
+        if let step = query.number("present") {
+            _ = try await visit.attempt.present(.step(step), version: nil)
+            if let number = query.number("mistake") {
+                _ = try await visit.attempt.present(.mistake(number), version: nil)
+            }
+            // A reload must not return to the step's beginning.
+            return .seeOther(visit.address.path())
+        }
         let step = query.number("step")
         let showsGoal = query["show"] == "goal" && visit.attempt.key.limits.allowsHints
         do throws(HostingError) {

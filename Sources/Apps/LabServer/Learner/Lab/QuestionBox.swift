@@ -40,7 +40,7 @@ struct QuestionBox {
               \(if: options == nil, field)
               <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
               \(if: cost > 0, "<span class=\"dim\">A wrong answer costs \(counted(cost, "point")).</span>")
-              \(if: quiz.isOptional, "<span class=\"dim\">A wrong guess costs nothing.</span>")
+              \(if: quiz.isOptional && !page.isDemo, "<span class=\"dim\">A wrong guess costs nothing.</span>")
             </div>
             """
     }
@@ -68,26 +68,16 @@ struct QuestionBox {
             let rows: [Markup] = options.map { "<p class=\"option other\">\(page.prose.inline($0.text))</p>" }
             return "\(rows)"
         case (_, .right):
-            let text = lastAnswer(to: quiz.number).map { "Correct: \($0)" }
+            let text = (isCurrent ? page.live.session.lastAnswer(to: quiz.number) : nil).map { "Correct: \($0)" }
             return "<p class=\"option right\"\(if: text != nil, " data-answer")>\(Markup.tick)\(text ?? "Correct.")</p>"
         case (_, .open): return ""
         }
     }
 
     private func prediction(_ markdown: String?) -> Markup {
+        if markdown == nil, page.isDemo { return "" }
         guard let markdown else { return #"<p class="predicted" data-answer>You skipped this prediction.</p>"# }
         return "<p class=\"predicted\" data-answer>Your prediction: \(page.prose.inline(markdown))</p>"
-    }
-
-    /// Nil in an earlier step, and if the solution has answered the question.
-    private func lastAnswer(to question: Int) -> String? {
-        guard isCurrent else { return nil }
-        let session = page.live.session
-        for line in session.journal.lines.reversed().prefix(while: { $0.record.step == session.stepNumber }) {
-            if line.input == .solution(run: true) { return nil }
-            if case .answer(question, let text) = line.input, line.record.refused != true { return text }
-        }
-        return nil
     }
 
     private func marked(_ option: QuizOption) -> Markup {

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Storage
 import Wording
@@ -15,12 +16,30 @@ struct StepButtons {
     private var hasEnded: Bool { session.hasEnded(step: session.stepNumber) }
     private var isLastStep: Bool { session.stepNumber == session.plan.steps.count }
 
-    func markup() -> Markup { page.form(style: "actions", buttons) }
+    func markup() -> Markup { "\(mistakes)\(page.form(style: "actions", buttons))" }
+
+    /// The wrong answers that a presenter can play.
+    private var mistakes: Markup? {
+        guard session.plan.mode == .demo, page.earlierStep == nil, !page.isOnCopy else { return nil }
+        let buttons = zip(1..., session.typicalMistakes).map { number, mistake -> Markup in
+            "<button name=\"number\" value=\"\(number)\">\(page.prose.title(mistake.title, allowsLinks: false))</button>"
+        }
+        guard !buttons.isEmpty else { return nil }
+        return """
+            <details id="mistakes"><summary>Play a typical mistake</summary>
+              \(page.form("\(Markup.hidden("do", LabAction.Kind.mistake.rawValue))\(buttons)"))
+            </details>
+            """
+    }
 
     private var buttons: Markup {
         if page.earlierStep != nil { return link("Back to step \(session.stepNumber)", to: page.address.path()) }
         if session.plan.mode == .demo {
-            return session.isFinished ? finish(isMain: true) : button(Self.demonstrateLabel, .demonstrate, isMain: true)
+            return """
+                \(button("Back", .back, isMain: false))
+                \(if: !hasEnded && !session.step.isReading, button("Check", .check, isMain: false))
+                \(session.isFinished ? finish(isMain: true) : button(Self.demonstrateLabel, .demonstrate, isMain: true))
+                """
         }
         let isCheckDue =
             hasEnded ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep

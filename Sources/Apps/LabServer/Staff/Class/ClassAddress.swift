@@ -1,4 +1,6 @@
 package import Classroom
+import LabEngine
+import LabFormat
 package import Storage
 
 /// The paths of a class's pages.
@@ -25,7 +27,22 @@ package struct ClassAddress: Sendable, Hashable {
 
     package func regrade(of lab: String) -> String { path("regrade/\(lab)") }
 
-    package func questions(of lab: String) -> String { path("questions/\(lab)") }
+    package func guide(to lab: String, _ query: [(String, String)] = []) -> String { path("guide/\(lab)", query) }
+
+    /// Opens a step of the lab's demo; nil if that does not have it.
+    func demo(of lab: Lab, step: String, seed: UInt64? = nil, mistake: Int? = nil) -> String? {
+        guard lab.modes.contains(.demo), let index = lab.steps(in: .demo).firstIndex(where: { $0.id == step }) else {
+            return nil
+        }
+        var address = LabAddress(lab: lab.id).with(mode: .demo)
+        address.classID = id
+        address.seed = seed
+        return address.path("", [("present", "\(index + 1)")] + (mistake.map { [("mistake", "\($0)")] } ?? []))
+    }
+
+    package func questions(of lab: String, _ query: [(String, String)] = []) -> String {
+        path("questions/\(lab)", query)
+    }
 
     package func grade(of person: PersonID, lab: String) -> String { path("people/\(person)/grades/\(lab)") }
 

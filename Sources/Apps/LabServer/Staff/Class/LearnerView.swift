@@ -32,7 +32,8 @@ package struct LearnerView: Sendable, Hashable, Codable {
 
     /// Enters or leaves the view. It only changes what this browser shows, so a link may do it.
     static func addRoute(to router: SiteRouter) {
-        router.get("\(ClassAddress.route)/\(part)", for: .assistant) { request, context -> Response in
+        router.get("\(ClassAddress.route)/\(part)", for: .assistant, skipping: .hiddenNames) {
+            request, context -> Response in
             let address = ClassAddress(try context.membership.labClass)
             guard request.query["do"] == "leave" else {
                 let next: ReturnPath? = ReturnPath(in: request.query)

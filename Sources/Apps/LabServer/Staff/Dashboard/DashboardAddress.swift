@@ -9,10 +9,13 @@ struct DashboardAddress: Sendable {
     var lab: String?
     var hidesNames = false
     var showsAllRows = false
+    /// Whether the mistakes take the place of the learners.
+    var showsMistakes = false
 
     var path: String {
         var query: [(String, String)] = lab.map { [("lab", $0)] } ?? []
-        if hidesNames { query.append(("names", "hidden")) }
+        if hidesNames { query += HiddenNames.query }
+        if showsMistakes { query.append(("show", "mistakes")) }
         if showsAllRows { query.append(("rows", "all")) }
         return classAddress.path("", query)
     }
@@ -35,7 +38,7 @@ extension DashboardAddress {
     init(_ labClass: LabClass, _ request: Request) {
         let query = request.query
         self.init(
-            classAddress: ClassAddress(labClass), lab: query["lab"], hidesNames: query["names"] == "hidden",
-            showsAllRows: query["rows"] == "all")
+            classAddress: ClassAddress(labClass), lab: query["lab"], hidesNames: query.hidesNames,
+            showsAllRows: query["rows"] == "all", showsMistakes: query["show"] == "mistakes")
     }
 }

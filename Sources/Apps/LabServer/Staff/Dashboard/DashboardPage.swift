@@ -24,35 +24,55 @@ struct DashboardPage {
     var title: String { (needingHelp > 0 ? "(\(needingHelp)) " : "") + chooser.title(of: lab) }
 
     func markup(_ live: LiveRegion) -> Markup {
+        let mistakes = ClassMistakes(board: board, address: address)
+        if address.showsMistakes { return "\(head(live))\(mistakes.page())" }
+        // Advice would help those who are still sitting an exam or looking for the cause of their case.
+        let isSecret = address.hidesNames && (schedule.assignments[lab]?.isExam == true || !board.lab.cases.isEmpty)
         let charts = TaskCharts(board: board)
         return """
             \(head(live))
-            \(chooser.hint(showing: lab, address))\(regrades.markup)
+            \(chooser.hint(showing: lab, address))\(regrades.markup)\(editions)
             \(counts)
             <div class="columns" id="board">
               \(LearnerTable(board: board, address: address, dates: dates, now: now, secondsLeft: secondsLeft).markup())
-              <div class="stack" id="board-side">\(help.markup())\(charts.places())\(charts.hardestTasks())</div>
+              <div class="stack" id="board-side">\(help.markup())\(mistakes.card(isSecret: isSecret))\(charts.places())\(charts.hardestTasks())</div>
             </div>
             """
     }
 
     private func head(_ live: LiveRegion) -> Markup {
-        let names = address.hidesNames ? "Show names" : "Hide names"
+        let toggled = address.path { $0.hidesNames.toggle() }
+        let names: Markup =
+            address.hidesNames
+            ? HiddenNames.showButton(leadingTo: toggled, in: address.classAddress)
+            : "<a class=\"button\" id=\"hide-names\" href=\"\(url: toggled)\">Hide names</a>"
+        let query = address.hidesNames ? HiddenNames.query : []
         let questions: Markup =
-            "<a class=\"button\" href=\"\(url: address.classAddress.questions(of: lab))\">Questions</a>"
+            "<a class=\"button\" href=\"\(url: address.classAddress.questions(of: lab, query))\">Questions</a>"
         let grades: Markup =
             "<a class=\"button\" href=\"\(url: address.classAddress.path("grades"))\">Download grades</a>"
         return """
             <header class="page-head" id="live-head">
               \(chooser.markup(showing: lab, address))
               \(deadline)
-              <p class="buttons">
+              <div class="buttons">
                 \(live.controls)
-                <a class="button" id="names" href="\(url: address.path { $0.hidesNames.toggle() })">\(names)</a>
+                \(names)
+                <a class="button" href="\(url: address.classAddress.guide(to: lab, query))">Guide</a>
                 \(if: board.lab.hasQuestionResults, questions)
-                \(if: membership.role >= .instructor, grades)
-              </p>
-            </header>
+                \(if: membership.role >= .instructor && !address.hidesNames, grades)
+              </div></header>
+            """
+    }
+
+    private var editions: Markup? {
+        let earlier = board.rows.compactMap(\.work?.changedSteps)
+        guard !earlier.isEmpty else { return nil }
+        let steps = Set(earlier.joined()).sorted().map(String.init)
+        let changes = steps.isEmpty ? "its setup" : "\(inflected("step", for: steps.count)) \(listed(steps))"
+        return """
+            <p class="notice" id="editions">\(counted(earlier.count, "learner has", plural: "learners have")) an earlier
+            edition of this lab, which differs in \(changes). The guide and the demo show the current one.</p>
             """
     }
 
@@ -92,7 +112,7 @@ extension Lab {
     var hasQuestionResults: Bool {
         steps.contains { step in
             step.writtenBlocks.contains { $0.points > 0 }
-                || step.quizzes.contains { if case .options = $0.response { true } else { false } }
+                || !step.quizzes.isEmpty
         }
     }
 }

@@ -14,7 +14,7 @@ struct DashboardRoutes: Sendable {
     private let absentees = Absentees()
 
     func add(to router: SiteRouter) {
-        router.get(ClassAddress.route, for: .tab(.live)) { request, context in
+        router.get(ClassAddress.route, for: .tab(.live), skipping: .hiddenNames) { request, context in
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let address = DashboardAddress(joining.membership.labClass, request)
             let page = try await services.query(for: context.visitor.person.learner) { classes in
@@ -22,7 +22,7 @@ struct DashboardRoutes: Sendable {
             }
             return Response.page(page)
         }
-        router.get("\(ClassAddress.route)/projector", for: .assistant) { _, context in
+        router.get("\(ClassAddress.route)/projector", for: .assistant, skipping: .hiddenNames) { _, context in
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let labClass = joining.membership.labClass
             let joined = try await services.query { try $0.learners(of: labClass.id).count }

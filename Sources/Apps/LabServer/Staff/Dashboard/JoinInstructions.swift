@@ -25,7 +25,7 @@ struct JoinInstructions {
         return """
             <section class="card welcome" id="welcome">
               <h1>Nobody has joined yet</h1>
-              \(isOpen ? "\(invitation)\(steps)\(buttons)" : closed)
+              \(isOpen ? "\(invitation)\(steps)\(buttons)" : closed())
             </section>
             """
     }
@@ -38,7 +38,7 @@ struct JoinInstructions {
             ? "Nobody has joined yet" : "<b>\(joined)</b> \(inflected("has", for: joined, plural: "have")) joined"
         let content: Markup = """
             <h1>\(labClass.name)</h1>
-            \(labClass.admission == .closed ? closed : steps)
+            \(labClass.admission == .closed ? closed(HiddenNames.query) : steps)
             <p class="joined" id="joined" role="status">\(count)</p>
             <nav class="buttons" aria-label="Projector">
               <a class="button" href="\(url: back)">Dashboard, without names</a>\(live.controls)
@@ -64,10 +64,11 @@ struct JoinInstructions {
             """
     }
 
-    private var closed: Markup {
+    private func closed(_ query: [(String, String)] = []) -> Markup {
         let remedy: Markup =
             membership.role >= .instructor
-            ? "Open it in <a href=\"\(url: address.path("settings"))\">Settings</a>." : "An instructor can open it."
+            ? "Open it in <a href=\"\(url: address.path("settings", query))\">Settings</a>."
+            : "An instructor can open it."
         return "<p class=\"closed\">Joining is closed. \(remedy)</p>"
     }
 }

@@ -12,6 +12,10 @@ struct LabBoard {
     let outline: LabOutline
     /// Sorted with the learners who need help first.
     let rows: [LearnerRow]
+    /// All attempts of each learner.
+    let works: [PersonID: [LearnerRow.Work]]
+    /// The earlier editions that they play.
+    private(set) var editions: [Lab] = []
 
     /// - Parameters:
     ///   - requests: The open help requests of the class, on any lab.
@@ -29,10 +33,14 @@ struct LabBoard {
             let header = stored.attempt.header
             let key = [header.logic, header.mode]
             var work = byEdition[key] ?? LearnerRow.Work(stored, in: played(header) ?? lab, current: lab)
+            if byEdition[key] == nil, work.changedSteps != nil, let edition = played(header) {
+                editions.append(edition)
+            }
             byEdition[key] = work
             work.stored = stored
             works[stored.person, default: []].append(work)
         }
+        self.works = works
         var asked: [PersonID: HelpRequest] = [:]
         for request in requests where request.lab == lab.id { asked[request.person] = request }
         let joined = people.sorted.map { id, name in

@@ -18,10 +18,15 @@ struct LearnerRow {
         let outline: LabOutline
         /// For each step of the outline, its number in the lab as it is now; nil if it was removed.
         let positions: [Int?]
+        /// The steps that differ in the lab as it is now; nil if the attempt has that edition.
+        let changedSteps: [Int]?
 
         init(_ stored: MemberAttempt, in played: Lab, current: Lab) {
             self.stored = stored
             outline = LabOutline(played, mode: stored.attempt.header.mode)
+            let logic = LabDigest.logic(current)
+            let isCurrent = stored.attempt.header.logic == logic || LabDigest.logic(played) == logic
+            changedSteps = isCurrent ? nil : LabDigest.changedSteps(of: current, since: played)
             let mapping = StepMapping(from: played, to: current)
             positions = outline.steps.map { step in
                 played.steps.firstIndex { $0.id == step.id }.flatMap { mapping.position(of: $0 + 1) }
@@ -73,13 +78,13 @@ struct LearnerRow {
         let latest = Self.latest(attempts)
         isPresent = latest.map { !$0.isFinished && $0.lastSeen > now - LabActivity.awaySeconds } ?? false
         work = isPresent ? latest : (best?.isFinished == true ? best : finished) ?? Self.latest(graded) ?? latest
-        state = currentState
+        state = state(at: now)
     }
 
-    private var currentState: State {
+    private func state(at now: Int64) -> State {
         if request != nil { return .asking }
         guard let work else { return .notStarted }
-        if isPresent, work.status.isStuck { return .stuck }
+        if isPresent, work.status.isStuck || work.status.hasStalled(now: now) { return .stuck }
         if finished != nil { return .finished }
         return isPresent ? .working : .away
     }

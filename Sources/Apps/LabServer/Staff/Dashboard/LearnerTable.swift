@@ -35,10 +35,11 @@ struct LearnerTable {
                   \(zip(1..., board.outline.steps).map(heading))
                   <th scope="col">Open task</th>
                   <th scope="col"><span class="visually-hidden">Remarks</span></th>
-                  <th scope="col" class="number">Points</th>
+                  \(if: !address.hidesNames, #"<th scope="col" class="number">Grade</th>"#)
                 </tr></thead>
                 <tbody>\(shown.map { row($0, showsTime: showsTime) })</tbody>
               </table>
+              \(if: !address.hidesNames, "<p class=\"more dim\">Steps show the lab's points. The grade is scaled to the assignment's worth.</p>")
               \(if: shown.count < board.rows.count, more)
             </div>
             """
@@ -62,9 +63,13 @@ struct LearnerTable {
               \(cells)
               \(task(row))
               <td class="remarks">\(remarks(row).joined(separator: ", "))</td>
-              <td class="number">\(row.grade?.isExcused == true ? "excused" : Points.text(row.grade?.points ?? 0))</td>
+              \(address.hidesNames ? nil : grade(row.grade))
             </tr>
             """
+    }
+
+    private func grade(_ grade: LabGrade?) -> Markup {
+        "<td class=\"number\">\(grade.flatMap { $0.isExcused || $0.points != nil ? $0.text : nil } ?? "–")</td>"
     }
 
     private func name(_ row: LearnerRow) -> Markup {
@@ -94,6 +99,9 @@ struct LearnerTable {
         guard let index = work.positions.firstIndex(of: column + 1) else { return "" }
         guard index < work.status.steps.count else { return Self.pill("", "–", "not started") }
         let step = work.status.steps[index]
+        if address.hidesNames, step.hasEnded {
+            return step.isPassed ? Self.pill("good", "✓", "passed") : Self.pill("warn", "✕", "given up")
+        }
         if step.isGivenUp {
             return Self.pill("warn", "✕ \(step.points)", "given up, \(counted(step.points, "point"))")
         }
@@ -135,7 +143,10 @@ struct LearnerTable {
         if row.help.hints > 0 { remarks.append(counted(row.help.hints, "hint")) }
         if row.help.revealedBlanks > 0 { remarks.append(counted(row.help.revealedBlanks, "revealed blank")) }
         if row.grade?.help.hasOpenedDemo == true { remarks.append("opened the demo") }
-        if let late = row.grade?.latePoints, late > 0 { remarks.append("\(counted(late, "point")) late") }
+        if let late = row.grade?.latePoints, late > 0, !address.hidesNames {
+            remarks.append("\(counted(late, "point")) late")
+        }
+        if work.changedSteps != nil { remarks.append("earlier edition") }
         let header = work.stored.attempt.header
         // Names are hidden for a projector, where a case would give away its cause.
         if let id = header.labCase, !address.hidesNames { remarks.append("case \(id)") }
@@ -159,6 +170,8 @@ struct LearnerTable {
         if status.inputs == 0 { return ["no input yet"] }
         guard row.isPresent else { return ["last input \(Elapsed.ago(work.lastSeen, now: now))"] }
         if status.errorsInARow >= 3 { return ["\(status.errorsInARow) errors in a row"] }
+        if status.hasStalled(now: now) { return ["failed a check, last input \(Elapsed.ago(work.lastSeen, now: now))"] }
+        if status.failedChecks >= 3 { return ["\(status.failedChecks) failed checks in a row"] }
         if status.isStuck { return ["no progress for \(status.secondsWithoutProgress / 60) min"] }
         let isIdle = work.lastSeen < now - Activity.maxPauseSeconds
         return isIdle ? ["last input \(Elapsed.ago(work.lastSeen, now: now))"] : []

@@ -23,7 +23,7 @@ struct ReviewAddress: Sendable, Hashable {
 
     func dashboard(lab: String) -> String { classAddress.path("", [("lab", lab)] + nameQuery) }
 
-    private var nameQuery: [(String, String)] { hidesName ? [("names", "hidden")] : [] }
+    private var nameQuery: [(String, String)] { hidesName ? HiddenNames.query : [] }
 }
 
 extension LabAddress {

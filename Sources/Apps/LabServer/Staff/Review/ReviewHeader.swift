@@ -19,7 +19,7 @@ struct ReviewHeader {
         """
         <header id="bar">
           <p class="banner">
-            <span><b>Read-only.</b> You are viewing the work of <b><bdi>\(work.name ?? "a learner")</bdi></b>.\(caseName)</span>
+            <span><b>Read-only.</b> You are viewing the work of <b><bdi>\(work.name ?? "a learner")</bdi></b>.\(work.address.hidesName ? nil : caseName)</span>
             <a href="\(url: work.dashboardPath)">Back to the dashboard</a>
           </p>
           <div class="bar">
@@ -27,7 +27,7 @@ struct ReviewHeader {
             <a class="crumb" href="\(url: work.dashboardPath)">\(work.membership.labClass.name)</a>
             <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
             <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
-            <p class="facts end">\(AttemptPoints(session, isAssigned: true).markup)</p>
+            <p class="facts end">\(if: !work.address.hidesName, AttemptPoints(session, isAssigned: true).markup)</p>
             \(chooser)
           </div>
         </header>
@@ -64,7 +64,7 @@ struct ReviewHeader {
         return """
             <li>
               <a href="\(url: address.path())"\(if: isShown, " aria-current=\"page\"")>\(Self.title(of: summary.attempt.header)) <span
-                class="dim">\(facts.joined(separator: " \u{B7} "))</span></a>
+                class="dim">\(facts.dropFirst(work.address.hidesName ? 1 : 0).joined(separator: " \u{B7} "))</span></a>
             </li>
             """
     }

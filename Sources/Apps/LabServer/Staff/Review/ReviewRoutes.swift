@@ -21,9 +21,11 @@ struct ReviewRoutes: Sendable {
     }
 
     func add(to router: SiteRouter) {
-        router.get(ReviewAddress.route, for: .assistant) { try await show($0, $1) }
-        router.get("\(ReviewAddress.route)/film", for: .assistant) { try await playbackResponse($0, $1) }
-        router.get("\(ReviewAddress.route)/output", for: .assistant) { request, context in
+        router.get(ReviewAddress.route, for: .assistant, skipping: .hiddenNames) { try await show($0, $1) }
+        router.get("\(ReviewAddress.route)/film", for: .assistant, skipping: .hiddenNames) {
+            try await playbackResponse($0, $1)
+        }
+        router.get("\(ReviewAddress.route)/output", for: .assistant, skipping: .hiddenNames) { request, context in
             try await replay(work(request, context), context).live.output(ofInput: request.query.number("n"))
         }
     }

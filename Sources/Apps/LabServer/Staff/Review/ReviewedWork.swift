@@ -35,7 +35,7 @@ struct ReviewedWork: Sendable {
         attempt = try Self.attempt(named: query["attempt"], among: attempts)
         address = ReviewAddress(
             classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
-            hidesName: query["names"] == "hidden")
+            hidesName: query.hidesNames)
         name = address.hidesName ? nil : member.person.name
         // A question can contain names, so it is hidden with them.
         helpRequest = address.hidesName ? nil : try classes.helpRequest(of: id, lab: lab, in: labClass.id)

@@ -83,7 +83,7 @@ struct LabPickerPage {
               <span class="about"><b>\(lab.markedTitle)</b> <span class="dim">\(lab.description)</span></span>
               <span class="figures"><b>\(lab.points > 0 ? counted(lab.points, "point") : "Not graded")</b>
                 <span class="dim">\(lab.minutes) min</span></span>
-            </label></li>
+            </label><a class="guide-link" target="_blank" href="\(url: ClassAddress(selection.labClass).guide(to: lab.id))">Guide</a></li>
             """
     }
 }

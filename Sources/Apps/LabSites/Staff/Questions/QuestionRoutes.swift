@@ -15,9 +15,9 @@ struct QuestionRoutes: Sendable {
 
     func add(to router: SiteRouter) {
         let route = "\(ClassAddress.route)/questions/:topic/:name"
-        router.get(route, for: .assistant) { request, context in
+        router.get(route, for: .assistant, skipping: .hiddenNames) { request, context in
             let notice = Notice(AnswerForm.Outcome.self, in: request) ?? Notice(Change.self, in: request)
-            return try await services.handle(context, labs: labs) {
+            return try await services.handle(context, labs: labs, fields: request.query) {
                 .page(try QuestionsPage(target: LabAnswers($0)).html(notice: notice))
             }
         }

@@ -47,7 +47,7 @@ struct CardList {
         ]
         return frame(
             id: "card-\(index + 1)", kind: progress.kind.rawValue, marks: "\(marks)", pins: pins[index],
-            "\(if: card.pieces.isEmpty && isCurrent, "<p class=\"prompt-text\">Now solve the tasks below.</p>")\(content)"
+            "\(if: card.pieces.isEmpty && isCurrent, "<p class=\"prompt-text\">\(page.isDemo ? "How would you solve the tasks below?" : "Now solve the tasks below.")</p>")\(content)"
         )
     }
 

@@ -31,11 +31,13 @@ struct LabsPage {
             schedule.hasAllLabs
             ? "All labs, including those added later"
             : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
+        let minutes = labs.filter(schedule.contains).reduce(0) { $0 + (request.catalogue.labs[$1]?.minutes ?? 0) }
         let form: Markup = """
             <form class="stack" id="labs" method="post" action="\(url: request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
               \(Decision.previewField)\(LabsForm.storedValues(schedule, request).markup(refused: sent))\(groups.map(table))
               <div class="save-bar card">
-                <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset. Use the link beside a lab to change its rules.</p>
+                <p id="total-minutes" role="status"><b>\(minutes) min</b> selected</p>
+                <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset.</p>
                 \(Markup.submit(LabsForm.Action.save, "Save", style: "main"))
               </div>
             </fieldset></form>
@@ -90,11 +92,13 @@ struct LabsPage {
         let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
         let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
         return """
-            <li data-lab="\(id)">
+            <li data-lab="\(id)" data-minutes="\(request.catalogue.labs[id]?.minutes ?? 0)">
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
               \(tag)<span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
               <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
+              <p class="about dim">\(request.catalogue.labs[id].map { ListedLab(linking: $0).description })
+                <a href="\(url: request.address.guide(to: id))" aria-label="Guide to \(title)">Guide</a></p>
             </li>
             """
     }

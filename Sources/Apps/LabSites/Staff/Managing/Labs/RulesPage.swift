@@ -33,7 +33,8 @@ struct RulesPage {
             title, notice: notice,
             """
             <div class="page-head"><a class="crumb" href="\(url: request.address.path("labs"))">Assignments</a><h1>\(title)</h1>
-              \(state.map { "<p class=\"tag warn\">\($0)</p>" })</div>
+              \(state.map { "<p class=\"tag warn\">\($0)</p>" })
+              <p class="buttons"><a class="button" href="\(url: request.address.guide(to: lab.id))">Guide</a></p></div>
             <div class="columns even">
               <form class="card box roomy" id="rules" method="post" action="\(url: form.path)">
                 <fieldset class="whole-form"\(request.disabledAfterEnd)>

@@ -1,0 +1,98 @@
+import LabFormat
+
+/// The answer to a question without options, once it has been judged.
+package struct JudgedAnswer: Sendable, Hashable, Codable {
+    /// The step's number in the attempt's mode.
+    package let step: Int
+    package let quiz: Int
+    package let isRight: Bool
+    /// The beginning of what was typed.
+    package let text: String
+
+    package init(step: Int, quiz: Int, isRight: Bool, text: String) {
+        self.step = step
+        self.quiz = quiz
+        self.isRight = isRight
+        self.text = text
+    }
+}
+
+/// What the last input got wrong, given its effects. None of this is in the journal, so a replay does not compare it.
+extension Session {
+    private static let maxAnswerScalars: Int = 40
+
+    /// Keys of `Lab.mistakes`.
+    package func mistakes(in effects: [Effect]) -> [UInt32] {
+        guard !hasGivenUp(step: stepNumber) else { return [] }
+        return effects.flatMap { effect -> [UInt32] in
+            switch effect {
+            case .verdicts(let verdicts), .tried(_, let verdicts): firstMistake(in: verdicts)
+            case .answered(let quiz, false?, let why): mistakes(inQuiz: quiz, why: why).map(\.key)
+            case .settled(let result) where !result.isRight:
+                mistakes(inQuiz: result.quiz, why: result.explanations).map(\.key)
+            case .exercised(let result) where !result.isCorrect:
+                result.verdicts.map(firstMistake) ?? mistake(inExercise: result.number).map { [$0.key] } ?? []
+            default: []
+            }
+        }
+    }
+
+    package func judgedAnswers(in effects: [Effect]) -> [JudgedAnswer] {
+        effects.compactMap { effect in
+            let verdict: (quiz: Int, isRight: Bool)? =
+                switch effect {
+                case .answered(let quiz, let isRight?, _): (quiz, isRight)
+                case .settled(let result): (result.quiz, result.isRight)
+                default: nil
+                }
+            guard let verdict, step.quizzes[number: verdict.quiz]?.rightOptions.isEmpty == true,
+                let text = lastAnswer(to: verdict.quiz)
+            else { return nil }
+            return JudgedAnswer(
+                step: stepNumber, quiz: verdict.quiz, isRight: verdict.isRight,
+                text: String(text.trimmed.unicodeScalars.prefix(Self.maxAnswerScalars)))
+        }
+    }
+
+    /// What was entered last for a question of this step. Nil if the solution has answered it.
+    package func lastAnswer(to question: Int) -> String? {
+        for line in journal.lines.reversed().prefix(while: { $0.record.step == stepNumber }) {
+            if line.input == .solution(run: true) { return nil }
+            if case .answer(question, let text) = line.input, line.record.refused != true { return text }
+        }
+        return nil
+    }
+
+    private var block: Step? { StepProof(entry: self).block }
+
+    /// Later checks usually fail only because the learner has not reached them.
+    private func firstMistake(in verdicts: [Verdict]) -> [UInt32] {
+        guard scenarioWarning == nil, !hasPassed(step: stepNumber),
+            let (check, verdict) = zip(block?.checks ?? [], verdicts).first(where: { !$0.1.holds })
+        else { return [] }
+        return [Mistake.key(ofLine: verdict.adviceLine ?? verdict.reasons.first?.adviceLine, in: check)]
+    }
+
+    private func mistakes(inQuiz number: Int, why: [String]) -> [Mistake] {
+        guard let quiz = block?.quizzes[number: number], let answer = lastAnswer(to: number) else { return [] }
+        guard case .options(let options) = quiz.response, case .options(let shown) = step.quizzes[number - 1].response
+        else { return [Mistake(quiz, quiz.feedback.texts.first(where: why.contains) ?? Mistake.otherAnswer)] }
+        let chosen = (Answers.options(answer, of: shown.count) ?? []).map { shown[$0 - 1].text }
+        let wrong = options.filter { !$0.right && chosen.contains(plan.replaced($0.text)) }
+        return wrong.isEmpty ? [Mistake(quiz, Mistake.otherAnswer)] : wrong.map { Mistake(quiz, option: $0) }
+    }
+
+    private func mistake(inExercise number: Int) -> Mistake? {
+        // In an exam, the effect lacks the advice.
+        guard let exercise = step.exercises[number: number]?.block, let result = exercises.results[number] else {
+            return nil
+        }
+        if result.hasError { return Mistake(task: exercise.title, text: Mistake.failedCode) }
+        if let variant = exercise.variants.first(where: { result.summary.hasSuffix(plan.values.plain($0.title) + ".") })
+        {
+            return Mistake(exercise, variant: variant)
+        }
+        let wrong = exercise.wrongs.first { plan.replaced($0.title) == result.advice }
+        return Mistake(task: exercise.title, text: wrong?.title ?? Mistake.otherResult)
+    }
+}
