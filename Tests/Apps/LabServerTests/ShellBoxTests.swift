@@ -98,20 +98,6 @@ struct ShellBoxTests {
         #expect(shell.contains(#"<th scope="col">event</th>"#) && shell.contains("<td>election won</td>"))
     }
 
-    @Test("A chart is shown below the input that last created it")
-    func chart() async throws {
-        let create = "charts.create({ title: 'Disk', metric: 'disk_used' })"
-        let entries = try await shell(after: "wait('1m')", create, create, "'Disk'").split(separator: "<li id=")
-        #expect(entries.dropFirst().map { $0.contains("<figcaption>Disk<") } == [false, false, true, false])
-    }
-
-    @Test("A chart that a function creates is shown below the call")
-    func chartOfFunction() async throws {
-        let declare = "function draw() { charts.create({ title: 'Disk', metric: 'disk_used' }) }"
-        let entries = try await shell(after: "wait('1m')", declare, "draw()", "'Disk'").split(separator: "<li id=")
-        #expect(entries.dropFirst().map { $0.contains("<figcaption>Disk<") } == [false, false, true, false])
-    }
-
     @Test("The command field mentions a database only if there is a cluster")
     func placeholder() async throws {
         #expect(try await shell().contains("Database: shop"))

@@ -134,9 +134,7 @@ def test_feedback(learner):
     assert person.sees(person.page.get_by_role("heading", name="Hint 1")), "The hint is out of view."
     person.type(":solution run")
     person.type('charts.create({ title: "Batches", metric: "batch_execution_times" })')
-    assert person.sees(person.page.get_by_role("log").get_by_role("img", name="Batches")), (
-        "The new chart is out of view."
-    )
+    assert person.sees(person.page.get_by_role("img", name="Batches")), "The new chart is out of view."
     person.press("Check")
     assert person.sees(person.page.get_by_role("heading", name="Step 1 passed")), "The explanation is out of view."
     assert person.sees(person.button("Next")), "Next is out of view."

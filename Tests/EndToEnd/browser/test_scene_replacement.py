@@ -80,7 +80,7 @@ def test_replacement(browser, program, tmp_path, assert_accessible, scripts):
         if scripts:
             assert_accessible(person, "a table in place of the scene")
         person.type(":next")
-        assert person.sees(scene.locator(".drawing:visible"))
+        assert person.sees(scene.locator("[data-scene=chart]"))
         person.type(":next")
-        assert scene.locator("[data-scene]").count() == 1
+        assert scene.locator("[data-scene=shards]").count() == 1
         assert not person.faults

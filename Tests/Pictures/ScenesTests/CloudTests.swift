@@ -67,6 +67,37 @@ import Testing
         #expect(inserted > 0 && (0...1).contains(stored - inserted))
     }
 
+    @Test func aMissingRoleIsNotAWrongPassword() throws {
+        var playground = try playground()
+        try playground.run(#"atlas.deleteDatabaseUser("p", "u");"# + Self.setup[3].replacing("readWrite", with: "read"))
+        try playground.run(startInserter(password: "correct-horse"))
+        #expect(
+            playground.scene(CloudScene.self).obstacle?.reason
+                == "the user is logged in, but may not write to scale_test")
+    }
+
+    @Test func aStrangerPassesTheRulesForOtherAddresses() throws {
+        var playground = try playground()
+        let parts = ["host", "p", "c", "203.0.113.10"]
+        #expect(playground.scene(CloudScene.self, parts: parts).intrusion == nil)
+        let other = playground.scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.11"])
+        #expect(other.obstacle?.station == .firewall)
+        #expect(other.intrusion == "A stranger can reach host.")
+        playground.expectUsable(other)
+        try playground.run(#"atlas.addAccessListEntry({ project: "p", cidrBlock: "0.0.0.0/0" })"#)
+        #expect(playground.scene(CloudScene.self, parts: parts).intrusion == "A stranger can try passwords on c.")
+    }
+
+    @Test func theMenusOfTheAccountRemoveAllItsCosts() throws {
+        var playground = try playground()
+        let scene = playground.scene(AccountScene.self)
+        playground.expectUsable(scene)
+        let billed = try #require(playground.run("cost.report().running").double)
+        #expect(abs(try #require(scene.level).value - billed) < 0.001)
+        for command in RenderedScene(scene).parts.flatMap(\.commands) { try playground.run(command.code) }
+        #expect(playground.scene(AccountScene.self).headlines.first?.figure == "$0.00")
+    }
+
     @Test func longListsAndNamesFit() throws {
         var playground = try playground()
         try playground.run(
@@ -79,5 +110,6 @@ import Testing
             atlas.createApiKey({ project: "p", description: "d", roles: ["GROUP_READ_ONLY"] })
             """)
         playground.expectUsable(playground.scene(CloudScene.self))
+        playground.expectUsable(playground.scene(AccountScene.self))
     }
 }

@@ -56,6 +56,17 @@ import Testing
             ])
     }
 
+    @Test(arguments: [("mean", 1.5), ("sum", 3), ("min", 1), ("max", 2)])
+    func combinesThePointsThatShareAnX(aggregate: String, expected: Double) throws {
+        var world = world()
+        var chart = try #require(chunks().document).setting("aggregate", .string(aggregate))
+        #expect(try world.call("charts.create", .document(chart)).document?["points"] == 3, "Series stay apart.")
+        chart["series"] = nil
+        try world.call("charts.create", .document(chart))
+        let points = try world.call("charts.get", "Chunks").document?["points"]?.array
+        #expect(points?.compactMap { $0.document?["y"]?.double } == [3, expected])
+    }
+
     @Test func rereadsItsDataEachTime() throws {
         var world = world()
         try world.call("charts.create", .document(batches))

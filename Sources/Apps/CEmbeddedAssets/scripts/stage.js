@@ -269,6 +269,13 @@ if (stage && !stage.querySelector('#timeline form')) {
     // The page's address is updated after this event.
     setTimeout(fitWindow)
   })
+  // A card that points at the scene brings it back from behind a chart.
+  let pointer = null
+  document.addEventListener('card:change', () => {
+    const earlier = pointer
+    pointer = document.querySelector('#text [aria-current="step"] [data-spotlight]')
+    if (pointer && pointer !== earlier) stage.querySelector('#chart-tabs > :first-child:not(.on)')?.click()
+  })
   narrowWindow.addEventListener('change', fitWindow)
   fitWindow()
   if (isIncident() && byId('player').hasAttribute('data-new')) start(0, true)

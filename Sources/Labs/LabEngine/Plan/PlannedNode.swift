@@ -48,6 +48,8 @@ extension StepPlan {
     /// False if a picture or a dashboard takes the scene's place for the whole step.
     package var showsScene: Bool { (sceneReplacement == nil || reveals(.scene)) && dashboard == nil }
 
+    var hasForm: Bool { nodes.contains { if case .form = $0 { true } else { false } } }
+
     package var controls: ControlsBlock? {
         for case .controls(let block) in nodes { return block }
         return nil

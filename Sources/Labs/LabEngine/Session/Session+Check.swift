@@ -81,7 +81,7 @@ extension Session {
             return verdict
         }
         let outcome = evaluator.outcome(
-            of: check, measures: true, explains: explains, advises: state.tries.start != nil)
+            of: check, measures: true, explains: explains, advises: state.tries.start != nil || step.hasForm)
         let holds = !outcome.holds.isEmpty && !outcome.holds.contains(false)
         var points = holds ? check.points : 0
         if check.kind == .each {

@@ -10,6 +10,10 @@ extension CloudScene {
     private static let maxDetails = 4
 
     package func draw(on canvas: Canvas, target: Self?) {
+        canvas.named(["path"]) { drawAll(on: canvas, target: target) }
+    }
+
+    private func drawAll(on canvas: Canvas, target: Self?) {
         drawZones(on: canvas)
         drawPath(on: canvas)
         canvas.group("you") { canvas.node(canvas.places.you, "You") }

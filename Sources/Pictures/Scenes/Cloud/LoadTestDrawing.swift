@@ -24,6 +24,11 @@ struct LoadTestDrawing {
                     anchor: .middle)
             }
         }
+        if let cost = canvas.goal(for: "cost"), let figure = cost.figure {
+            canvas.textIfFree(
+                (cost.isMet ? "Cost: " : "Over budget: ") + figure, at: Point(plot.maxX + 14, 29), .bold,
+                cost.isMet ? .text : .failure)
+        }
         canvas.named(["batches"], drawBatches)
         canvas.text("minute", at: Point(0, plot.maxY + 14), .small, maxWidth: 50)
         for minute in stride(from: 0, through: minutes, by: (minutes + 59) / 60 * 5) {

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabScenes
 import LabViews
 
 /// A step's controls, the button that tries them, and their counterparts in real software.
@@ -67,11 +68,23 @@ struct ControlsForm {
             """
             <fieldset id="form-\(block.line)" class="lab-form" aria-label="\(button)" data-settings="\(settings.input.line())"\(if: block.isInstant, " data-instant")\(if: !isCurrent, " disabled")>
               \(fields)
-              <div class="try"><button name="do" value="form" class="main">\(button)</button></div>
+              <div class="try"><button name="do" value="form" class="main">\(button)</button>\(problem)</div>
               \(counterparts)
               \(exchange.flatMap { ReplyBox(page: page, line: 0).box($0.effects, input: $0.number) })
             </fieldset>
             """)
+    }
+
+    /// Like a try, a form that has been used says why its card's tasks are not done.
+    private var problem: Markup? {
+        guard let exchange, !exchange.effects.contains(where: { if case .error = $0 { true } else { false } }) else {
+            return nil
+        }
+        let card = page.preparedStep.cards.first {
+            if case .form(let form) = $0.action { form.block.line == block.line } else { false }
+        }
+        let open = page.shownVerdicts.first { !$0.holds && card?.tasks.contains($0.id) == true }
+        return open?.problem.map { "<span class=\"form-problem\">\($0)</span>" }
     }
 
     /// Whether the sandbox shows the try of these settings.
