@@ -1,4 +1,4 @@
-"""Tries what the manual says about a first lab, about packs and about feedback for wrong answers."""
+"""Follows the tutorial for authors, and plays the examples of the reference."""
 
 import re
 
@@ -6,6 +6,10 @@ import pytest
 from support.paths import ROOT
 
 pytestmark = pytest.mark.quick
+
+STEPS = [
+    step for page in sorted(ROOT.glob("Docs/reference/*.md"))
+    for step in re.findall(r"(?ms)^````markdown good step\n(.*?)^````$", page.read_text())]
 
 
 def example(page: str, containing: str) -> str:
@@ -19,16 +23,30 @@ def save(program, text: str, path: str = "labs/mine/a.md") -> None:
     file.write_text(text)
 
 
-def test_the_tutorial_builds_a_lab(program):
+def follow(program, path: str) -> list[int]:
     """Appends each example to the file that the text last named, and runs each command. `...` matches any text."""
-    page, files = (ROOT / "Docs/write/FirstLab.md").read_text(), []
+    page = (ROOT / "Docs" / path).read_text()
+    files = []
+    statuses = []
     for prose, _, language, text in re.findall(r"(?ms)(.*?)^(`{3,})(\w*)\n(.*?)^\2$", page):
         files += re.findall(r"`(\S+\.md)`:", prose)
         if language == "markdown":
+            (program.folder / files[-1]).parent.mkdir(parents=True, exist_ok=True)
             with (program.folder / files[-1]).open("a") as file:
                 file.write(text)
         for command, output in re.findall(r"(?m)^\$ shardlab (.*)\n((?:[^$].*\n)*)", text):
-            assert re.fullmatch(".*".join(map(re.escape, output.split("..."))), program.output(*command.split()), re.S)
+            result = program.run(*command.split())
+            assert re.fullmatch(".*".join(map(re.escape, output.split("..."))), result.stdout, re.S), result.stderr
+            statuses.append(result.returncode)
+    return statuses
+
+
+def test_lint_and_test_find_the_mistakes_of_their_example(program):
+    assert follow(program, "reference/Lint.md") == [0, 1]
+
+
+def test_the_tutorial_builds_a_lab(program):
+    assert set(follow(program, "write/FirstLab.md")) == {0}
     assert program.output("lint") == ""
     [report] = program.json("test", "shop/orders")
     assert {result["kind"] for result in report["results"]} >= {"output", "exercise", "solution", "wrong", "claim"}
@@ -43,9 +61,9 @@ def test_the_whole_lab_passes_the_strict_tests(program):
     assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
 
 
-@pytest.mark.parametrize("block", ["exercise answer", "exercise test="])
-def test_the_exercises_pass_the_strict_tests(program, block):
-    save(program, "---\ntitle: Parcels\nscenario: fixed\n---\n\n" + example("reference/LabFormat.md", block))
+@pytest.mark.parametrize("step", STEPS, ids=lambda step: step.splitlines()[0])
+def test_each_step_of_the_reference_passes_the_strict_tests(program, step):
+    save(program, "---\ntitle: Example\nshardlab: 0.9.0\nscenario: fixed\n---\n\n" + step)
     assert program.output("lint") == ""
     assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
 
@@ -66,4 +84,4 @@ def test_only_the_answer_key_has_the_feedback(program):
     program.output("export", "mine/a", "-o", "sheet")
     program.output("export", "mine/a", "-o", "key", "--answers")
     assert "three members" not in (program.folder / "sheet/print.html").read_text()
-    assert re.search(r"(?s)Not 6:.{0,80}three members", (program.folder / "key/print.html").read_text())
+    assert re.search(r"(?s)Not 12:.{0,80}three members", (program.folder / "key/print.html").read_text())

@@ -9,7 +9,8 @@ from support.paths import ROOT
 
 pytestmark = pytest.mark.quick
 
-PAGES = [ROOT / "README.md", *sorted(ROOT.glob("Docs/**/*.md")), *sorted(ROOT.glob("Tests/EndToEnd/**/README.md"))]
+PATTERNS = ["README.md", ".github/*.md", "Docs/**/*.md", "Tests/EndToEnd/**/README.md"]
+PAGES = [page for pattern in PATTERNS for page in sorted(ROOT.glob(pattern))]
 every_page = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 
 

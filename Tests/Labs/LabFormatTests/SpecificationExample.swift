@@ -30,7 +30,8 @@ struct SpecificationExample: CustomTestStringConvertible {
         switch scope {
         case .file, .enhancements, .course: return ("", "")
         case .step:
-            let keys = Self.keys.map { "\($0.key): \($0.value)\n" }.joined()
+            // A good step may take any number of minutes.
+            let keys = Self.keys.filter { !isGood || $0.key != "minutes" }.map { "\($0.key): \($0.value)\n" }.joined()
             return ("---\n\(keys)---\n\n", "")
         case .frontMatter:
             let keys = Self.keys.filter { key in !text.hasPrefix(key.key) && !text.contains("\n\(key.key):") }

@@ -40,6 +40,16 @@ struct SpecificationTests {
         #expect(missing == [])
     }
 
+    @Test func everyBlockHasAnExampleInTheManual() {
+        let examples = Self.examples.filter { $0.page == Specification.formatPage }
+        let shown = examples.flatMap { example -> [BlockKind] in
+            let source = LabSource(path: example.page, bytes: Array(example.text.utf8))
+            let fences = MarkdownParser.parse(source, from: 1).filter { $0.kind == .fence }
+            return fences.compactMap { BlockKind(Fence($0, in: source).info) }
+        }
+        #expect(BlockKind.allCases.filter { !shown.contains($0) } == [])
+    }
+
     @Test func parsesTheCompleteExampleLab() throws {
         let example = try #require(Self.examples.first)
         let lab = try #require(parseLab(text: example.text, path: "labs/sharding/joins.md").lab)
