@@ -28,7 +28,8 @@ struct ShardReading {
         var documents: Int64 = 0
         var bytes: Int64 = 0
         let copied = cluster.reshardingBytes(on: shard.id)
-        hasMaintenance = copied != nil || cluster.isBuildingIndex(on: shard.id)
+        let isBuildingIndex = cluster.isBuildingIndex(on: shard.id)
+        hasMaintenance = copied != nil || isBuildingIndex
         let keepsFileSizes = cluster.topology.keepsFileSizes
         let acting = shard.acting
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard.id), member ?? acting))
