@@ -24,15 +24,16 @@ struct DashboardTests {
         #expect(page.counts == [0, 1, 0, 1])
         #expect(
             page.rows == [
-                "Learner 08|0 min|An item|4 errors in a row|0", "Learner &lt;i&gt;07&lt;/i&gt;|–|has not started|0",
+                "Learner 08|0 min|An item|4 errors in a row|0 of 4",
+                "Learner &lt;i&gt;07&lt;/i&gt;|–|has not started|–",
             ])
 
         try await group.site.type("e", at: lab, headers: group.second.headers)
         page = try await group.dashboard()
-        #expect(page.counts == [1, 0, 0, 1] && page.rows[0] == "Learner 08|! 0 min|An item|5 errors in a row|0")
+        #expect(page.counts == [1, 0, 0, 1] && page.rows[0] == "Learner 08|! 0 min|An item|5 errors in a row|0 of 4")
 
         try await group.site.type(Self.insert, at: lab, headers: group.second.headers)
-        #expect(try await group.dashboard().rows[0] == "Learner 08|0 min|done, not checked|0")
+        #expect(try await group.dashboard().rows[0] == "Learner 08|0 min|done, not checked|0 of 4")
 
         try await group.site.type(":check", at: lab, headers: group.second.headers)
         page = try await group.dashboard()
@@ -49,10 +50,24 @@ struct DashboardTests {
         try group.play(inputs, by: group.second, endingSecondsAgo: 0, pause: 400)
         let page = try await group.dashboard()
         #expect(page.counts == [1, 1, 0, 0] && page.body.contains("(1 away)"))
-        #expect(page.rows[0] == "Learner 08|! 13 min|An item|no progress for 13 min|0")
-        #expect(page.rows[1].hasSuffix("|13 min|An item|last input 24 hours ago|0"))
+        #expect(page.rows[0] == "Learner 08|! 13 min|An item|no progress for 13 min|0 of 4")
+        #expect(page.rows[1].hasSuffix("|13 min|An item|last input 24 hours ago|0 of 4"))
         #expect(page.card("places") == "Where people are now|An item|1")
         #expect(page.card("hardest") == "Hardest tasks|An item|13 min")
+    }
+
+    @Test("A learner is stuck after five failed checks, or after one and ten minutes of silence")
+    func failedChecks() async throws {
+        let group = try await SmallClass()
+        try group.play([.check], by: group.first, endingSecondsAgo: 60)
+        try group.play((1...5).flatMap { _ in [.command("1"), .check] }, by: group.second, endingSecondsAgo: 0)
+        let page = try await group.dashboard()
+        #expect(page.counts == [1, 1, 0, 0])
+        #expect(page.rows[0].contains("5 failed checks in a row"))
+        let silent = try await SmallClass()
+        try silent.play([.check], by: silent.first, endingSecondsAgo: 900)
+        try silent.play([.command("1")], by: silent.second, endingSecondsAgo: 900)
+        #expect(try await silent.dashboard().counts == [1, 1, 0, 0])
     }
 
     @Test("Help in other attempts and modes is named, and late points do not count")
@@ -61,12 +76,12 @@ struct DashboardTests {
         let solved: [Input] = [.command(Self.insert), .check]
         try group.play([.solution(run: false)], by: group.second, mode: .challenge, endingSecondsAgo: 900)
         try group.play(solved, by: group.second, endingSecondsAgo: 100)
-        #expect(try await group.dashboard().rows[0].hasSuffix("saw 1 solution, 4 points late|0"))
+        #expect(try await group.dashboard().rows[0].hasSuffix("saw 1 solution, 4 points late|0 of 4"))
 
         try group.classes.setExtension(
             WallTime.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
         let page = try await group.dashboard()
-        #expect(page.rows[0].hasSuffix("saw 1 solution|4") && page.body.contains("1 extension"))
+        #expect(page.rows[0].hasSuffix("saw 1 solution|4 of 4") && page.body.contains("1 extension"))
     }
 
     @Test("It shows the lab with the most recent activity, and stays with a chosen one")
@@ -95,14 +110,14 @@ struct DashboardTests {
         try await group.ask("It is me, Signed", by: group.second)
         let shown = try await group.dashboard()
         #expect(shown.counts == [1, 0, 0, 2] && shown.body.contains("It is me, Signed"))
-        #expect(shown.rows[0] == "Learner 08|? 0 min|An item|asks for help|0")
-        #expect(shown.rows[2] == "Absent Person|–|has not joined|0")
+        #expect(shown.rows[0] == "Learner 08|? 0 min|An item|asks for help|0 of 4")
+        #expect(shown.rows[2] == "Absent Person|–|has not joined|–")
 
         let hidden = try await group.dashboard("?names=hidden")
-        #expect(hidden.counts == shown.counts && hidden.rows[2] == "Learner 03|–|has not joined|0")
+        #expect(hidden.counts == shown.counts && hidden.rows[2] == "Learner 03|–|has not joined")
         for name in ["Learner 08", "07&lt;", "Absent", "Signed", "example.org"] { #expect(!hidden.body.contains(name)) }
         let links = hidden.body.matches(of: /(?:href|data-source)="([^"]*(?:lab=|\/labs\/)[^"]*)"/).map(\.1)
-        #expect(links.count { !$0.contains("names=hidden") } == 1, "only Show names")
+        #expect(links.allSatisfy { $0.contains("names=hidden") })
     }
 
     @Test("A new class says how to join, and the projector counts those who have")

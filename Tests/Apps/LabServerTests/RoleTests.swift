@@ -43,12 +43,13 @@ struct RoleTests {
                 "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
                 "/people/{person}/grades/{topic}/{name}", "/questions/{topic}/{name}",
-                "/questions/{topic}/{name}/{question}",
+                "/questions/{topic}/{name}/{question}", "/guide/{topic}/{name}",
             ].map { "GET /classes/{class}\($0)" } + [
-                "POST /classes/{class}/help/{request}", "POST /classes/{class}/questions/{topic}/{name}/{question}",
+                "POST /classes/{class}/names", "POST /classes/{class}/help/{request}",
+                "POST /classes/{class}/questions/{topic}/{name}/{question}",
             ])
         static let formsAfterEnd: Set<String> = Set(
-            ["grades", "grades/roster", "people/{person}", "settings"].map { "/classes/{class}/\($0)" })
+            ["grades", "grades/roster", "names", "people/{person}", "settings"].map { "/classes/{class}/\($0)" })
 
         static let exemptions: [String: SiteRouter.Exemption] = [
             "POST /lti/login": .originCheck, "POST /lti/launch": .originCheck,
@@ -57,6 +58,12 @@ struct RoleTests {
             "GET \(askingForHelp)": .assignmentRules, "POST \(askingForHelp)": .assignmentRules,
             "GET /labs/{topic}/{name}/images/{image}": .attemptRules,
         ]
+
+        static let withHiddenNames: [String] =
+            (["", "/projector", "/view", "/questions/{topic}/{name}", "/guide/{topic}/{name}"]
+            + ["", "/film", "/output"].map { "/people/{person}/labs/{topic}/{name}\($0)" }).map {
+                "GET /classes/{class}\($0)"
+            }
 
         static func audience(of route: SiteRouter.Route) -> Audience {
             let name = "\(route.method) \(route.path)"
@@ -96,7 +103,11 @@ struct RoleTests {
         for router in [site.site.router(), single.site.router(), preview.router()] {
             try router.validate()
             for (route, rule) in router.rules {
-                #expect(rule.exemption == Expected.exemptions["\(route.method) \(route.path)"], "\(route)")
+                let name = "\(route.method) \(route.path)"
+                #expect(
+                    rule.exemption
+                        == (Expected.withHiddenNames.contains(name) ? .hiddenNames : Expected.exemptions[name]),
+                    "\(route)")
                 let worksAfterEnd: Bool = route.method == .get || Expected.formsAfterEnd.contains(route.path)
                 #expect(rule.audience == Expected.audience(of: route), "\(route.method) \(route.path)")
                 #expect(rule.worksAfterEnd == worksAfterEnd, "\(route.method) \(route.path)")

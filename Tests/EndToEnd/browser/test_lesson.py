@@ -129,7 +129,7 @@ class Lesson:
     def review(self):
         self.follow("Hide names")
         assert "Participant 03" not in self.instructor.page.content(), "Hide names leaves a name on the page."
-        self.follow("Show names")
+        self.instructor.press("Show names")
         self.follow("Participant 01")
         assert "25 of 25 points" in self.instructor.text, "The read-only page does not show the learner's work."
         self.follow("Start")

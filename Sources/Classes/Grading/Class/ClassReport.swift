@@ -105,7 +105,7 @@ package struct ClassReport: Encodable {
         var found: [String: Check] = [:]
         for result in results {
             let lab = result.verification.lab ?? ""
-            for failure in result.verification.activity?.failures ?? [] {
+            for failure in result.verification.activity?.failures ?? [] where failure.unanswered != true {
                 let key = "\(lab) \(failure.step) \(failure.part)"
                 var check = found[key] ?? Check(lab: lab, step: failure.step, check: failure.title)
                 check.learners += 1

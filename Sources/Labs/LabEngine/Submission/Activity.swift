@@ -17,8 +17,7 @@ package struct Activity: Sendable, Hashable, Codable {
     package var givenUpSteps: Int?
     /// Commands that differ from those that the lab shows or names as solutions. A run of external commands counts once.
     package var ownCommands: Int
-    /// The parts that failed at a `:check` at least once, sorted by step and id. A question or an exercise only counts
-    /// once it has been answered.
+    /// The parts that failed at a `:check` at least once, sorted by step and id.
     package var failures: [Failure]
     /// A hash of the inputs, and one of the inputs with their arrival times.
     package var inputsHash: String
@@ -35,6 +34,8 @@ package struct Activity: Sendable, Hashable, Codable {
         package var times: Int
         /// Whether it held at the last check of its step.
         package var solved: Bool
+        /// True for a question or an exercise that only failed because it had no answer yet; otherwise nil.
+        package var unanswered: Bool?
     }
 
     package struct Reached: Sendable, Hashable, Codable {
@@ -109,9 +110,11 @@ package struct Activity: Sendable, Hashable, Codable {
             let verdicts = line.record.verdicts ?? []
             for (verdict, part) in zip(verdicts, RecordedVerdict.ids(verdicts)) {
                 let key = "\(line.record.step) \(part)"
-                if !verdict.holds, tried.contains(key) || ![.quiz, .exercise].contains(verdict.part) {
+                if !verdict.holds {
                     found[key, default: Failure(step: line.record.step, part: part, title: "", times: 0, solved: false)]
                         .times += 1
+                    let isUnanswered = [.quiz, .exercise].contains(verdict.part) && !tried.contains(key)
+                    found[key]?.unanswered = isUnanswered ? true : nil
                 }
                 found[key]?.solved = verdict.holds
                 found[key]?.title = verdict.title

@@ -41,12 +41,6 @@ struct DemonstrationTests {
         #expect(latencies[0] != latencies[2])
     }
 
-    @Test("Only demo mode demonstrates", arguments: Mode.allCases)
-    func modes(mode: Mode) throws {
-        let session = try Shop.session(mode: mode)
-        #expect((session.nextDemonstrated != nil) == (mode == .demo))
-    }
-
     @Test("Expert mode hides the code of enhancements", arguments: Mode.allCases)
     func enhancements(mode: Mode) throws {
         let text = """

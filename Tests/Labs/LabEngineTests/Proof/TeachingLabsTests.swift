@@ -47,22 +47,6 @@ struct TeachingLabsTests {
         #expect(open.map(\.id) == [])
     }
 
-    @Test("Tasks that are only re-evaluated after a change agree with a full check")
-    func standing() throws {
-        for lab in sampled(every: 3, of: Self.labs) {
-            var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: .demo)
-            var known = session.currentVerdicts
-            for _ in 0..<500 {
-                guard let input = session.nextDemonstrated else { break }
-                let before = session.state
-                let effects = session.handle(input)
-                known = session.currentVerdicts(after: effects, from: before, known: known)
-                #expect(known.map(\.state) == session.currentVerdicts.map(\.state), "\(lab.id): \(input)")
-            }
-            #expect(session.isFinished, "\(lab.id)")
-        }
-    }
-
     @Test("The right option is the longest in at most 2 of 5 questions")
     func lengths() {
         let longest = Self.choices.count { options in

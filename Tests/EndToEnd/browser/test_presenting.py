@@ -1,0 +1,112 @@
+"""An instructor presents a lab on a projector."""
+
+import html
+import re
+
+from support.first_lab import LAB_ID, PATH
+from support.terminal import Terminal
+
+NAME = "Participant 41"
+
+
+def press(person, key):
+    """Returns what the room sees afterwards."""
+    person.page.keyboard.press(key)
+    person.wait()
+    return person.page.evaluate("""() => [
+        content.dataset.step, content.dataset.version, document.querySelector('#text [aria-current]')?.id]""")
+
+
+def test_a_clicker_presents_the_first_lab(learner, screenshot):
+    person = learner(height=720, cards=True)
+    person.open(f"{PATH}?mode=demo")
+    states, texts = [], []
+    while person.button("Continue").count():
+        state = press(person, "PageDown")
+        # A long card scrolls first.
+        if state not in states:
+            states.append(state)
+        texts += person.card.all_inner_texts() or [""]
+        screenshot(person, f"presenting-{len(texts):02}")
+        assert len(texts) < 100
+        if state[0] == "1" and "Suppose the shop" in texts[-1] and "Suppose the shop" not in texts[-2]:
+            assert person.card.get_by_role("radio").count() == 4, "The question does not wait."
+            assert [press(person, "PageUp") for _ in states[1:]] == states[-2::-1]
+            while press(person, "PageDown") != state:
+                pass
+    order = ["insertedId", "Which shards does the router ask", "Find out who bought", "It asked both shards"]
+    places = [next(index for index, text in enumerate(texts) if words in text) for words in order]
+    assert places == sorted(set(places))
+    assert not person.faults
+
+
+def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):
+    person = learner(height=720, cards=True)
+    person.open(f"{PATH}?mode=demo")
+    person.page.get_by_text("Play a typical mistake").click()
+    person.press("half of the names")
+    assert person.sees(person.page.locator(".advice", has_text="Split off some more"))
+    screenshot(person, "presenting-mistake")
+    for _ in range(5):
+        if not person.page.locator(".task.holds").count():
+            person.button("Continue").press("Enter")
+            person.wait()
+    assert person.page.locator(".task.holds").count() == 1
+    assert "Split, then move" in person.card.inner_text()
+    person.page.get_by_role("link", name="Step 3").click()
+    person.page.get_by_text("Step 3 of").wait_for()
+    assert press(person, "PageUp")[0] == "2"
+    assert_accessible(person, "demo")
+    assert not person.faults
+
+
+def test_no_link_from_the_projector_shows_a_name(browser, shared_site, screenshot, assert_accessible):
+    learner = browser.person(shared_site.address, NAME)
+    learner.open(PATH)
+    learner.type(":check")
+    staff = browser.person(shared_site.address, height=720)
+    staff.open(shared_site.instructor_link)
+    for link in ("Show on the projector", "Dashboard, without names", "All mistakes, by step", "Guide"):
+        staff.page.get_by_role("link", name=link).first.click()
+        staff.wait()
+        screenshot(staff, f"presenting-{link.split()[0]}")
+        if link != "Show on the projector":
+            assert_accessible(staff, link)
+
+    pending, seen = [staff.page.url], set()
+    while pending:
+        path = pending.pop()
+        text = staff.context.request.get(path).body().decode(errors="replace")
+        assert NAME not in text, path
+        for link in map(html.unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', text)):
+            # One link of each kind is enough, and other labs have the same pages.
+            kind = re.sub(r"=[^&]*|(?<=/courses/).*", "", link)
+            if kind not in seen and (LAB_ID in link or not re.search("/labs/|lab=(?!scale-out%2Foverview)", link)):
+                seen.add(kind)
+                pending.append(link)
+    assert any("/questions/" in kind for kind in seen)
+
+    staff.page.get_by_role("link", name="Gradebook").click()
+    screenshot(staff, "presenting-hidden")
+    staff.press("Show names")
+    staff.page.get_by_text(NAME).wait_for()
+
+
+def test_enter_presents_at_a_terminal(program):
+    with Terminal.running(program, "run", LAB_ID, "--mode", "demo") as terminal:
+
+        def enter(line=""):
+            terminal.type(f"{line}\r:nothing\r")
+            return terminal.read_until(r'":nothing"|command :nothing')
+
+        terminal.read_until("Enter to continue")
+        assert "half of the names" in enter(":wrong")
+        assert "Split off some more" in enter(":wrong 2")
+        shown = ""
+        for _ in range(40):
+            shown += enter()
+            if "Suppose the shop" in shown:
+                break
+        assert "insertedId" in shown
+        assert "Correct" not in shown
+        assert "Correct" in enter()
