@@ -19,7 +19,7 @@ def test_the_page_builds_a_lab_with_cases(program):
             lab.write_text("\n".join(parts))
         for command, output in re.findall(r"(?m)^\$ shardlab (.*)\n((?:[^$].*\n)*)", text):
             result = program.run(*command.split())
-            assert result.stdout + result.stderr == output
+            assert re.fullmatch(".*".join(map(re.escape, output.split("..."))), result.stdout + result.stderr, re.S)
             statuses.append(result.returncode)
     assert statuses == [1, 0, 0, 0]
 
