@@ -41,6 +41,8 @@ PREPARATIONS = {
     "updateZoneKeyRange": f"{SHARDED}; sh.addShardToZone(shard, zone)",
     "reshardCollection": f'{SHARDED}; key = {{ id: "hashed" }}; '
     "db.events.insertMany(Array.from({ length: 2000 }, (_, id) => ({ id })))",
+    "analyzeShardKey": "db.events.createIndex({ id: 1 }); "
+    "db.events.insertMany(Array.from({ length: 2000 }, (_, id) => ({ id })))",
     r"post\.parcels": 'sh.shardCollection("post.parcels", { depot: 1 }); '
     'db.getSiblingDB("post").parcels.createIndex({ depot: 1, parcel: 1 })',
     r"post\.rates|movePrimary": 'sh.enableSharding("post", "shard-02"); db.getSiblingDB("post").rates.insertOne({})',
