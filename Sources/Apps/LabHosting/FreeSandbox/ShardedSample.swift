@@ -54,7 +54,7 @@ package struct ShardedSample: Sendable {
         if let reason = report.refused { throw .notFound(reason) }
         let filters = report.queries.map { BSONValue.document($0.example).shellLiteral }
         let finds = (filters.isEmpty ? [""] : filters).map {
-            "db.getCollection(\"\(file.collection)\").find(\($0)).limit(3)"
+            "db.getCollection(\"\(file.collection)\").find(\($0))"
         }
         let text = """
             `\(file.namespace)` is sharded by your key. Run a query, and see which shards the router asks.

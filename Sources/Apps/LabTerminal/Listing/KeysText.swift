@@ -33,17 +33,20 @@ package struct KeysText {
             + key.queries.map { ($0.kind.rawValue, $0.kind == .all) }
     }
 
-    /// How much of the collection the queries for a range need.
-    package func ranges(of key: KeyReport) -> [String] {
+    /// What is known besides weaknesses, such as how many chunks a query for a range needs.
+    package func facts(of key: KeyReport) -> [String] {
         func chunks(_ share: Double) -> String {
             share * Double(key.bounds.count - 1) < 1.5 ? "one chunk" : "\(Figure.percent(share)) of the chunks"
         }
-        return key.queries.enumerated().filter { $1.kind == .range }.map { index, query in
+        let sound =
+            key.hottestChunk == nil ? "No weakness was found, but inserts were not measured." : "No weakness was found."
+        let ranges: [String] = key.queries.enumerated().filter { $1.kind == .range }.map { index, query in
             let start = "Query \(index + 1) reads \(chunks(query.typical))"
             guard let value = query.frequentValue else { return start + "." }
             return start + " for a typical value"
                 + (query.mostFrequent > query.typical ? ", and \(chunks(query.mostFrequent)) for \(value)." : ".")
         }
+        return (key.refused == nil && key.weaknesses.isEmpty ? [sound] : []) + ranges
     }
 
     package func lines(file: String, on surface: Surface) -> [String] {
@@ -63,9 +66,8 @@ package struct KeysText {
             let problems =
                 (key.refused.map { ["MongoDB would refuse it. \($0)"] } ?? [])
                 + key.weaknesses.map { "\($0.message) (step \($0.step))" }
-            let facts = (problems.isEmpty ? ["No weakness was found."] : []) + ranges(of: key)
             reasons += ["", surface.paint(key.text, .bold)] + problems.flatMap { wrapped($0, mark: "  ! ") }
-            reasons += facts.flatMap { wrapped($0, mark: "    ") }
+            reasons += facts(of: key).flatMap { wrapped($0, mark: "    ") }
         }
         var legend = Self.legend.map { "\($0.term): \($0.meaning)" }
         if comparison.keys.allSatisfy(\.queries.isEmpty) {

@@ -52,8 +52,8 @@ struct SandboxCommand: ParsableCommand {
         // With a page, the web server handles the signals itself.
         let stop: TerminationSignals? = web || webPort != nil ? nil : TerminationSignals()
         var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
-        try loading.load(into: &sandbox)
         try access.createUser(in: &sandbox)
+        if loading.load != nil { try access.whileLoggedIn(to: &sandbox, loading.load(into:)) }
         let owner = SandboxOwner(
             sandbox,
             options: SandboxOwner.Options(

@@ -28,6 +28,7 @@ struct DataFileOptions: ParsableArguments {
         do {
             let file = try DataFile(name: name, bytes: Array(data ?? Data()), options: read ?? "")
             for warning in file.data.warnings { Console.warn(Self.text(of: warning, in: name)) }
+            if !file.data.warnings.isEmpty { Console.printError("Give such options as in --read 'missing: [NA]'.") }
             return file
         } catch {
             throw PlainError(Self.text(of: error, in: name))

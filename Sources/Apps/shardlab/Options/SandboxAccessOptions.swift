@@ -44,6 +44,13 @@ struct SandboxAccessOptions: ParsableArguments {
     }
 
     /// The first user can be created without a login.
+    func whileLoggedIn(to sandbox: inout Sandbox, _ body: (inout Sandbox) throws -> Void) rethrows {
+        guard let user else { return try body(&sandbox) }
+        _ = sandbox.logIn(user, password: secret, database: "admin")
+        try body(&sandbox)
+        _ = sandbox.run(["logout": 1], database: "admin")
+    }
+
     func createUser(in sandbox: inout Sandbox) throws {
         guard let user else { return }
         let reply: BSONDocument = sandbox.run(

@@ -65,12 +65,6 @@ package struct KeyReport: Sendable {
 
     package var isHot: Bool { hottestChunk ?? 0 > Self.hotShare }
 
-    /// The chunk that is hot in every window.
-    package var hotSpot: Int? {
-        windows.first?.indices.filter { chunk in windows.allSatisfy { $0[chunk] > Self.hotShare } }
-            .max { windows[0][$0] < windows[0][$1] }
-    }
-
     package static func percent(_ share: Double) -> String {
         share < 0.001 ? "under 0.1 %" : Figure.decimal(100 * share, places: share < 0.01 ? 1 : 0) + " %"
     }

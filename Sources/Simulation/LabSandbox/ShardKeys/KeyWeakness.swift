@@ -98,21 +98,25 @@ extension KeyReport {
                     "\(column.name) only \(verb), so the \(place) chunk takes \(share) of the inserts.")
             }
         }
-        if chunks.ranking.hasRuns {
+        let crowded = "One chunk takes \(share) of the inserts, and more shards would not relieve it."
+        let divided = groups.filter { group in
+            guard let last = group.chunks.dropFirst().last else { return false }
+            let own = leading.positions(leading.ranks[chunks.starts[last]])
+            return 4 * own.count { chunks.inserts.contains($0) && chunks.chunk(of: $0) == last } > chunks.inserts.count
+        }
+        if isHot, let group = divided.max(by: { $0.share < $1.share }) {
+            return add(
+                .hotChunk, "Inserts crowd into one chunk",
+                "Old documents of \(column.name) \(group.value) can be split, but its new ones sort last. \(crowded)")
+        }
+        if chunks.ranking.hasRuns || isHot && leading.hasRuns {
             let result =
                 isHot
                 ? "so one chunk at a time takes \(share) of the inserts."
                 : "and go to the same chunk. If such runs are long in the whole collection, one shard at a time is hot."
             return add(.bursts, "Equal values arrive together", "Equal values arrive one after another, \(result)")
         }
-        guard isHot else { return }
-        var message = "One chunk takes \(share) of the inserts, and more shards would not relieve it."
-        if let hotSpot, let group = groups.first(where: { $0.chunks.count > 1 && $0.chunks.contains(hotSpot) }) {
-            message =
-                "Old documents of \(column.name) \(group.value) can be split, but its new ones sort together. "
-                + message
-        }
-        add(.hotChunk, "Inserts crowd into one chunk", message)
+        if isHot { add(.hotChunk, "Inserts crowd into one chunk", crowded) }
     }
 }
 

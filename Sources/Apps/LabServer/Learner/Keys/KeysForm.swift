@@ -37,7 +37,7 @@ struct KeysForm: Sendable {
         let keys = question.keys.enumerated().map { field("Your key \($0 + 1)", "key", $1) }
         let names = (comparison?.fields ?? []).map { field -> Markup in "<option value=\"\(field.name)\"></option>" }
         return """
-            <form action="\(url: KeysRoutes.path)" spellcheck="false" autocapitalize="off" autocomplete="off">
+            <form action="\(url: KeysRoutes.path)#comparison" spellcheck="false" autocapitalize="off" autocomplete="off">
               <input type="hidden" name="data" value="\(upload)">
               <div class="pair">
                 \(field("Full collection size", "size", question.size, hint: "such as 500 GB"))

@@ -42,7 +42,7 @@ struct KeysPage: Sendable {
               \(source)
               \(form.markup(for: comparison))
             </div>
-            <div class="keys-results">
+            <div class="keys-results" id="comparison">
               \(problem.map { "<p class=\"notice\" role=\"alert\">\($0)</p>" })
               \(if: !notes.isEmpty, "<ul class=\"keys-notes\" role=\"list\">\(notes)</ul>")
               \(comparison.map(results))
@@ -91,7 +91,9 @@ struct KeysPage: Sendable {
                 "<td\(class: cell.isWeak ? "weak" : "")>\(cell.text)</td>"
             }
             let summary =
-                key.refused == nil ? key.weaknesses.first?.summary ?? "Nothing found" : "MongoDB would refuse it"
+                key.refused == nil
+                ? key.weaknesses.first?.summary ?? (key.hottestChunk == nil ? "Inserts not measured" : "Nothing found")
+                : "MongoDB would refuse it"
             return """
                 <tr>
                   <th scope="row"><a href="\(url: form.path(showing: row))"\(if: row == shown, " aria-current=\"true\"")><code>\(key.text)</code></a></th>
@@ -126,9 +128,8 @@ struct KeysPage: Sendable {
               <header><h2><code>\(key.text)</code></h2>\(key.refused == nil ? open : nil)</header>
               <ul role="list">
                 \(key.refused.map { "<li class=\"weak error\">\($0)</li>" })
-                \(if: key.refused == nil && weaknesses.isEmpty, "<li>No weakness was found.</li>")
                 \(weaknesses)
-                \(text.ranges(of: key).map { range -> Markup in "<li>\(range)</li>" })
+                \(text.facts(of: key).map { fact -> Markup in "<li>\(fact)</li>" })
                 \(if: key.queries.isEmpty, "<li>Add your frequent queries, to see which of them would ask every shard.</li>")
               </ul>
               \(InsertMap(key: key).markup())
