@@ -52,7 +52,7 @@ def test_forms_and_charts(browser, program, tmp_path, assert_accessible, scripts
     """A form adds to the present state, keeps refused values, and treats text as data. Charts become tabs."""
     write_lab(tmp_path, LAB)
     with serve(program) as site:
-        person = browser.person(site.address, LEARNER, java_script_enabled=scripts)
+        person = browser.person(site.address, LEARNER, cards=True, java_script_enabled=scripts)
         person.open("/labs/shop/first")
         page = person.page
         form = page.get_by_role("group", name="Add")

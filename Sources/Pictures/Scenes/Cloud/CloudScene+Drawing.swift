@@ -106,7 +106,7 @@ extension CloudScene {
         let length: Double = isOpen ? 22 : body.height / 2 + 4
         canvas.rect(Rect(body.x, body.y, body.width, length), .solid, ink, key: "upper")
         canvas.rect(Rect(body.x, body.maxY - length, body.width, length), .solid, ink, key: "lower")
-        canvas.text(word, at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 60)
+        canvas.text(word, at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 80)
     }
 
     private func drawMachine(_ station: CloudStation, on canvas: Canvas) {
@@ -140,6 +140,7 @@ extension CloudScene {
     private func status(of station: CloudStation) -> (String, Ink) {
         if station.isGate {
             if learner != nil, station.rawValue > passed { return ("not tried", .dim) }
+            if learner != nil, station == .firewall, passed == 0 { return ("refuses you", .failure) }
             if station == .login, case .role? = snapshot.script?.mistake { return ("no role", .failure) }
             return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
         }

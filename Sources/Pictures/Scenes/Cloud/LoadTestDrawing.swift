@@ -20,7 +20,8 @@ struct LoadTestDrawing {
                 let box = Rect(x(from), 0, x(to) - x(from), plot.maxY)
                 canvas.rect(box, .wash, clients.isMultiple(of: 2) ? .dim : .rule, radius: 0, key: "phase")
                 canvas.textIfFree(
-                    box.width > 52 ? counted(clients, "client") : "\(clients)", at: box.top.moved(0, 9), .small, .text,
+                    box.width > (clients == 1 ? 44 : 52) ? counted(clients, "client") : "\(clients)",
+                    at: box.top.moved(0, 9), .small, .text,
                     anchor: .middle)
             }
         }
@@ -35,7 +36,7 @@ struct LoadTestDrawing {
             let point = Point(plot.x + plot.width * Double(minute) / Double(minutes), plot.maxY + 14)
             canvas.textIfFree("\(minute)", at: point, .small, anchor: .middle)
         }
-        canvas.text("CPU of each shard (red: at its limit)", at: Point(plot.x, 177), .bold, maxWidth: plot.width)
+        canvas.text("CPU of each shard (red: overloaded)", at: Point(plot.x, 177), .bold, maxWidth: plot.width)
         canvas.textIfFree("Data on disk", at: Point(plot.maxX + 14, 177), .bold)
         let lanes = Rect(plot.x, 188, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
         for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
@@ -80,10 +81,18 @@ struct LoadTestDrawing {
         guard shard.joined != nil else { return }
         canvas.rect(Rect(start, lane.y, x(run.end) - start, lane.height), .wash, ink, radius: 0, key: "lane")
         let points = samples(of: shard.utilisation).map { Point($0.x, lane.maxY - lane.height * min($0.value, 1)) }
+        let goal = canvas.goal(for: "batchTime")?.limit ?? .infinity
+        let slow = Set(samples(of: run.durations).filter { $0.value > goal }.map(\.x))
+        let full = points.split { $0.y > lane.y + 0.03 * lane.height || !slow.contains($0.x) }
         canvas.fill(area(points, base: lane.maxY), .shade, ink)
-        let full = points.split { $0.y > lane.y + 0.03 * lane.height }
         canvas.fill(full.reduce(Path.line([])) { $0 + area(Array($1), base: lane.maxY) }, .solid, .failure)
         guard !canvas.isNarrow else { return }
+        for (_, from, to) in run.phases where x(from) >= start && x(to) - x(from) > 36 {
+            guard let busy = shard.utilisation.mean(from: from, to: to) else { continue }
+            let centre = Point((x(from) + x(to)) / 2, lane.centre.y)
+            guard !full.joined().contains(where: { abs($0.x - centre.x) < 18 }) else { continue }
+            canvas.textIfFree(Figure.percent(min(busy, 1)), at: centre, .small, .text, anchor: .middle)
+        }
         let most = canvas.extent(of: .nodeSize, needed: Double(run.shards.map(\.bytes).max() ?? 0))
         let bar = Rect(lane.maxX + 14, lane.maxY - 7, 154 * Double(shard.bytes) / max(most, 1), 6)
         canvas.rect(bar, .solid, ink, radius: 2, key: "data")

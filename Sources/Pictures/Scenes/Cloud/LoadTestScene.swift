@@ -21,7 +21,7 @@ package struct LoadTestScene: Scene {
     package var caption: String {
         guard let run else { return "The load test has not started." }
         let size =
-            "\(counted(run.clientsSince.count, "client")) on \(counted(run.shards.count { $0.joined != nil }, "shard"))"
+            "\(counted(run.clientsSince.count, "client")) on \(counted(run.shards.count { $0.joined ?? .max <= run.end }, "shard"))"
         guard run.isRunning else { return "The test ended at minute \(run.minute(run.end)), with \(size)." }
         let starting = run.shards.first { $0.joined == nil }.map { ", while Atlas starts \($0.name)" }
         return "Minute \(run.minute(run.end)): \(size)\(starting ?? "")."
