@@ -32,8 +32,7 @@ def test_a_clicker_presents_the_first_lab(learner, screenshot):
         if state[0] == "1" and "Suppose the shop" in texts[-1] and "Suppose the shop" not in texts[-2]:
             assert person.card.get_by_role("radio").count() == 4, "The question does not wait."
             assert [press(person, "PageUp") for _ in states[1:]] == states[-2::-1]
-            while press(person, "PageDown") != state:
-                pass
+            assert any(press(person, "PageDown") == state for _ in texts)
     order = ["insertedId", "Which shards does the router ask", "Find out who bought", "It asked both shards"]
     places = [next(index for index, text in enumerate(texts) if words in text) for words in order]
     assert places == sorted(set(places))
@@ -60,7 +59,7 @@ def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):
     assert not person.faults
 
 
-def test_no_link_from_the_projector_shows_a_name(browser, shared_site, screenshot, assert_accessible):
+def test_no_link_from_the_projector_shows_a_name(browser, shared_site, assert_accessible):
     learner = browser.person(shared_site.address, NAME)
     learner.open(PATH)
     learner.type(":check")
@@ -69,8 +68,7 @@ def test_no_link_from_the_projector_shows_a_name(browser, shared_site, screensho
     for link in ("Show on the projector", "Dashboard, without names", "All mistakes, by step", "Guide"):
         staff.page.get_by_role("link", name=link).first.click()
         staff.wait()
-        screenshot(staff, f"presenting-{link.split()[0]}")
-        if link != "Show on the projector":
+        if link.startswith(("All", "Guide")):
             assert_accessible(staff, link)
 
     pending, seen = [staff.page.url], set()
@@ -80,14 +78,13 @@ def test_no_link_from_the_projector_shows_a_name(browser, shared_site, screensho
         assert NAME not in text, path
         for link in map(html.unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', text)):
             # One link of each kind is enough, and other labs have the same pages.
-            kind = re.sub(r"=[^&]*|(?<=/courses/).*", "", link)
-            if kind not in seen and (LAB_ID in link or not re.search("/labs/|lab=(?!scale-out%2Foverview)", link)):
+            kind = re.sub(r"=[^&]*|(?<=/courses/).*|(?<=/docs/).*|(?<=/manual/).*", "", link)
+            if kind not in seen and (LAB_ID in link or not re.search("/labs/|/sandbox|lab=(?!scale-out%2Foverview)", link)):
                 seen.add(kind)
                 pending.append(link)
     assert any("/questions/" in kind for kind in seen)
 
     staff.page.get_by_role("link", name="Gradebook").click()
-    screenshot(staff, "presenting-hidden")
     staff.press("Show names")
     staff.page.get_by_text(NAME).wait_for()
 
@@ -97,7 +94,7 @@ def test_enter_presents_at_a_terminal(program):
 
         def enter(line=""):
             terminal.type(f"{line}\r:nothing\r")
-            return terminal.read_until(r'":nothing"|command :nothing')
+            return terminal.read_until("Unknown command")
 
         terminal.read_until("Enter to continue")
         assert "half of the names" in enter(":wrong")

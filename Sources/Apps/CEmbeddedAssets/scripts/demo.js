@@ -58,7 +58,8 @@ function turnForward() {
     return false
   }
   update()
-  return true
+  // After the last card, the same press checks the step.
+  return Boolean(step.current)
 }
 
 function turnBack() {
@@ -96,6 +97,7 @@ document.addEventListener('click', (event) => {
 
 document.addEventListener('page:idle', () => {
   if (lastAction === 'back') skipToEnd()
+  if (lastAction === 'back' && !step.current) turnBack()
   if (lastAction === 'mistake') useOrder(DemoOrder)
   lastAction = null
 })

@@ -27,6 +27,7 @@ package struct Lesson: Sendable {
         self.session = session
         solution = session.step.solutions.first.map { $0.isOwn ? [] : StepProof(entry: session).commands(of: $0) } ?? []
         remaining = solution[...]
+        self.session.fillsExplanations = false
     }
 
     /// Does what a part asks for, and returns the effects of its commands if it is a `shell` block.

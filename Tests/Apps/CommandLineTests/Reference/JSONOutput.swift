@@ -14,7 +14,8 @@ struct JSONOutput: Sendable {
     }
 
     static let all = [
-        run, list, report, progress, classReport, verify, learners, learnerExport, lint, test, sandbox, storeCopy, lti,
+        run, list, report, progress, classReport, verify, learners, learnerExport, lint, test, sandbox, keys, storeCopy,
+        lti,
         bench, version,
     ]
 
@@ -160,7 +161,7 @@ struct JSONOutput: Sendable {
             "result.activity.hints, .revealedBlanks, .solutions, .givenUpSteps": "help used in this attempt",
             "result.activity.ownCommands": "the number of commands that the lab does not show",
             "result.activity.failures":
-                "checks that failed: `step`, `part`, `title`, `times`, and whether they were `solved`",
+                "checks that failed: `step`, `part`, `title`, `times`, and whether they were `solved` or only `unanswered`",
             "result.activity.history": "`clock` and `points` after each change of points",
             "result.activity.inputsHash, .timedInputsHash":
                 "equal for identical inputs, and for identical inputs at identical times",
@@ -209,6 +210,20 @@ struct JSONOutput: Sendable {
             "uri, port, pid": "the connection string, the first port, and the process id",
             "nodes": "the `name` and `port` of each node that has a port",
             "web": "with `--web`: the URL of the page",
+        ])
+
+    private static let keys = JSONOutput(
+        "keys --json", of: ["keys"],
+        "An object with the number of `documents`, the `order` field, `notes` on the data, and `keys`. Each key has these fields. Shares are between 0 and 1.",
+        [
+            "key, refused": "the key, and why MongoDB would not shard by it, or null",
+            "distinctValues": "the number of its values in the file",
+            "largestValue, largestValueBytes":
+                "the share of the most frequent value; with `--size`, its size if it occurs 20 times",
+            "hottestChunk": "the busiest chunk's share of the inserts; null without an order, or below 2,000 documents",
+            "queries":
+                "`routing` (`one`, `range` or `all`), and the share of chunks needed in `typicalChunks` and `mostFrequentChunks`",
+            "warnings": "`id`, `message`, and the `lab` and `step` that teach it",
         ])
 
     private static let storeCopy = JSONOutput(

@@ -107,6 +107,9 @@ struct RegradeTests {
         #expect(history.map { [$0.change.old, $0.change.new, $0.author] } == [["0 of 4", "4 of 4", "Teacher"]])
         #expect(try await site.get(Self.page, as: hit).body.contains("4 of 4 points"))
         #expect(try await !site.get(site.path("gradebook")).body.contains("earlier edition"))
+        let dashboard = try await site.get(site.path("")).body
+        #expect(dashboard.contains("1 learner has an earlier"))
+        #expect(dashboard.contains("differs in step 1."))
 
         try site.classes.progress.write { try $0.execute(sql: "UPDATE attempt SET status = NULL") }
         #expect(try grades() == ["4 of 4", "4 of 4", "4 of 4"], "A rebuilt status keeps the unchecked points.")

@@ -49,11 +49,10 @@ extension RandomTerm {
                 let comment: Comment = "person \(number) in class \(term), after \(event)"
                 let lab = "people/\(id)/grades/\(Self.lab)"
                 try #require(gradebook.text(after: "\(lab)\">") == wanted, comment)
-                try #require(
-                    dashboard.text(after: "learner-\(id)\"", "<td class=\"number\">") == wanted ?? "0", comment)
                 let cell = plain[row + 2].split(separator: ",", omittingEmptySubsequences: false)[1]
                 try #require(cell == (wanted == "excused" ? "EX" : wanted ?? ""), comment)
                 let full = wanted.map { $0 == "excused" ? $0 : "\($0) of \(Points.text(model.maximum(in: term)))" }
+                try #require(dashboard.text(after: "learner-\(id)\"", "<td class=\"number\">") == full ?? "–", comment)
                 let line = "Grade of \(member.person.name) in \(Self.lab): \(full ?? "")"
                 try #require(full == nil || verified.contains { $0.hasPrefix(line) }, comment)
                 if let grade, grade > 0 {

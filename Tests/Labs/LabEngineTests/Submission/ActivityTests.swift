@@ -38,6 +38,8 @@ struct ActivityTests {
         #expect(found.failures.map(\.part) == ["check-1", "quiz-1"])
         #expect(found.failures.allSatisfy { $0.times == 1 && $0.solved })
         #expect(found.failures.first?.title == "Items")
+        #expect(found.failures.map(\.unanswered) == [nil, true])
+        #expect(try activity([(1, .answer(1, "2")), (2, .check)]).failures.map(\.unanswered) == [nil, nil])
     }
 
     @Test("Files with equal inputs have one hash, and another one if the times differ")

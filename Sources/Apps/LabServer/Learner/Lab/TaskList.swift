@@ -69,7 +69,7 @@ struct TaskList {
 
     private var state: Markup? {
         if page.isOnCopy { return #"<p class="tag warn">On the copy</p>"# }
-        guard session.plan.mode.counts else { return nil }
+        guard session.plan.mode.counts, page.address.review?.hidesName != true else { return nil }
         if session.hasPassed(step: session.stepNumber) {
             let earned = session.points(ofStep: session.stepNumber)
             return "<p class=\"tag good\">Passed, \(earned.points) of \(counted(earned.of, "point"))</p>"
