@@ -43,7 +43,6 @@ struct SandboxAccessOptions: ParsableArguments {
         }
     }
 
-    /// The first user can be created without a login.
     func whileLoggedIn(to sandbox: inout Sandbox, _ body: (inout Sandbox) throws -> Void) rethrows {
         guard let user else { return try body(&sandbox) }
         _ = sandbox.logIn(user, password: secret, database: "admin")
@@ -51,6 +50,7 @@ struct SandboxAccessOptions: ParsableArguments {
         _ = sandbox.run(["logout": 1], database: "admin")
     }
 
+    /// The first user can be created without a login.
     func createUser(in sandbox: inout Sandbox) throws {
         guard let user else { return }
         let reply: BSONDocument = sandbox.run(
