@@ -1,4 +1,5 @@
 import LabEngine
+import LabSites
 import Storage
 import Testing
 
@@ -32,6 +33,34 @@ struct FreeSandboxTests {
         let page = try await site.type(
             "db.c.insertMany([{ a: 1 }, { a: 2 }]); db.c.find({ a: 2 })", at: "/sandbox?start=index")
         #expect(page.body.contains("2 documents read to return 1"))
+    }
+
+    @Test("A query that reaches one shard only because it has all chunks is not shown as targeted")
+    func untargetedQuery() async throws {
+        let site = try Site()
+        let path = "/sandbox?start=transactions&scene=shards"
+        try await site.type("sh.shardCollection('shop.c', { a: 1 }); db.c.insertOne({ a: 1, b: 1 })", at: path)
+        let page = try await site.type("db.c.find({ b: 1 })", at: path)
+        #expect(page.body.contains("The query is not targeted"))
+        #expect(!page.body.contains("Shards asked"))
+        #expect(try await site.type("db.c.find({ a: 1 })", at: path).body.contains("Shards asked"))
+    }
+
+    @Test("Another view shows the same cluster, with its queries")
+    func otherView() async throws {
+        let site = try Site()
+        #expect(try await site.get("/sandbox?start=index").body.contains("start=index&amp;scene=shards"))
+        #expect(try await site.get("/sandbox?start=index&scene=shards").body.contains("App, 100 queries/s"))
+    }
+
+    @Test("A class server compares shard keys only on the bundled sample")
+    func noUploadsInAClass() async throws {
+        let site = try Site(learner: nil, access: .personalLinks(hostNames: []))
+        let ann = try await site.join("Ann")
+        let page = try await site.get("/keys", headers: ann)
+        #expect(page.body.contains("Open in the sandbox"))
+        #expect(!page.body.contains(KeysRoutes.uploadPath))
+        #expect(!site.site.router().rules.keys.contains { $0.path == KeysRoutes.uploadPath })
     }
 
     @Test("It belongs to one learner, can be undone and reset, and leaves no trace in the store or the catalogue")

@@ -56,7 +56,7 @@ package struct KeysText {
                 rest: "".padded(to: mark.count))
         }
         var notes = ["\(file): \(size)"] + comparison.notes
-        if comparison.order == nil { notes.append("Name the field that tells the order with --order.") }
+        if comparison.order == nil { notes.append("Name the field that gives the order with --order.") }
         var table = TextTable((["Shard key"] + headings).map { TextTable.Column($0, isWhole: true) })
         var reasons: [String] = []
         for key in comparison.keys {

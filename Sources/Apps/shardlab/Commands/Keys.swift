@@ -31,7 +31,7 @@ struct Keys: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The field that tells the order of arrival. Defaults to ObjectIds, or the only date.", valueName: "field"))
+            "The field that gives the order of arrival. Defaults to ObjectIds, or the only date.", valueName: "field"))
     var order: String?
 
     @Option(help: "The size of the whole collection, such as 500GB.")

@@ -25,10 +25,10 @@ extension Platform {
             reply["warning"] = queries.compactMap(\.template.warning).first.map(BSONValue.string)
         } else if specification.inserts > 0,
             let fields = cluster.catalog.collections.read(specification.namespace, { $0.pattern.fields.map(\.name) }),
-            !fields.contains(specification.keys.field), !fields.contains("_id")
+            !fields.contains(specification.keys.field), fields[0] != "_id"
         {
             let warning =
-                "The load's documents lack the shard key, so all go to one shard. Add keys: { field: \"\(fields[0])\" }."
+                "The load's documents lack the shard key, so all may go to one shard. Add keys: { field: \"\(fields[0])\" }."
             reply.append("warning", .string(warning))
         }
         try start(load)

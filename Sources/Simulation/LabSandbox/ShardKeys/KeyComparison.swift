@@ -35,7 +35,7 @@ package struct KeyComparison: Sendable {
     }
 
     package let documents: Int
-    /// The field that tells the order of arrival; nil if it is unknown.
+    /// The field that gives the order of arrival; nil if it is unknown.
     package let order: String?
     /// The fields of the documents, each with a value as an example.
     package let fields: [(name: String, example: String)]

@@ -30,7 +30,7 @@ package struct KeyReport: Sendable {
 
     package static let hotShare: Double = 0.25
     /// A value that was seen less often says little about the whole collection.
-    static let minSightings: Int = 20
+    static let minOccurrences: Int = 20
 
     init(_ key: BSONDocument, on sample: KeySample, queries: [SampleQuery], _ options: KeyComparison.Options)
         throws(CommandError)
@@ -74,7 +74,7 @@ package struct KeyReport: Sendable {
         distinctValues = chunks.ranking.count
         largestCount = chunks.ranking.frequency(chunks.ranking.mostFrequent)
         largestValue = Double(largestCount) / total
-        if let sizeBytes, largestCount >= Self.minSightings {
+        if let sizeBytes, largestCount >= Self.minOccurrences {
             largestBytes = Int64(Double(sizeBytes) * Double(largestCount) / total)
         }
         windows = chunks.windows

@@ -7,7 +7,7 @@ final class KeySample {
     private(set) var documents: [BSONDocument]
     /// The columns of a small part of the documents, which are enough to find and propose fields.
     let survey: [SampleColumn]
-    /// The field that tells the order of arrival.
+    /// The field that gives the order of arrival.
     private(set) var order: String?
     private(set) var notes: [String] = []
     private var columns: [String: SampleColumn] = [:]
@@ -25,7 +25,13 @@ final class KeySample {
         survey = places.sorted { $0.value < $1.value }.filter { hasOwnIDs || $0.key != "_id" }
             .map { SampleColumn($0.key, of: part) }
         order = given ?? detectOrder()
-        if let order { try sort(by: column(order)) }
+        do {
+            if let order { try sort(by: column(order)) }
+        } catch {
+            guard given == nil else { throw error }
+            order = nil
+            notes = [error.message]
+        }
     }
 
     func note(_ text: String?) {
@@ -75,7 +81,7 @@ final class KeySample {
         let candidates = dates + texts.map(\.name)
         note(
             "The order of arrival is unknown, so inserts were not measured."
-                + (candidates.isEmpty ? "" : " It may be that of \(listed(candidates, "or"))."))
+                + (candidates.isEmpty ? "" : " Possible fields: \(candidates.joined(separator: ", "))."))
         return nil
     }
 

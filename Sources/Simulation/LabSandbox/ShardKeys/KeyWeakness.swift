@@ -73,7 +73,7 @@ extension KeyReport {
                 .fewValues, "Only \(counted(ranking.count, "value"))",
                 "The key has only \(counted(ranking.count, "value")), so there can be no more chunks than that.")
         }
-        guard let share = largestValue, largestCount >= Self.minSightings,
+        guard let share = largestValue, largestCount >= Self.minOccurrences,
             largestBytes.map({ $0 > Self.chunkBytes })
                 ?? (share > Self.largeShare && (!hasFew || share * Double(ranking.count) > 1.5))
         else { return }
@@ -91,7 +91,7 @@ extension KeyReport {
         let share = Figure.percent(hottestChunk ?? 0)
         if isHot, !chunks.pattern.fields[0].hashed {
             let unseen = chunks.inserts.filter { chunks.inserts.contains(leading.first(leading.ranks[$0])) }
-            for (end, verb, place) in [(chunks.starts.count - 1, "grows", "last"), (0, "falls", "first")]
+            for (end, verb, place) in [(chunks.starts.count - 1, "grows", "last"), (0, "decreases", "first")]
             where 4 * unseen.count(where: { chunks.chunk(of: $0) == end }) > chunks.inserts.count {
                 return add(
                     .monotonic, "The key only \(verb)",
@@ -126,6 +126,6 @@ extension Ranking {
         let total = Double(ranks.count)
         let chance = (0..<count).reduce(0.0) { $0 + Double(frequency($1) * frequency($1)) } / (total * total)
         let equal = zip(ranks, ranks.dropFirst()).count { $0 == $1 }
-        return equal >= KeyReport.minSightings && Double(equal) / total - chance > 0.25
+        return equal >= KeyReport.minOccurrences && Double(equal) / total - chance > 0.25
     }
 }

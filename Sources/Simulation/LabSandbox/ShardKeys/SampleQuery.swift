@@ -43,12 +43,14 @@ struct SampleQuery {
             throw .badValue("No document has all the values that \(query.excerpt) needs.")
         }
         usable = position
-        for name in Self.fields(of: try filter(at: position)) where !fields.contains(name) {
+        let conditions = try filter(at: position)
+        for name in Self.fields(of: conditions) where !fields.contains(name) {
             do {
                 fields.append(try sample.column(name).name)
             } catch {
-                // A query may well ask for a field that is rare.
-                guard sample.suggestion(for: name) == nil else { throw error }
+                // A query may well ask for a field that is rare, or for its absence.
+                let allowsMissing = try Matcher([name: conditions[name] ?? .null]).matches([:])
+                guard allowsMissing || sample.suggestion(for: name) == nil else { throw error }
                 sample.note(error.message)
             }
         }

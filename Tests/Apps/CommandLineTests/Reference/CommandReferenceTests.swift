@@ -34,10 +34,12 @@ struct CommandReferenceTests {
             "test": "--json --advice",
             "lint": "- --name labs/sample/bad.md --json", "store copy": "data/shardlab copy --json",
             "lti list": "--public-url https://labs.example.org --json", "bench run": "version --json",
-            "version": "--json",
+            "version": "--json", "keys": "- --query {a:1} --json",
         ]
         for (command, options) in calls {
-            let output = try shardlab("\(command) \(options)".components(separatedBy: " "), input: play).output
+            let output = try shardlab(
+                "\(command) \(options)".components(separatedBy: " "), input: command == "keys" ? "a,b\n1,2\n" : play
+            ).output
             let json = command == "run" ? "[\(output.split(separator: "\n").joined(separator: ","))]" : output
             let printed = Self.keys(in: try JSONSerialization.jsonObject(with: Data(json.utf8)))
             let described = try #require(JSONOutput.all.first { $0.commands.contains(command) })

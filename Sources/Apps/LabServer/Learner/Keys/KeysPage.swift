@@ -61,7 +61,7 @@ struct KeysPage: Sendable {
             return "<details><summary>\(KeysText(comparison).size)</summary><dl translate=\"no\">\(rows)</dl></details>"
         }
         let delete: Markup =
-            "<form method=\"post\" action=\"\(url: KeysRoutes.deletePath)\"><button class=\"small\">Delete</button></form>"
+            "<form method=\"post\" action=\"\(url: KeysRoutes.deletePath)\"><button class=\"small\">Delete the file</button></form>"
         let upload: Markup = """
             <form method="post" action="\(url: KeysRoutes.uploadPath)" enctype="multipart/form-data" id="upload">
               <label>Your own export, as CSV or JSON
@@ -119,9 +119,11 @@ struct KeysPage: Sendable {
             "<a class=\"button\" href=\"\(url: LabAddress(lab: point.labID).path())\">Open in the sandbox</a>"
         }
         let weaknesses = key.weaknesses.map { weakness -> Markup in
-            let path = LabAddress(lab: KeyWeakness.lab).path("", [("step", String(weakness.step))])
-            return
-                "<li class=\"weak\">\(weakness.message) <a href=\"\(url: path)\">Learn why in step \(weakness.step)</a></li>"
+            // Only a demonstration can open at any step, and in a class it would count as help.
+            let lab = LabAddress(lab: KeyWeakness.lab)
+            let path = visitor.isOwner ? lab.with(mode: .demo).path("", [("present", "\(weakness.step)")]) : lab.path()
+            let label = visitor.isOwner ? "See a demo" : "Step \(weakness.step) of the lab"
+            return "<li class=\"weak\">\(weakness.message) <a href=\"\(url: path)\">\(label)</a></li>"
         }
         return """
             <section class="card" id="key">

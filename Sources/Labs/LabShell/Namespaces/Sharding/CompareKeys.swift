@@ -7,7 +7,7 @@ import Signatures
 private let keyOptions: [MethodOption] = [
     MethodOption("keys", .other("an array of shard keys"), "Without it, keys are proposed."),
     MethodOption("queries", .other("an array of filters or pipelines"), "A value can be \"$$doc.field\"."),
-    MethodOption("order", .text, "The field that tells the order of arrival."),
+    MethodOption("order", .text, "The field that gives the order of arrival."),
     MethodOption("size", .text, "The size of the real collection, such as \"500GB\"."),
 ]
 

@@ -1,0 +1,87 @@
+import BSON
+import LabSandbox
+import QueryLanguage
+import SimKernel
+import Testing
+
+@Suite struct KeyComparisonTests {
+    private static let documents: [BSONDocument] = {
+        var random = Generator(seed: 1)
+        return (0..<4_000).map { n in
+            let user = random.int(in: 1...300)
+            var document: BSONDocument = ["n": .integer(n), "left": .integer(-n), "user": .integer(user)]
+            document.append("created", .date(Int64(n)))
+            document.append("day", .integer(n / 200))
+            document.append("minute", .integer(n / 4))
+            document.append("tenant", .string("a long common prefix \(n % 5 < 2 ? 0 : user)"))
+            document.append("country", .integer(user % 30))
+            if n % 30 > 0 { document.append("email", .integer(user)) }
+            return document
+        }
+    }()
+
+    private func compare(
+        _ key: String, on documents: [BSONDocument] = documents, query: String? = nil, size: String? = nil
+    )
+        throws -> KeyComparison
+    {
+        var options = KeyComparison.Options()
+        options.keys = [try #require(try ExtendedJSON.parse(key).document)]
+        if let query { options.queries = [try ExtendedJSON.parse(query)] }
+        if let size { try options.setSize(size) }
+        return try KeyComparison(of: documents, options)
+    }
+
+    @Test(arguments: [
+        (#"{"n":1}"#, "monotonic", #"{"n":"hashed"}"#),
+        (#"{"left":1,"user":1}"#, "monotonic", #"{"user":1,"left":1}"#),
+        (#"{"day":"hashed"}"#, "fewValues bursts", #"{"created":"hashed"}"#),
+        (#"{"day":"hashed","user":1}"#, "bursts", #"{"user":1,"day":"hashed"}"#),
+        (#"{"minute":"hashed"}"#, "bursts", #"{"user":"hashed"}"#),
+        (#"{"tenant":1}"#, "largeValue hotChunk", #"{"user":1}"#),
+        (#"{"tenant":1,"n":1}"#, "hotChunk", #"{"tenant":1,"n":"hashed"}"#),
+        (#"{"country":1}"#, "fewValues", #"{"country":1,"user":1}"#),
+        (#"{"email":1}"#, "missingField", #"{"user":1}"#),
+    ])
+    func warnsOnlyOfThePlantedWeakness(key: String, warnings: String, neighbour: String) throws {
+        #expect(try compare(key).keys[0].weaknesses.map(\.kind.rawValue).joined(separator: " ") == warnings)
+        #expect(try compare(neighbour).keys[0].weaknesses.isEmpty)
+    }
+
+    @Test func windowsFindAHotSpotThatMovesInAnyOrderOfTheFile() throws {
+        let shuffled = Self.documents.indices.map { Self.documents[$0 * 1_237 % 4_000] }
+        #expect(try compare(#"{"day":"hashed"}"#, on: shuffled).keys[0].hottestChunk == 1)
+    }
+
+    @Test func insertsNeedAnOrderAndEnoughDocuments() throws {
+        let undated = Self.documents.map { $0.setting("created", nil) }
+        for (documents, note) in [(undated, "is unknown"), (Array(Self.documents[..<1_999]), "too few")] {
+            let comparison = try compare(#"{"n":1}"#, on: documents)
+            #expect(comparison.keys[0].hottestChunk == nil)
+            #expect(comparison.notes.joined().contains(note))
+        }
+    }
+
+    @Test func oneOddDateOnlyLeavesTheOrderUnknown() throws {
+        let comparison = try compare(#"{"n":1}"#, on: [["created": "never"]] + Self.documents)
+        #expect(comparison.order == nil)
+        #expect(comparison.notes.joined().contains("mixed types"))
+    }
+
+    @Test func aQueryMayAskForAnAbsentField() throws {
+        #expect(try compare(#"{"n":1}"#, query: #"{"n":1,"emails":null}"#).keys[0].queries[0].kind == .one)
+    }
+
+    @Test func extrapolatesOnlyFrequentValues() throws {
+        #expect(try compare(#"{"tenant":1}"#, size: "500 GB").keys[0].largestBytes == 200_000_000_000)
+        #expect(try compare(#"{"minute":1}"#, size: "500 GB").keys[0].largestBytes == nil)
+    }
+
+    @Test func theLargestTenantNeedsMoreChunks() throws {
+        let pipeline = #"[{"$sort":{"n":1}},{"$match":{"tenant":"$$doc.tenant"}}]"#
+        let routing = try compare(#"{"tenant":1,"n":1}"#, query: pipeline).keys[0].queries[0]
+        #expect(routing.kind == .range)
+        #expect(routing.typical == 1.0 / 90)
+        #expect(abs(routing.mostFrequent - 0.4) < 0.02)
+    }
+}
