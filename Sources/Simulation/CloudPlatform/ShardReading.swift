@@ -25,8 +25,7 @@ struct ShardReading {
         collections = shard.collections.count
         tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
         migrating = cluster.migrations.involving(shard.id) != nil
-        var documents: Int64 = 0
-        var bytes: Int64 = 0
+        (documents, bytes) = shard.collections.totals
         let copied = cluster.reshardingBytes(on: shard.id)
         let isBuildingIndex = cluster.isBuildingIndex(on: shard.id)
         hasMaintenance = copied != nil || isBuildingIndex
@@ -34,18 +33,11 @@ struct ShardReading {
         let acting = shard.acting
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard.id), member ?? acting))
         var overhead = copied ?? 0
-        shard.collections.forEachValue { collection in
-            documents += Int64(collection.count)
-            bytes += collection.dataBytes
-            if keepsFileSizes { overhead += collection.totalIndexBytes + collection.freeBytes(on: member ?? acting) }
+        if keepsFileSizes {
+            shard.collections.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
         }
         fileBytes = bytes + (keepsFileSizes ? overhead : documents * Self.indexBytes)
-        self.documents = documents
-        self.bytes = bytes
-        var chunks: Int64 = 0
-        let id = shard.id
-        cluster.catalog.collections.forEachValue { chunks += Int64($0.chunks.count(on: id)) }
-        self.chunks = chunks
+        chunks = Int64(cluster.catalog.collections.chunkCount(on: shard.id))
     }
 
     /// Disk space for one document's index entries: `_id` and the shard key.
@@ -83,11 +75,13 @@ extension Cluster {
     /// Readings of the cluster's shards, in the order of joining.
     var shardReadings: [ShardReading] {
         var readings: [ShardReading] = []
+        readings.reserveCapacity(shards.count)
         forEachPresentShard { readings.append(ShardReading($0, in: self)) }
         return readings
     }
 
     /// Reads the cluster's shards in place, in the order of joining: a copy of a shard retains some dozens of objects.
+    @inline(__always)
     func forEachPresentShard(_ body: (borrowing Shard) -> Void) {
         shards.withUnsafeBufferPointer { shards in
             guard let start = shards.baseAddress else { return }

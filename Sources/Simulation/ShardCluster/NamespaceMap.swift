@@ -1,3 +1,4 @@
+import ShardStorage
 import SimKernel
 
 /// A dictionary by namespace that iterates in the names' order, so that a simulation never depends on a hash.
@@ -70,6 +71,26 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
 
     /// The index of a name, or where it would be inserted.
     private func position(of name: Namespace) -> Int { names.indices.partitioningIndex { names[$0] >= name } }
+}
+
+// In another module these loops would not be specialised, and would copy each value.
+extension NamespaceMap<CollectionEntry> {
+    package func chunkCount(on shard: ShardID) -> Int {
+        var count = 0
+        forEachValue { count += $0.chunks.count(on: shard) }
+        return count
+    }
+}
+
+extension NamespaceMap<StoredCollection> {
+    package var totals: (documents: Int64, bytes: Int64) {
+        var totals: (documents: Int64, bytes: Int64) = (0, 0)
+        forEachValue {
+            totals.documents += Int64($0.count)
+            totals.bytes += $0.dataBytes
+        }
+        return totals
+    }
 }
 
 extension NamespaceMap: Sequence {

@@ -158,7 +158,7 @@ extension Platform {
         countReads(of: specification, shares, on: present, &cluster)
         let concern = write.concern
         var primariesAnswer = true
-        cluster.forEachPresentShard { primariesAnswer = primariesAnswer && $0.replicaSet.primaryAcknowledges(concern) }
+        cluster.forEachPresentShard { if !$0.replicaSet.primaryAcknowledges(concern) { primariesAnswer = false } }
         let duration = latency(
             of: specification, write.concern, load: index, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)

@@ -45,15 +45,17 @@ package struct Hardware: Sendable {
 
     /// A shard without a volume of its own has the cluster's standard one.
     package subscript(shard: String) -> Volume {
-        get { volumes.first { $0.shard == shard }?.volume ?? standard }
+        get { index(of: shard).map { volumes[$0].volume } ?? standard }
         set {
-            if let index = volumes.firstIndex(where: { $0.shard == shard }) {
+            if let index = index(of: shard) {
                 volumes[index].volume = newValue
             } else {
                 volumes.append((shard, newValue))
             }
         }
     }
+
+    private func index(of shard: String) -> Int? { volumes.indices.first { volumes[$0].shard == shard } }
 
     mutating func setTier(_ tier: Tier) { changeVolumes { $0.tier = tier } }
 

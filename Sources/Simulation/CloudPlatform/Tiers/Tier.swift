@@ -19,7 +19,7 @@ extension Tier {
     ]
 
     package static func named(_ name: String) -> Tier? {
-        all.first { $0.name == name }
+        all.indices.first { all[$0].name == name }.map { all[$0] }
     }
 
     /// The default tier, which proof 07 also uses.

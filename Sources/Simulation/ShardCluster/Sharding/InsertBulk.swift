@@ -63,10 +63,12 @@ extension Cluster {
     /// One oplog entry for a shard's part of a batch.
     private mutating func recordBulk(_ batch: BulkBatch, _ part: BulkRoutes.Part, in name: Namespace, on shard: ShardID)
     {
-        let object: BSONDocument = [
-            "field": .string(batch.field), "low": .int64(batch.low), "width": .int64(batch.width),
-            "count": .int64(part.count), "first": .int64(batch.firstNumber),
-        ]
-        record(.bulk, in: name, object, on: shard, as: .generated(batch, ranks: part.ranks))
+        var object = BSONBuilder(reservingCapacity: 64 + batch.field.utf8.count)
+        object.append("field", batch.field)
+        object.append("low", batch.low)
+        object.append("width", batch.width)
+        object.append("count", part.count)
+        object.append("first", batch.firstNumber)
+        record(.bulk, in: name, object.finished(), on: shard, as: .generated(batch, ranks: part.ranks))
     }
 }

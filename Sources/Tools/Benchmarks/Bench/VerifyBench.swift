@@ -7,7 +7,7 @@ import SystemIO
 
 extension Benchmark {
     /// Verifies a large course's submissions, with one worker process per core.
-    static let verify = Benchmark.onReleasedLabs(name: "verify") { (library: LabSearchPath) in
+    static let verify = Benchmark(name: "verify") { (library: LabSearchPath) in
         let (count, learners) = (1_000, 50)
         let texts = try library.texts(of: "scale-out/overview")
         let edition = try PlayableLab.edition(texts)
