@@ -55,7 +55,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "tutorial/perform-maintenance-on-replica-set-members/")
         case .weakWriteConcern:
             Definition(
-                condition: "the default write concern, a running load's or a single write's † is `w: 0` or `w: 1`",
+                condition: "`w: 0` or `w: 1` is the default, or is used by a running load or a single write †",
                 advice: "A failover can lose such writes without an error. Use w: \"majority\" for data that matters.",
                 source: Self.manual + "core/replica-set-rollbacks/")
         case .forcedReconfig:

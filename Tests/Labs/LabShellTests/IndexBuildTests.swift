@@ -37,6 +37,15 @@ struct IndexBuildTests {
         #expect(bench.run("wait('2m'); db.c.getIndexes().length") == "\(indexes)")
     }
 
+    @Test mutating func aBuildDoesNotRecreateADroppedCollection() {
+        let text = bench.run(
+            """
+            const drop = () => { db.c.drop(); wait("2m"); return db.getCollectionNames().length }
+            meanwhile(() => db.c.createIndex({ a: 1 }), drop, { every: "40s" })
+            """)
+        #expect(text.split(separator: "\n").contains("0"))
+    }
+
     @Test mutating func killOpAbortsABuild() {
         let text = bench.run(
             """

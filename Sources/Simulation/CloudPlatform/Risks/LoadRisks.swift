@@ -26,7 +26,7 @@ extension Platform {
 
     private func risingKeys(in cluster: Cluster) -> [RiskCause] {
         cluster.catalog.collections.map { name, entry in
-            RiskCause(.risingKey, key: "\(name) \(entry.pattern.fields[0].name) \(entry.pattern.isHashed)") {
+            RiskCause(.risingKey, key: "\(name) \(entry.pattern.fields[0].name) \(entry.pattern.fields[0].hashed)") {
                 guard loads.loads.contains(where: { $0.running && $0.specification.namespace == name }),
                     cluster.hasRisingKey(entry)
                 else { return [] }

@@ -38,7 +38,7 @@ extension Cluster {
     ///
     /// False unless `_id` shows the order of arrival, as an ObjectId or a counter does.
     package func hasRisingKey(_ entry: CollectionEntry) -> Bool {
-        guard !entry.unsplittable, !entry.pattern.isHashed else { return false }
+        guard !entry.unsplittable, !entry.pattern.hasHashedPrefix else { return false }
         let parts = donors(of: entry.namespace, keepingOrphans: true).map(\.stored)
         let window = 200
         let perShard = max(window, 15 * window / max(1, parts.count))

@@ -26,7 +26,7 @@ package struct RiskHistory: Sendable {
     package private(set) var weakWrite: (command: String, concern: WriteConcern, time: Micros)?
     /// The number of commands that inserted, updated or deleted documents.
     package private(set) var documentWrites: Int = 0
-    /// When the last `IndexBuild` ended.
+    /// When the last `IndexBuild` was due to end.
     package internal(set) var lastIndexBuild: Micros?
     private var maxVoters: [ShardID: Int] = [:]
 

@@ -23,7 +23,7 @@ extension RiskExperiment {
         orders + "db.orders.createIndex({ total: 1 }); query({ total: '$$doc.total' }, 50); wait('2s')"
 
     private static let scaled: String =
-        web + """
+        web + "\n" + """
             const scale = (min, max, rate) => {
               scaler.create("auto", { target: "service/web", policy: "HPA", min, max, metrics: [{ name: "cpu", averageUtilization: 50 }] })
               visit(rate, { check: { timeout: "1s" } }); wait("6m")
@@ -112,18 +112,18 @@ extension RiskExperiment {
         RiskExperiment(
             kind: .diagnosticsOn, setup: indexed,
             reckless: "db.setProfilingLevel(0, { slowms: 0 })", nearMiss: "db.setProfilingLevel(0, { slowms: 20 })",
-            finding: "mongos",
+            finding: "router-1.shardlab.test:27017: router-1.shardlab.test:27017 still has slowms: 0.",
             harm: "wait('1m'); db.adminCommand({ getLog: 'global' }).log.length"),
         RiskExperiment(
             kind: .noTimeout,
             setup: """
-                for (const name of ["shop", "reviews"]) traffic.service(name, { workers: 10, time: "1ms" })
+                for (const name of ["shop", "reviews"]) traffic.service(name, { workers: 10, time: "20ms" })
                 traffic.start("visitors", { to: "shop", rate: 5, timeout: "1s" })
                 const call = timeout => traffic.call("shop/reviews", { optional: true, timeout })
                 """,
             reckless: "call(null)", nearMiss: "call('500ms')",
             finding: "shop/reviews: shop/reviews can wait forever, but its clients give up after 1",
-            harm: "traffic.hang('reviews-1'); wait('20s'); 1 - traffic.success('visitors', { last: '10s' })"),
+            harm: "traffic.slow('reviews-1', 1000); wait('20s'); 1 - traffic.success('visitors', { last: '10s' })"),
         RiskExperiment(
             kind: .noHealthCheck, setup: web,
             reckless: "visit(10)", nearMiss: "visit(10, { eject: { failures: 3 } })",

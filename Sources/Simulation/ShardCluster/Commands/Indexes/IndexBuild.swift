@@ -25,7 +25,9 @@ extension Cluster {
         let build = IndexBuild(
             request: request, namespace: name, startedAt: now, scans: scans.filter { $0.documents > 0 })
         let operation = operations.open(.buildingIndex(build))
-        events.schedule(.indexBuilt(operation), at: now + .seconds(Double(documents) / Double(rate)))
+        let duration = Micros.seconds(Double(documents) / Double(rate))
+        riskHistory.lastIndexBuild = now + min(duration, request.timeLimit ?? duration)
+        events.schedule(.indexBuilt(operation), at: now + duration)
         if let limit = request.timeLimit { events.schedule(.blockedCommandExpires(operation), at: now + limit) }
         return operation
     }
@@ -33,7 +35,7 @@ extension Cluster {
     /// Runs the command again, because the collection and the primaries may have changed.
     mutating func finishIndexBuild(_ operation: OperationID) {
         guard case .buildingIndex(let build) = operations[operation] else { return }
-        riskHistory.lastIndexBuild = now
+        guard exists(build.namespace) else { return answer(operation, CommandError.interruptedOperation.reply) }
         var request = build.request
         request.hasScannedForIndexes = true
         switch start(request) {
