@@ -65,6 +65,11 @@ def bare(pipx_environment, tmp_path_factory):
     return Chroot(root)
 
 
+def test_has_the_manual(bare):
+    assert "teach/Grades" in bare.run("shardlab", "docs")
+    assert "Which work counts" in bare.run("shardlab", "docs", "teach/Grades")
+
+
 def test_labs_packs_and_archives_need_no_other_package(bare):
     solve_and_verify_a_lab(bare.run)
     home = bare.path / "home"

@@ -18,7 +18,8 @@ struct Docs: ParsableCommand {
         "teach/Verifying": [Verify.self, ProgressCommand.self], "teach/LTI": [LTICommand.self],
         "write/FirstLab": [New.self, Preview.self], "write/Editors": [Schema.self],
         "write/Courses": [PackCommand.self, Add.self, Remove.self, Export.self],
-        "connect/Drivers": [SandboxCommand.self], "operate/Stores": [StoreCommand.self],
+        "connect/ShardKeys": [Keys.self], "connect/Drivers": [SandboxCommand.self],
+        "operate/Stores": [StoreCommand.self],
         "reference/Lint": [Lint.self, Test.self], "reference/Shell": [ShellCommand.self],
         "internals/Performance": [Bench.self],
     ]

@@ -79,7 +79,7 @@ package enum ManualSearch {
 
     private static func stem(_ word: Substring) -> String {
         var stem = word
-        for suffix in ["s", "ing", "ed", "e"]
+        for suffix in ["s", "ing", "ion", "ed", "e"]
         where stem.utf8.count > suffix.utf8.count + 2 && stem.hasSuffix(suffix) && !stem.hasSuffix("ss") {
             stem.removeLast(suffix.count)
         }
@@ -94,7 +94,8 @@ extension ProseBlock {
         case .code(_, let text): text.split(separator: "\n").map(String.init)
         case .quote(let inner), .alert(_, let inner), .details(_, _, let inner): inner.flatMap(\.passages)
         case .list(_, _, let items): items.joined().flatMap(\.passages)
-        case .table(let table): table.rows.map { $0.map(\.plainText).joined(separator: " \u{B7} ") }
+        case .table(let table):
+            table.rows.map { $0.map(\.plainText).filter { !$0.isEmpty }.joined(separator: " \u{B7} ") }
         case .footnotes, .rule: []
         }
     }
