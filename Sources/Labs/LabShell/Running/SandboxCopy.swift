@@ -18,7 +18,8 @@ extension Machine {
         self.waiting = WaitRecord()
         defer {
             (self.world, self.isOnCopy, self.waiting) = (world, isOnCopy, waiting)
-            (self.spectatedSecond, self.race) = (spectatedSecond, race)
+            self.spectatedSecond = spectatedSecond
+            self.race = race
             state.client = client.restored(after: state.client)
             state.heap.restoreCursors(outer: cursors)
         }

@@ -13,7 +13,7 @@ package struct Balancer: Sendable {
     package internal(set) var rounds: Int64 = 0
     /// The time of the AutoMerger's last round, or the cluster's start.
     var autoMergedAt: Micros = 0
-    /// Those of the last round, if it found nothing to move.
+    /// The inputs of the last round, if it found nothing to move.
     var idleInputs: CopyOnWrite<RoundInputs>?
 
     package var inRound: Bool { state != .waiting }

@@ -47,7 +47,8 @@ extension Machine {
     {
         let outer = (scope, depth, connection, writesUntilCrash)
         defer { (scope, depth, connection, writesUntilCrash) = outer }
-        (connection, writesUntilCrash) = (state.client.connection, nil)
+        connection = state.client.connection
+        writesUntilCrash = nil
         try step(ShellLimits.commandSteps, at: run.call.span)
         _ = try onCopy(of: try simulation(for: "testRace", at: nil).copy) { (machine) throws(Interruption) in
             try body(&machine)
@@ -61,7 +62,9 @@ extension Machine {
         guard let request, !run.isOver else { return }
         let outer = (scope, depth, connection, race, run.lane, run.method)
         defer { (scope, depth, connection, race, run.lane, run.method) = outer }
-        (connection, race, run.lane) = (state.client.connection, run, lane)
+        connection = state.client.connection
+        race = run
+        run.lane = lane
         run.history.titles[lane] = request.title
         run.oplogEnds = world.simulation?.cluster.oplogEnds ?? []
         let start = run.history.steps.count
