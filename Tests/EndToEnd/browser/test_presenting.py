@@ -78,7 +78,7 @@ def test_no_link_from_the_projector_shows_a_name(browser, shared_site, assert_ac
         assert NAME not in text, path
         for link in map(html.unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', text)):
             # One link of each kind is enough, and other labs have the same pages.
-            kind = re.sub(r"=[^&]*|(?<=/courses/).*|(?<=/docs/).*|(?<=/manual/).*", "", link)
+            kind = re.sub(r"=[^&]*|(?<=/courses/).*|(?<=/docs/).*", "", link)
             if kind not in seen and (LAB_ID in link or not re.search("/labs/|/sandbox|lab=(?!scale-out%2Foverview)", link)):
                 seen.add(kind)
                 pending.append(link)

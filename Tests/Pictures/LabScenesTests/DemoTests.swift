@@ -74,7 +74,10 @@ struct DemoTests {
             var lines: [Int] = []
             for _ in 0..<100 where session.stepNumber == step.number {
                 guard let action = demo.next(in: session) else { break }
-                try #require(action.start == nil, "step \(step.number)")
+                if let start = action.start {
+                    session = start
+                    known = start.currentVerdicts
+                }
                 for input in action.inputs {
                     let before = session.state
                     let effects = session.handle(input)
@@ -109,6 +112,27 @@ struct DemoTests {
                 "db.items.find()", with: "db.items.deleteOne({ _id: 2 }); db.items.insertOne({ _id: 3 })"))
         session.advance(10)
         #expect(session.isFinished)
+    }
+
+    @Test(arguments: [(7, true), (8, false)])
+    func aPredictionHasAResultOnlyIfItsExperimentRuns(id: Int, isSettled: Bool) throws {
+        let blocks = """
+            ```quiz points=0
+            ask: What happens?
+            predict: true
+            when: 'db.items.countDocuments({ _id: \(id) }) == 1'
+            text: nothing
+            ```
+
+            ```controls
+            settings: [{ name: key, label: Key, choice: [{ value: "5" }, { value: "7" }] }]
+            run: 'db.items.insertOne({ _id: ${key} })'
+            ```
+            """
+        var session = try start(Self.lab.replacing("Add another.", with: blocks))
+        for _ in 0..<10 where !session.hasPassed(step: 1) { session.advance(1) }
+        #expect(session.hasPassed(step: 1))
+        #expect(session.isAnswered(quiz: 1) == isSettled)
     }
 
     @Test func backRetracesEveryAction() throws {

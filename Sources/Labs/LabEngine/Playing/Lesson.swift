@@ -19,6 +19,8 @@ package struct Lesson: Sendable {
     private var shown: [CommandSpelling] = []
     /// The inputs with which the controls and the editor that have been reached solve the step.
     private var tools: [Input] = []
+    /// The number of the last optional prediction that a condition settles.
+    private var prediction: Int?
 
     private var step: StepPlan { session.step }
 
@@ -40,8 +42,10 @@ package struct Lesson: Sendable {
             return shell.commands.map { take(.runShown($0.number)) }
         // An optional prediction is answered by its experiment.
         case .quiz(let quiz) where !quiz.isOptional: take([.answer(quiz)], isSolution: false)
+        case .quiz(let quiz) where quiz.experiment.when != nil: prediction = quiz.number
         case .controls(let block):
             take(TrySettings(defaultsOf: block).input)
+            if session.plan.mode == .demo { tryPrediction(with: block) }
             tools.append(TrySettings(solutionOf: block).input)
         case .form(let form): use(form)
         case .exercise(let exercise) where !exercise.isQuery:
@@ -99,6 +103,19 @@ package struct Lesson: Sendable {
             isSolved = holds(checks)
         }
         return isSolved && !hasFailed
+    }
+
+    /// Looks for the settings that an open prediction asks about, among those next to the solution.
+    private mutating func tryPrediction(with block: ControlsBlock) {
+        guard let prediction, !session.isAnswered(quiz: prediction) else { return }
+        let sample = ControlSample(block, from: session)
+        let others = block.controls.indices.flatMap { sample.variations(of: sample.solution, along: $0) }
+        let before = self
+        for point in [sample.solution] + others.filter({ $0 != sample.solution }) {
+            take(sample.settings(at: point).input, isSolution: point == sample.solution)
+            if session.isAnswered(quiz: prediction) { return }
+            self = before
+        }
     }
 
     /// Plays the solution up to the command that the form composes, or else sends the form by itself.

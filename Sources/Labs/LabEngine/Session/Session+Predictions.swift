@@ -49,7 +49,11 @@ extension Session {
         for quiz in unsettledPredictions {
             let isDue: Bool =
                 !quiz.experiment.isNamed && hasRunAllLines && records[current].quizzes[quiz.number - 1].hasWorkedSince
-            if isSolved || isDue || hasRunExperiment(of: quiz, with: nil) { effects += settle(quiz) }
+            // A demo does not report an experiment that it has not run.
+            let needsExperiment = plan.mode == .demo && quiz.isOptional && quiz.experiment.isNamed
+            if isSolved && !needsExperiment || isDue || hasRunExperiment(of: quiz, with: nil) {
+                effects += settle(quiz)
+            }
         }
         return effects
     }
