@@ -27,7 +27,7 @@ import Testing
     @Test(arguments: ["line", "bar", "area", "stacked"]) func hundredsOfSeriesAreCut(type: String) throws {
         let playground = try playground("{ x: n % 20, y: n - 5, s: 'W' + n }", count: 300, options: "type: '\(type)'")
         let scene = playground.scene(ChartScene.self, parts: ["T"])
-        #expect(scene.caption.contains("Showing 10 of 300 series"))
+        #expect(scene.caption.contains("of 300 series"))
         playground.expectUsable(scene)
     }
 

@@ -59,7 +59,7 @@ function fitField() {
     field.rows = 1
     field.rows = Math.max(1, Math.round(field.scrollHeight / parseFloat(getComputedStyle(field).lineHeight) - 0.3))
   }
-  if (field.value.includes('\n') || !document.getElementById('entries').firstChild) fitShell()
+  if (field.value.length > 200 || field.value.includes('\n') || !document.getElementById('entries').firstChild) fitShell()
 }
 
 const draftKey = () => `draft ${content.dataset.learner} ${field.form.action.replace(/[?&]tab=\d+/, '')}`

@@ -21,6 +21,7 @@ export function fitShell() {
     2,
   )
   root.style.setProperty('--shell-height', `${log + rest}px`)
+  root.style.setProperty('--prompt-height', `${rest}px`)
   // An empty log stays on the page, so that screen readers announce its first entry.
   byId('log').tabIndex = entry ? 0 : -1
 }

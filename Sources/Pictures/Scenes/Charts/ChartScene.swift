@@ -13,7 +13,8 @@ package struct ChartScene: Scene {
     private(set) var problem: String?
     private var knownSeries: [String] = []
 
-    private static let maxSeries: Int = 10
+    /// The parts of a stacked bar differ only in colour.
+    private var maxSeries: Int { data.isStacked ? Ink.queryCount : 10 }
     static let maxRows: Int = 8
 
     package static func subjects(in sandbox: Sandbox) -> [String] { SandboxCharts(sandbox).built }
@@ -31,12 +32,15 @@ package struct ChartScene: Scene {
 
     package var caption: String {
         var sentences = [data.limited.title]
-        if data.lines.count > Self.maxSeries {
+        if data.lines.count > maxSeries {
             sentences.append(
-                "Showing \(Self.maxSeries) of \(data.lines.count) series; filter them, or group by another field")
+                "Showing \(maxSeries) of \(data.lines.count) series; filter them, or group by another field")
         }
         if data.isStacked, names.count > Self.maxRows {
             sentences.append("Showing \(Self.maxRows) of \(names.count) bars")
+        }
+        if data.isStacked, data.lines.flatMap(\.points).contains(where: { $0.y < 0 }) {
+            sentences.append("Negative values are left out")
         }
         return sentences.joined(separator: ". ")
     }
@@ -60,8 +64,11 @@ package struct ChartScene: Scene {
     var names: [String] { if case .names(let names) = data.axis { names } else { [] } }
 
     var series: [(line: ChartData.Line, ink: Ink)] {
-        data.limited.lines.prefix(Self.maxSeries).enumerated().map { index, line in
-            (line, data.shardOrder[line.name].map(Ink.owner) ?? .query(knownSeries.firstIndex(of: line.name) ?? index))
+        let lines = data.limited.lines.prefix(maxSeries)
+        let known = lines.compactMap { knownSeries.firstIndex(of: $0.name) }
+        let areDistinct = Set(known.map { $0 % Ink.queryCount }).count == lines.count
+        return lines.enumerated().map { index, line in
+            (line, data.shardOrder[line.name].map(Ink.owner) ?? .query(areDistinct ? known[index] : index))
         }
     }
 

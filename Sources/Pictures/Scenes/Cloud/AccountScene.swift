@@ -103,7 +103,7 @@ package struct AccountScene: Scene {
             let readsData = key.roles.contains { $0 == "GROUP_OWNER" || $0.hasPrefix("GROUP_DATA") }
             items.append(
                 Item(
-                    name: "API key", lines: [role, key.publicKey], risk: readsData ? "a thief gets the data" : nil,
+                    name: "API key", lines: [role, key.publicKey], risk: readsData ? "can get at the data" : nil,
                     commands: [
                         SceneCommand(
                             "Delete it (atlas projects apiKeys delete)",

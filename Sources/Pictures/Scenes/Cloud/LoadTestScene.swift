@@ -57,7 +57,7 @@ package struct LoadTestScene: Scene {
         var news = zip(run.shards, old.shards).filter { $0.joined != $1.joined }.map {
             "\($0.0.name) is running, but has no data yet"
         }
-        news += run.shards.dropFirst(old.shards.count).map { "\($0.name) is ordered" }
+        news += run.shards.dropFirst(old.shards.count).map { "\($0.name) was requested" }
         if run.clientsSince.count > old.clientsSince.count { news.append("client \(run.clientsSince.count) joins") }
         return news.map { SceneEvent("Minute \(run.minute(run.end)): \($0).") }
     }

@@ -20,7 +20,7 @@ struct ClusterLoad: Equatable {
         offered = snapshot.queries.reduce(0) { $0 + $1.offeredRate }
         answered = snapshot.queries.reduce(0) { $0 + $1.throughput }
         if let query = snapshot.queries.max(by: { $0.offeredRate < $1.offeredRate }), query.shards >= 1.95 {
-            scatter = " Every \"\(query.name)\" query goes to \(Int(query.shards.rounded())) shards."
+            scatter = " A typical \"\(query.name)\" query goes to \(Int(query.shards.rounded())) shards."
         }
         if offered == 0, busiest == 0 { return nil }
     }

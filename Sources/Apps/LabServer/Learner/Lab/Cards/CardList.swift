@@ -39,10 +39,14 @@ struct CardList {
             verdicts: isCurrent ? page.shownVerdicts : [])
         let reply: Int? =
             isCurrent ? input(toReadIn: card, hasResult: hasResult) ?? (progress.awaitsGoal ? 0 : nil) : nil
+        var isRefused = false
+        if case .form = card.action {
+            isRefused = page.live.shown.exchanges.contains { $0.number == reply && $0.hasError }
+        }
         let revealed = page.hiddenParts?.names(on: card).joined(separator: " ") ?? ""
         let marks: [Markup] = [
             "\(if: progress.isDone, " data-done")\(if: progress.isStarted || progress.awaitsGoal, " data-started")",
-            "\(if: progress.hasFailed, " data-failed")\(reply.map { " data-reply=\"\($0)\"" })",
+            "\(if: progress.hasFailed || isRefused, " data-failed")\(reply.map { " data-reply=\"\($0)\"" })",
             "\(if: !revealed.isEmpty, " data-reveals=\"\(revealed)\"")",
         ]
         return frame(

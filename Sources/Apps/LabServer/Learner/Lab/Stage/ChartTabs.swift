@@ -20,7 +20,11 @@ struct ChartTabs {
         let drawn = sandbox.platform.chartHistory.drawn.filter { $0.time.inSeconds >= session.secondsBeforeStep }
         let recent = drawn.suffix(Self.maxTabs).map(\.title)
         let titles = recent.isEmpty ? [] : ChartScene.subjects(in: sandbox).filter { recent.contains($0) }
-        let isNew = drawn.last?.time == sandbox.now && page.still == nil && page.goal == nil
+        let inherited = session.stepStartSandbox.platform.chartHistory.drawn.last
+        let isFromEarlierStep =
+            session.stepNumber > 1 && inherited?.title == recent.last
+            && sandbox.now.inSeconds == session.secondsBeforeStep
+        let isNew = !isFromEarlierStep && drawn.last?.time == sandbox.now && page.still == nil && page.goal == nil
         let newest = titles.firstIndex { isNew && $0 == recent.last }.map { $0 + 1 }
         self.page = page
         self.titles = titles

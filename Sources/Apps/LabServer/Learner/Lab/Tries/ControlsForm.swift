@@ -29,7 +29,9 @@ struct ControlsForm {
         self.isCurrent = isCurrent
         let use = (isCurrent ? page.live : page.endOfShownStep).flatMap { form.lastUse(in: $0.shown.session) }
         settings = use?.settings ?? TrySettings(defaultsOf: form.block)
-        exchange = page.live.shown.exchanges.last { $0.number == use?.input }
+        let later = page.live.shown.exchanges.drop { $0.number != use?.input }
+        let isOutdated = later.flatMap(\.effects).contains { if case .undone = $0 { true } else { false } }
+        exchange = isOutdated ? nil : later.first
     }
 
     /// Nil if a value is missing or not valid.
@@ -77,7 +79,7 @@ struct ControlsForm {
 
     /// Like a try, a form that has been used says why its card's tasks are not done.
     private var problem: Markup? {
-        guard let exchange, !exchange.effects.contains(where: { if case .error = $0 { true } else { false } }) else {
+        guard let exchange, !exchange.hasError else {
             return nil
         }
         let card = page.preparedStep.cards.first {
@@ -183,4 +185,8 @@ struct ControlsForm {
         }
         return rows.isEmpty ? nil : "<dl class=\"real\">\(rows)</dl>"
     }
+}
+
+extension Exchange {
+    var hasError: Bool { effects.contains { if case .error = $0 { true } else { false } } }
 }
