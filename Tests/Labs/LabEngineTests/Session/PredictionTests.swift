@@ -99,7 +99,7 @@ struct PredictionTests {
         let effects = inputs.flatMap { session.type($0) }
         let result = try #require(results(effects).first)
         #expect(result.actual == "Only 1")
-        #expect(result.explanations.joined().contains("without other changes") == hasNote)
+        #expect(result.explanations.joined().contains("commands alone") == hasNote)
     }
 
     @Test func earlierBehavioursGradeAChoiceAtOnce() throws {
