@@ -98,6 +98,19 @@ import Testing
         #expect(playground.scene(AccountScene.self).headlines.first?.figure == "$0.00")
     }
 
+    @Test func harmToAnotherTeamsHostIsDrawn() throws {
+        var playground = try playground()
+        try playground.run(Self.setup[1].replacing(#""host""#, with: #""theirs", tags: { owner: "search" }"#))
+        let path = playground.scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.10", "ssh"])
+        #expect(RenderedScene(path).texts.contains { $0.text == "Your rule opens this host too" })
+        playground.expectUsable(path)
+        let before = playground.scene(AccountScene.self, parts: ["owner/shop"])
+        try playground.run(#"ec2.terminateInstance("theirs")"#)
+        let after = playground.scene(AccountScene.self, parts: ["owner/shop"])
+        #expect(RenderedScene(after).texts.contains { $0.text == "it was not yours" })
+        #expect(after.headlines == before.headlines)
+    }
+
     @Test func longListsAndNamesFit() throws {
         var playground = try playground()
         try playground.run(

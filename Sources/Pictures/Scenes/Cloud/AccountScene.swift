@@ -9,6 +9,7 @@ package struct AccountScene: Scene {
         let name: String
         let lines: [String]
         var risk: String?
+        var shards: Int = 0
         var commands: [SceneCommand] = []
 
         var details: [String] { lines + (risk.map { [$0] } ?? []) }
@@ -19,16 +20,25 @@ package struct AccountScene: Scene {
     package static let keywords: [String] = []
 
     private let snapshot: CloudSnapshot
+    /// The `owner` tag of the learner's hosts, if `parts` has `owner/TEAM`.
+    private let team: String?
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.cloudSubjects }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
+        team = focus.names.first { $0.hasPrefix("owner/") }.map { String($0.dropFirst("owner/".count)) }
+    }
+
+    package var extraParts: [String] { team.map { ["owner/" + $0] } ?? [] }
+
+    private func isOwn(_ host: CloudSnapshot.Host) -> Bool {
+        team.map { team in host.tags.allSatisfy { !$0.hasPrefix("owner: ") || $0 == "owner: " + team } } ?? true
     }
 
     private var cluster: CloudSnapshot.Database? { snapshot.cluster?.state == .deleting ? nil : snapshot.cluster }
     private var perHour: Double {
-        snapshot.allHosts.reduce(cluster == nil ? 0 : snapshot.clusterPerHour) { $0 + $1.perHour }
+        snapshot.allHosts.filter(isOwn).reduce(cluster == nil ? 0 : snapshot.clusterPerHour) { $0 + $1.perHour }
     }
 
     private func price(_ dollars: Double) -> String {
@@ -43,13 +53,13 @@ package struct AccountScene: Scene {
             return "Atlas refused the script's request for a shard: its API key may not change clusters."
         }
         return
-            "The account pays for \(counted(snapshot.allHosts.count, "host")) and \(counted(cluster?.shards ?? 0, "shard"))."
+            "Your team pays for \(counted(snapshot.allHosts.count(where: isOwn), "host")) and \(counted(cluster?.shards ?? 0, "shard"))."
     }
 
     package var headlines: [Headline] {
         [
-            Headline(price(perHour), "Cost per hour"),
-            Headline("$" + Figure.whole(Int(168 * perHour + 0.5)), "Cost per week, even if idle"),
+            Headline(price(perHour), "Your cost per hour"),
+            Headline("$" + Figure.whole(Int(168 * perHour + 0.5)), "Per week, even if idle"),
         ]
     }
 
@@ -70,17 +80,22 @@ package struct AccountScene: Scene {
     }
 
     private var hosts: [Item] {
-        snapshot.allHosts.map { host in
-            let logs = host.files.filter { $0.hasSuffix(".log") }.prefix(1)
-            let downloads = logs.map {
-                SceneCommand("Download \($0) (scp)", "files.write(\($0), files.read(\($0), \(host.name)))")
-            }
-            return Item(
-                name: host.name, lines: [host.tags.first ?? "no tags", price(host.perHour) + " per hour"] + logs,
-                commands: downloads + [
-                    SceneCommand("Terminate it (aws ec2 terminate-instances)", "ec2.terminateInstance(\(host.name))")
-                ])
+        let lost = snapshot.terminatedHosts.filter { !isOwn($0) }.map {
+            Item(name: $0.name, lines: [$0.tags.first ?? "", "terminated"], risk: "it was not yours")
         }
+        return lost
+            + snapshot.allHosts.map { host in
+                let logs = host.files.filter { $0.hasSuffix(".log") }.prefix(1)
+                let downloads = logs.map {
+                    SceneCommand("Download \($0) (scp)", "files.write(\($0), files.read(\($0), \(host.name)))")
+                }
+                return Item(
+                    name: host.name, lines: [host.tags.first ?? "no tags", price(host.perHour) + " per hour"] + logs,
+                    commands: downloads + [
+                        SceneCommand(
+                            "Terminate it (aws ec2 terminate-instances)", "ec2.terminateInstance(\(host.name))")
+                    ])
+            }
     }
 
     private var atlas: [Item] {
@@ -92,6 +107,7 @@ package struct AccountScene: Scene {
                 Item(
                     name: cluster.name, lines: [size, price(snapshot.clusterPerHour) + " per hour"],
                     risk: captionIsFailure ? "new shard refused" : nil,
+                    shards: captionIsFailure ? 0 : min(cluster.shards, 6),
                     commands: [
                         SceneCommand(
                             "Delete it (atlas clusters delete)", "atlas.deleteCluster(\(project.name), \(cluster.name))"
@@ -103,7 +119,8 @@ package struct AccountScene: Scene {
             let readsData = key.roles.contains { $0 == "GROUP_OWNER" || $0.hasPrefix("GROUP_DATA") }
             items.append(
                 Item(
-                    name: "API key", lines: [role, key.publicKey], risk: readsData ? "can get at the data" : nil,
+                    name: "API key", lines: ["role: " + role, "id: " + key.publicKey],
+                    risk: readsData ? "can get at the data" : nil,
                     commands: [
                         SceneCommand(
                             "Delete it (atlas projects apiKeys delete)",
@@ -148,6 +165,14 @@ package struct AccountScene: Scene {
                 )
                 let top = box.top.moved(0, 12 + gap / 2)
                 canvas.text(item.name, at: top, .bold, anchor: .middle, maxWidth: box.width - 2, key: "title")
+                for (index, unit) in zip(
+                    0..<item.shards,
+                    Rect(box.x + 8, top.y + 48, box.width - 16, 12).columns(max(item.shards, 1), gap: 4, maxWidth: 30))
+                {
+                    canvas.rect(
+                        unit, cluster?.state == .updating && index == item.shards - 1 ? .hatched : .solid, ink,
+                        key: "shard")
+                }
                 for (row, line) in zip(1..., item.details) {
                     canvas.text(
                         line, at: top.moved(0, 18 * Double(row)), .small, line == item.risk ? .failure : .text,

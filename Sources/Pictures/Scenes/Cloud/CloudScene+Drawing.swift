@@ -16,8 +16,9 @@ extension CloudScene {
     private func drawAll(on canvas: Canvas, target: Self?) {
         drawZones(on: canvas)
         drawPath(on: canvas)
+        if isOnlySSH { canvas.group("neighbour") { drawNeighbour(on: canvas) } }
         canvas.group("you") { canvas.node(canvas.places.you, "You") }
-        for station in CloudStation.allCases {
+        for station in stations {
             let state: String = obstacle(at: station)?.reason ?? "open"
             canvas.part(
                 "station-\(station.rawValue)", name: title(of: station), label: "\(title(of: station)), \(state)",
@@ -43,10 +44,10 @@ extension CloudScene {
     private func drawZones(on canvas: Canvas) {
         let region: String? = snapshot.host?.region ?? snapshot.firewall?.region
         let zones: [(Rect, String, String?, Ink)] = [
-            (canvas.places.aws, "AWS", region, .owner(0)),
+            (isOnlySSH && !canvas.isNarrow ? Rect(64, 0, 656, 258) : canvas.places.aws, "AWS", region, .owner(0)),
             (canvas.places.atlas, "Atlas", snapshot.project?.name, .owner(1)),
         ]
-        for (box, title, detail, ink) in zones {
+        for (box, title, detail, ink) in zones.prefix(isOnlySSH ? 1 : 2) {
             canvas.rect(box, detail == nil ? .dashed : .wash, detail == nil ? .rule : ink, radius: 14, key: title)
             let width: Double = min(TextStyle.small.width(of: detail ?? ""), canvas.pick(130, narrow: 72))
             let start: Point = canvas.pick(
@@ -69,7 +70,7 @@ extension CloudScene {
 
     private func drawPath(on canvas: Canvas) {
         var start: Point = canvas.places.exit(of: canvas.places.you)
-        for station in CloudStation.allCases {
+        for station in stations {
             let body = canvas.places.body(station)
             let isReached = station.rawValue <= passed
             let end = station.isGate && station.rawValue != passed ? body.centre : canvas.places.entry(of: body)
@@ -122,7 +123,7 @@ extension CloudScene {
             canvas.text("not yet", at: body.centre, .small, anchor: .middle, maxWidth: body.width)
             return
         }
-        let units: Int = station == .host ? 1 : min(snapshot.cluster?.replicas ?? 1, 3)
+        let units = station == .host ? 1 : min(snapshot.cluster.map { $0.shards > 1 ? $0.shards : $0.replicas } ?? 1, 3)
         let rack: Rect = canvas.pick(Rect(body.x + 12, body.y + 11, body.width - 24, 18), narrow: body.inset(5, 6))
         for unit in rack.columns(units, gap: canvas.pick(4, narrow: 2), maxWidth: 56) {
             canvas.rect(unit, isStarting ? .hatched : .solid, ink)
@@ -201,7 +202,7 @@ extension CloudScene {
     }
 
     private func drawResult(on canvas: Canvas) {
-        let station = obstacle?.station ?? .cluster
+        let station = obstacle?.station ?? stations.last ?? .cluster
         let text = obstacle.map { "Stops here: \($0.reason)" } ?? "The connection gets through"
         let ink: Ink = obstacle.map { $0.isRefusal ? .failure : .accent } ?? .good
         let half: Double = min(TextStyle.small.width(of: text) + 16, 520) / 2

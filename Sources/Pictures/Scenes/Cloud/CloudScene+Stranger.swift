@@ -4,7 +4,7 @@ import CloudPlatform
 extension CloudScene {
     /// Nil if no stranger is drawn at this station.
     func admitsStranger(at station: CloudStation) -> Bool? {
-        guard let learner, exists(station) else { return nil }
+        guard let learner, exists(station), stations.contains(station) else { return nil }
         switch station {
         case .firewall: return snapshot.firewall?.rules.contains { $0.source != learner }
         case .accessList:
@@ -16,6 +16,27 @@ extension CloudScene {
     var intrusion: String? {
         if admitsStranger(at: .firewall) == true { return "A stranger can reach \(hostName)." }
         return admitsStranger(at: .accessList) == true ? "A stranger can try passwords on \(clusterName)." : nil
+    }
+
+    /// Another host of the region, and whether the same rules apply to it.
+    func drawNeighbour(on canvas: Canvas) {
+        guard let host = snapshot.host,
+            let other = snapshot.allHosts.first(where: { $0 != host && $0.region == host.region })
+        else { return }
+        let box = canvas.pick(Rect(470, 88, 150, 60), narrow: Rect(100, 130, 150, 44))
+        let isShared = other.securityGroup == host.securityGroup
+        let isExposed = isShared && passed > 0
+        let ink = isExposed ? Ink.failure : .dim
+        canvas.node(box, other.name, other.tags.first ?? "", border: ink)
+        let text =
+            isExposed
+            ? "Your rule opens this host too" : isShared ? "In the same security group" : "In another security group"
+        canvas.text(text, at: box.bottom.moved(0, 22), .bold, ink, anchor: .middle, maxWidth: 240)
+        guard isShared, !canvas.isNarrow else { return }
+        let fork = CloudLayout(layout: .wide).body(.host).left.moved(-30, 0)
+        let corner = box.top.moved(0, -18)
+        let branch = Path.line(fork, Point(fork.x, corner.y), corner, box.top) + .arrowhead(at: box.top, from: corner)
+        canvas.stroke(branch, ink, isExposed ? .solid : .dashed, width: isExposed ? 2.5 : 1.2)
     }
 
     func drawStranger(at gate: Rect, next: Rect, getsIn: Bool, on canvas: Canvas) {

@@ -18,12 +18,17 @@ package struct CloudScene: Scene {
     let clusterName: String
     /// The learner's address, if `parts` has one.
     let learner: CIDRBlock?
+    /// Whether the path ends at the host.
+    let isOnlySSH: Bool
+
+    var stations: [CloudStation] { isOnlySSH ? [.firewall, .host] : CloudStation.allCases }
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.cloudSubjects }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
         func planned(_ position: Int) -> String? { focus.names.dropFirst(position).first }
+        isOnlySSH = planned(4) == "ssh"
         learner = planned(3).flatMap { CIDRBlock($0) }
         hostName = snapshot.host?.name ?? planned(0) ?? "load-host"
         projectName = snapshot.project?.name ?? planned(1) ?? "my-project"
@@ -33,7 +38,7 @@ package struct CloudScene: Scene {
     /// The whole path is drawn from the first step on, so a step may name stations that only later steps create.
     package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
-    package var extraParts: [String] { learner.map { [$0.addressText] } ?? [] }
+    package var extraParts: [String] { learner.map { [$0.addressText, "ssh"] } ?? [] }
 
     package var captionIsFailure: Bool { intrusion != nil }
 
@@ -41,19 +46,20 @@ package struct CloudScene: Scene {
 
     private var progress: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }
+        if isOnlySSH { return "You can log in to \(hostName)." }
         guard let script = snapshot.script else { return "A test connection gets all the way to \(clusterName)." }
         return "The path is open, and \(script.name) \(script.state == .ended ? "has ended" : "is running")."
     }
 
     /// How many stations a test connection passes.
-    var passed: Int { obstacle?.station.rawValue ?? CloudStation.allCases.count }
+    var passed: Int { obstacle?.station.rawValue ?? stations.count }
 
     package var headlines: [Headline] {
-        let stations = Headline(
-            "\(passed) of \(CloudStation.allCases.count)", "Connection steps passed",
+        let steps = Headline(
+            "\(passed) of \(stations.count)", "Connection steps passed",
             isFailure: obstacle?.isRefusal == true)
-        guard let script = snapshot.script else { return [stations] }
-        return [stations, Headline(Figure.whole(Int(script.inserted)), "Inserted documents", measure: "documents")]
+        guard let script = snapshot.script else { return [steps] }
+        return [steps, Headline(Figure.whole(Int(script.inserted)), "Inserted documents", measure: "documents")]
     }
 
     package var level: Level? {
@@ -65,7 +71,7 @@ package struct CloudScene: Scene {
     }
 
     package var tables: [SceneTable] {
-        let rows: [[String]] = CloudStation.allCases.map { station in
+        let rows: [[String]] = stations.map { station in
             let test = station.rawValue < passed ? "passes" : station.rawValue == passed ? "stops here" : ""
             return [title(of: station), test, details(of: station).map(\.text).joined(separator: ", ")]
         }

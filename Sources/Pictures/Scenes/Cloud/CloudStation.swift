@@ -29,7 +29,7 @@ extension CloudScene {
     }
 
     /// Where a test connection stops; nil if it gets through.
-    var obstacle: Obstacle? { CloudStation.allCases.lazy.compactMap(obstacle(at:)).first }
+    var obstacle: Obstacle? { stations.lazy.compactMap(obstacle(at:)).first }
 
     func obstacle(at station: CloudStation) -> Obstacle? {
         func missing(_ reason: String) -> Obstacle { Obstacle(station: station, reason: reason) }

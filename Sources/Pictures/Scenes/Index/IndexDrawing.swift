@@ -68,9 +68,8 @@ struct IndexDrawing {
             (EntryList.Kind.miss, "no match"), (.dropped, "matches, not returned"), (.returned, "returned"),
         ] where shapes[kind] != nil {
             let left = end.x - TextStyle.small.width(of: name) - 14
-            guard canvas.isFree(Rect(left - 4, end.y - 4, 14, 8)),
-                canvas.textIfFree(name, at: end, .small, kind.ink, anchor: .end)
-            else { break }
+            guard canvas.isFree(Rect(left - 4, end.y - 4, end.x - left + 4, 8)) else { break }
+            canvas.text(name, at: end, .small, kind.ink, anchor: .end, maxWidth: width)
             canvas.rect(Rect(left, end.y - 5, 10, 10), kind == .returned ? .solid : .shade, kind.ink, radius: 2)
             end.x = left - 12
         }

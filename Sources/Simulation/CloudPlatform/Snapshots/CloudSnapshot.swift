@@ -20,6 +20,7 @@ package struct CloudSnapshot: Sendable, Equatable {
         package let tags: [String]
         package let files: [String]
         package let perHour: Double
+        package let securityGroup: String
     }
 
     package struct Account: Sendable, Equatable {
@@ -76,6 +77,7 @@ package struct CloudSnapshot: Sendable, Equatable {
     package let cluster: Database?
     package let script: Script?
     package let allHosts: [Host]
+    package let terminatedHosts: [Host]
     package let clusterPerHour: Double
     /// The files on the learner's machine.
     package let localFiles: [String]
@@ -111,6 +113,7 @@ extension Platform {
             host: host.map(cloudHost), project: project.map { cloudAccount($0, host) },
             cluster: managed.map { cloudDatabase($0, host) },
             script: host.flatMap { cloudScript(on: $0, project, cluster) }, allHosts: hosts.map(cloudHost),
+            terminatedHosts: ec2.instances.filter { !Self.isPresent($0) }.suffix(20).map(cloudHost),
             clusterPerHour: rentals.open.filter { [.database, .storage].contains($0.rental.kind) }.reduce(0) {
                 $0 + $1.rental.perHour
             },
@@ -122,7 +125,8 @@ extension Platform {
             name: host.name ?? host.id, type: host.type.name, region: host.region.name,
             address: host.address.addressText, isRunning: host.state == .running,
             tags: host.tags.filter { $0.key != "Name" }.map { "\($0.key): \($0.value)" },
-            files: files.names(at: .instance(host.id)), perHour: Prices.instance(host.type.name) ?? 0)
+            files: files.names(at: .instance(host.id)), perHour: Prices.instance(host.type.name) ?? 0,
+            securityGroup: host.securityGroup)
     }
 
     private func cloudAccount(_ project: Project, _ host: Instance?) -> CloudSnapshot.Account {
