@@ -37,9 +37,9 @@ extension LoadQuery {
     var lostIndexCause: RiskCause? {
         guard let lost = lostIndex else { return nil }
         return RiskCause(.droppedIndex, key: "\(lost.time)", severity: lost.isOnlyHidden ? 0 : 1) {
-            let before = Figure.grouped(lost.examinedBefore)
+            let before = Figure.grouped(lost.examinedBefore.rounded())
             let harm = lost.examinedAfter.map {
-                "examined \(Figure.grouped($0)) keys and documents instead of \(before)"
+                "examined \(Figure.grouped($0.rounded())) keys and documents instead of \(before)"
             }
             return [(lost.name, "Without the index \(lost.name), \"\(name)\" \(harm ?? "failed").")]
         }

@@ -40,7 +40,7 @@ extension Cluster {
                 if let session = request.session { sessionCache.use(session.id, at: now) }
             }
             if generic.contains(.concern) { try requireNotInFuture(request.readConcern) }
-            if definition.isWrite || generic.contains(.concern) { riskHistory.note(request, at: now) }
+            if definition.isWrite || generic.contains(.concern) { riskHistory.note(request) }
             applyConcernDefaults(to: &request)
             if definition.isWrite, !isWritable(request.node) { throw .notWritablePrimary("not primary") }
             let limit = generic.contains(.timeLimit) ? try Self.timeLimit(request.document) : defaultTimeLimit(request)

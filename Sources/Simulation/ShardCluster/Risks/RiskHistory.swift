@@ -23,7 +23,7 @@ package struct RiskHistory: Sendable {
     /// When each set was last reconfigured with `force` although it had a primary.
     package internal(set) var forcedReconfigurations: [ShardID: Micros] = [:]
     /// The last write or commit that asked for `w: 0` or `w: 1`.
-    package private(set) var weakWrite: (command: String, concern: WriteConcern, time: Micros)?
+    package private(set) var weakWrite: (command: String, concern: WriteConcern)?
     /// The number of commands that inserted, updated or deleted documents.
     package private(set) var documentWrites: Int = 0
     /// When the last `IndexBuild` was due to end.
@@ -33,13 +33,13 @@ package struct RiskHistory: Sendable {
     private static let maxKeyChanges: Int = 16
 
     /// Call this before the default concerns are applied.
-    mutating func note(_ request: borrowing CommandRequest, at now: Micros) {
+    mutating func note(_ request: borrowing CommandRequest) {
         let changesDocuments = request.traits.contains(.changesDocuments)
         if changesDocuments { documentWrites += 1 }
         guard case .nodes(...1)? = request.writeConcern.acknowledgement,
             changesDocuments || request.name == "commitTransaction"
         else { return }
-        weakWrite = (request.name, request.writeConcern, now)
+        weakWrite = (request.name, request.writeConcern)
     }
 
     mutating func noteReconfiguration(of shard: ShardID, from before: Int, to after: Int, at now: Micros) {
