@@ -3,10 +3,43 @@
 import html
 import re
 
+import pytest
 from support.first_lab import LAB_ID, PATH
 from support.terminal import Terminal
 
+from .samples import SHARED, serve, write_lab
+
 NAME = "Participant 41"
+LAB = """---
+title: The shop
+---
+## Fill it
+
+```check "An item"
+db.items.countDocuments() == 1
+  //> There is no item.
+```
+
+```quiz
+ask: What does it sell?
+text: tea
+```
+
+```shell solution
+db.items.insertOne({})
+```
+
+```shell wrong "two items"
+db.items.insertMany([{}, {}])
+```
+"""
+
+
+@pytest.fixture
+def shared_site(program):
+    write_lab(program.folder, LAB)
+    with serve(program, *SHARED) as server:
+        yield server
 
 
 def press(person, key):
@@ -61,7 +94,7 @@ def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):
 
 def test_no_link_from_the_projector_shows_a_name(browser, shared_site, assert_accessible):
     learner = browser.person(shared_site.address, NAME)
-    learner.open(PATH)
+    learner.open("/labs/shop/first")
     learner.type(":check")
     staff = browser.person(shared_site.address, height=720)
     staff.open(shared_site.instructor_link)
@@ -79,7 +112,7 @@ def test_no_link_from_the_projector_shows_a_name(browser, shared_site, assert_ac
         for link in map(html.unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', text)):
             # One link of each kind is enough, and other labs have the same pages.
             kind = re.sub(r"=[^&]*|(?<=/courses/).*|(?<=/docs/).*", "", link)
-            if kind not in seen and (LAB_ID in link or not re.search("/labs/|/sandbox|lab=(?!scale-out%2Foverview)", link)):
+            if kind not in seen and ("shop/first" in link or not re.search("/labs/|/sandbox|lab=(?!shop%2Ffirst)", link)):
                 seen.add(kind)
                 pending.append(link)
     assert any("/questions/" in kind for kind in seen)

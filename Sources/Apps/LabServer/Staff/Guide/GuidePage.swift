@@ -16,7 +16,7 @@ struct GuidePage: Sendable {
     /// The demo plays the first case unless it has a seed.
     private var seed: UInt64? { labCase.flatMap { lab.practiceSeed(for: $0.id) } }
 
-    func html() -> String {
+    func html(steps: [Markup]) -> String {
         let title = lab.withoutValues(lab.title)
         let prose = ProseMarkup(lab)
         let rules: [Markup] = lab.summary.rules.map { "<li>\(prose.inline($0))</li>" }
@@ -34,7 +34,7 @@ struct GuidePage: Sendable {
               \(if: !lab.cases.isEmpty, "<h2>Each learner gets one of these cases</h2><ul>\(lab.cases.map(link))</ul>")
               \(if: !lab.variables.isEmpty, "<p class=\"dim\">Each learner gets their own values, so names and figures can differ from those below.</p>")
             </section>
-            \(steps())
+            \(steps)
             """)
     }
 
@@ -44,7 +44,8 @@ struct GuidePage: Sendable {
         return "<li><a href=\"\(url: address.guide(to: lab.id, [("case", other.id)]))\">\(title)</a></li>"
     }
 
-    private func steps() -> [Markup] {
+    /// Plays the lab, which can take seconds.
+    func steps() -> [Markup] {
         var sections: [Markup] = []
         do throws(SessionError) {
             let identity = SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? 0)

@@ -3,12 +3,20 @@ import Hummingbird
 import LabEngine
 import LabFormat
 import LabHosting
+import LabViews
 import Storage
 
 /// A lab's guide, which plays its solutions and wrong answers.
 struct GuideRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
+    private let played: BoundedCache<Key, [Markup]> = BoundedCache(capacity: 16)
+
+    private struct Key: Hashable {
+        let lab: Lab
+        let classID: ClassID
+        let labCase: String?
+    }
 
     func add(to router: SiteRouter) {
         router.get("\(ClassAddress.route)/guide/:topic/:name", for: .assistant, skipping: .hiddenNames) {
@@ -27,11 +35,14 @@ struct GuideRoutes: Sendable {
             let guide = GuidePage(
                 edition: edition, membership: try context.membership,
                 labCase: edition.lab.labCase(request.query["case"]) ?? edition.lab.cases.first)
+            let key = Key(lab: edition.lab, classID: guide.membership.labClass.id, labCase: guide.labCase?.id)
+            if let steps = played.value(for: key) { return .page(guide.html(steps: steps)) }
             let prefix = URLPrefix.current
-            let page = try await services.host.runSerially(for: learner) {
-                URLPrefix.$current.withValue(prefix) { guide.html() }
+            let steps = try await services.host.runSerially(for: learner) {
+                URLPrefix.$current.withValue(prefix) { guide.steps() }
             }
-            return .page(page)
+            played.insert(steps, for: key)
+            return .page(guide.html(steps: steps))
         }
     }
 }
