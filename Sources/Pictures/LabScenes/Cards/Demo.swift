@@ -50,7 +50,9 @@ package struct Demo: Sendable {
             lesson.solve(card.tasks)
             cards += repeatElement(index, count: lesson.entries.count - cards.count)
         }
-        passes = lesson.finish()
+        var finished = lesson
+        passes = finished.finish()
+        if passes { lesson = finished }
         cards += repeatElement(.max, count: lesson.entries.count - cards.count)
         entries = lesson.entries
         self.start = start
