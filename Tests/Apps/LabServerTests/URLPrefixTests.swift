@@ -40,6 +40,8 @@ struct URLPrefixTests {
                 let hasPrefixOnce: Bool = url.hasPrefix(Self.prefix + "/") && !target.hasPrefix(Self.prefix)
                 try #require(hasPrefixOnce, "\(page) links to \(url)")
                 let path = String(target.prefix(while: { $0 != "?" }))
+                // A guide plays its whole lab.
+                if path.contains("/guide/"), !path.contains("/sample/") { continue }
                 if found.insert(path).inserted, !path.hasSuffix(".svg") { queue.append(target) }
             }
         }
