@@ -4,6 +4,8 @@ const SETTLE_MS = 350
 const byId = (id) => document.getElementById(id)
 const usableControls = () => document.querySelectorAll('form [data-settings]:enabled')
 
+const valuesOf = (controls) => [...controls.querySelectorAll('input')].map((field) => ({ field, value: field.value, checked: field.checked }))
+
 function showValues(controls) {
   for (const slider of controls.querySelectorAll('.slider')) {
     const { value } = slider.querySelector('[type=range]')
@@ -25,6 +27,8 @@ function showValues(controls) {
 
 // The values of instant controls that have changed and not been sent. Only the last change is ever sent.
 let pending = null
+// The reply to an earlier input must not revert what the learner has chosen in a form since.
+let edited = []
 let timer = 0
 let lastChange = -Infinity
 let isKeyboard = false
@@ -32,7 +36,7 @@ let isKeyboard = false
 function schedule(controls, input) {
   const isSingleClick = !isKeyboard && input.type !== 'range' && performance.now() - lastChange > 2 * SETTLE_MS
   lastChange = performance.now()
-  pending = [...controls.querySelectorAll('input')].map((field) => ({ field, value: field.value, checked: field.checked }))
+  pending = valuesOf(controls)
   sendLater(isSingleClick ? 0 : SETTLE_MS)
 }
 
@@ -54,7 +58,7 @@ function update() {
     // Going back to a try also moves the controls that the learner has changed since.
     if (controls.dataset.settings !== shownSettings.get(controls)) controls.form.reset()
     shownSettings.set(controls, controls.dataset.settings)
-    for (const { field, ...state } of pending ?? []) Object.assign(field, state)
+    for (const { field, ...state } of pending ?? edited) Object.assign(field, state)
     showValues(controls)
   }
   const [list, row] = [byId('try-list'), document.querySelector('#tries tr.current')]
@@ -64,6 +68,7 @@ function update() {
 document.addEventListener('input', ({ target }) => {
   const controls = target.closest('[data-settings]')
   if (controls) showValues(controls)
+  if (controls?.matches('.lab-form')) edited = valuesOf(controls)
   if (controls && 'instant' in controls.dataset && target.type !== 'text') schedule(controls, target)
 })
 // Whatever the learner does next applies to the values that they see.
@@ -73,5 +78,6 @@ document.addEventListener('submit', ({ target }) => {
 }, true)
 for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, () => { isKeyboard = type === 'keydown' }, true)
 document.addEventListener('page:update', update)
+document.addEventListener('page:idle', () => { edited = [] })
 addEventListener('resize', update)
 update()

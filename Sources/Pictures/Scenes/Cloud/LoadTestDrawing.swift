@@ -37,7 +37,7 @@ struct LoadTestDrawing {
             canvas.textIfFree("\(minute)", at: point, .small, anchor: .middle)
         }
         canvas.text("CPU of each shard (red: overloaded)", at: Point(plot.x, 177), .bold, maxWidth: plot.width)
-        canvas.textIfFree("Data on disk", at: Point(plot.maxX + 14, 177), .bold)
+        canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, 177), .bold)
         let lanes = Rect(plot.x, 188, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
         for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
             canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
