@@ -11,7 +11,7 @@ package struct Mistake: Sendable, Hashable {
     static let failedCheck: String = "The task was not done yet."
     static let otherAnswer: String = "Another wrong answer."
     static let failedCode: String = "The code has an error."
-    static let otherResult: String = "The query gives another result."
+    static let otherResult: String = "The query returns a different result."
 
     /// What an attempt stores. It survives changes to the rest of the lab.
     var key: UInt32 {

@@ -23,7 +23,7 @@ extension Session {
         return blocks
     }
 
-    /// The session as it entered its step. Unlike a restart, this also takes back answers and journal lines, so it is
+    /// The session as it entered its step. Unlike a restart, this also undoes answers and journal lines, so it is
     /// only for work that is not graded.
     package var rewound: Session {
         var start = self

@@ -79,7 +79,7 @@ package struct Demo: Sendable {
         return Action(inputs: inputs, card: cards[first], notice: notice)
     }
 
-    /// Takes back the last action. From the beginning of a step, it leads to the end of the one before.
+    /// Undoes the last action. From the beginning of a step, it leads to the end of the one before.
     package func back(in session: Session) throws(SessionError) -> Action {
         guard isScript(of: session), session.journal.lines.count > start.journal.lines.count else {
             guard session.stepNumber > 1 else { return Action() }
