@@ -37,10 +37,7 @@ export function showLastEntry({ isInUse }) {
   if (!entry) return
   log.scrollTop = 0
   const { top, bottom } = log.getBoundingClientRect()
-  const start = Math.min(
-    (entry.querySelector('details[open]') ?? entry).getBoundingClientRect().top - top - 2,
-    0,
-  )
+  const start = Math.min((entry.querySelector('details[open]') ?? entry).getBoundingClientRect().top - top - 2, 0)
   log.scrollTop = start
   // The log ends above a line that would be cut in half.
   const range = new Range()
