@@ -27,9 +27,12 @@ extension Platform {
     private func risingKeys(in cluster: Cluster) -> [RiskCause] {
         cluster.catalog.collections.map { name, entry in
             RiskCause(.risingKey, key: "\(name) \(entry.pattern.fields[0].name) \(entry.pattern.fields[0].hashed)") {
-                guard loads.loads.contains(where: { $0.running && $0.specification.namespace == name }),
-                    cluster.hasRisingKey(entry)
-                else { return [] }
+                let own = loads.loads.filter { $0.specification.namespace == name }
+                // A batch numbers its documents in the order of their keys, so any key would seem to rise.
+                let hasSortedBatches = own.contains {
+                    if case .growing = $0.specification.keys { false } else { $0.documents > 0 }
+                }
+                guard own.contains(where: \.running), !hasSortedBatches, cluster.hasRisingKey(entry) else { return [] }
                 return [(name.text, "The shard key of \(name) sends its newest documents to one chunk.")]
             }
         }

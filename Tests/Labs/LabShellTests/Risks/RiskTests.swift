@@ -68,6 +68,17 @@ struct RiskTests {
         #expect(bench.run(Self.ids) == "")
     }
 
+    @Test(arguments: [("growing", "rising-key"), ("uniform", "")])
+    func aLoadsKeyRisesOnlyIfItGrows(_ distribution: String, _ ids: String) throws {
+        var bench = try bench(
+            after: """
+                sh.shardCollection("test.events", { key: 1 })
+                load.start({ namespace: "test.events", batch: 10000, keys: { distribution: "\(distribution)", high: 1e9 } })
+                wait("5s")
+                """)
+        #expect(bench.run("risks({ all: true }).map(risk => risk.id).join()") == ids)
+    }
+
     @Test func aSandboxWithoutAClusterHasOnlyTheRisksOfItsCloud() throws {
         var bench = try bench(
             SandboxConfiguration(shards: 0), after: "atlas.createProject({ name: 'shop' }); wait('2m')")
