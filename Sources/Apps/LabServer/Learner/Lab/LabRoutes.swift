@@ -142,7 +142,8 @@ struct LabRoutes: Sendable {
                 page.exerciseAnswers = outcome.exerciseAnswers
                 (page.shownStep, page.unsavedAnswer) = (outcome.shownStep, outcome.unsavedAnswer)
                 if action.isStop {
-                    (page.draft, page.problem) = (draft["line"] ?? "", outcome.reply?.output.lines.first)
+                    page.draft = draft["line"] ?? ""
+                    page.problem = outcome.reply?.output.lines.first
                 }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }

@@ -58,7 +58,7 @@ struct ClassMistakes {
             "Common mistakes", id: "common-mistakes",
             """
             \(if: !isSecret, "<ul class=\"mistake-list\" role=\"list\">\(rows)</ul>")
-            <p><a href="\(url: address.path { $0.showsMistakes = true })">All mistakes, by step</a></p>
+            <p><a href="\(url: address.path { $0.showsMistakes = true })">All mistakes, by step</a>\(if: isSecret, " (reveals their advice)")</p>
             """)
     }
 

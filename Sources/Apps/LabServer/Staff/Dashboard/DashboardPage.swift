@@ -18,6 +18,10 @@ struct DashboardPage {
 
     private var dates: ClassDate { ClassDate(timeZone: membership.labClass.timeZone) }
     private var lab: String { board.lab.id }
+    /// Advice and answers would help those who are still sitting an exam or looking for the cause of their case.
+    private var isSecret: Bool {
+        address.hidesNames && (schedule.assignments[lab]?.isExam == true || !board.lab.cases.isEmpty)
+    }
     private var needingHelp: Int { board.count(.asking, .stuck) }
 
     /// Includes the number of learners who need help, so that it shows in a background tab.
@@ -26,8 +30,6 @@ struct DashboardPage {
     func markup(_ live: LiveRegion) -> Markup {
         let mistakes = ClassMistakes(board: board, address: address)
         if address.showsMistakes { return "\(head(live))\(mistakes.page())" }
-        // Advice would help those who are still sitting an exam or looking for the cause of their case.
-        let isSecret = address.hidesNames && (schedule.assignments[lab]?.isExam == true || !board.lab.cases.isEmpty)
         let charts = TaskCharts(board: board)
         return """
             \(head(live))
@@ -49,6 +51,7 @@ struct DashboardPage {
         let query = address.hidesNames ? HiddenNames.query : []
         let questions: Markup =
             "<a class=\"button\" href=\"\(url: address.classAddress.questions(of: lab, query))\">Questions</a>"
+        let guide: Markup = "<a class=\"button\" href=\"\(url: address.classAddress.guide(to: lab, query))\">Guide</a>"
         let grades: Markup =
             "<a class=\"button\" href=\"\(url: address.classAddress.path("grades"))\">Download grades</a>"
         return """
@@ -58,7 +61,7 @@ struct DashboardPage {
               <div class="buttons">
                 \(live.controls)
                 \(names)
-                <a class="button" href="\(url: address.classAddress.guide(to: lab, query))">Guide</a>
+                \(if: !isSecret, guide)
                 \(if: board.lab.hasQuestionResults, questions)
                 \(if: membership.role >= .instructor && !address.hidesNames, grades)
               </div></header>
@@ -69,7 +72,8 @@ struct DashboardPage {
         let earlier = board.rows.compactMap(\.work?.changedSteps)
         guard !earlier.isEmpty else { return nil }
         let steps = Set(earlier.joined()).sorted().map(String.init)
-        let changes = steps.isEmpty ? "its setup" : "\(inflected("step", for: steps.count)) \(listed(steps))"
+        let changes =
+            steps.isEmpty ? "its setup or settings" : "\(inflected("step", for: steps.count)) \(listed(steps))"
         return """
             <p class="notice" id="editions">\(counted(earlier.count, "learner has", plural: "learners have")) an earlier
             edition of this lab, which differs in \(changes). The guide and the demo show the current one.</p>
