@@ -50,7 +50,7 @@ struct FreeSandboxTests {
     func otherView() async throws {
         let site = try Site()
         #expect(try await site.get("/sandbox?start=index").body.contains("start=index&amp;scene=shards"))
-        #expect(try await site.get("/sandbox?start=index&scene=shards").body.contains("App, 100 queries/s"))
+        #expect(try await site.get("/sandbox?start=index&scene=shards").body.contains(">100 queries/s<"))
     }
 
     @Test("A class server compares shard keys only on the bundled sample")
