@@ -119,6 +119,7 @@ function contextOf(current, all) {
 // A demonstration turns the cards by its own rules.
 export function useOrder(type) {
   Order = type
+  step.current?.removeAttribute('aria-current')
   step.text = null
   update()
 }
