@@ -87,6 +87,7 @@ def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):
     assert "Split, then move" in person.card.inner_text()
     person.page.get_by_role("link", name="Step 3").click()
     person.page.get_by_text("Step 3 of").wait_for()
+    person.wait()
     assert press(person, "PageUp")[0] == "2"
     assert_accessible(person, "demo")
     assert not person.faults
