@@ -52,7 +52,9 @@ enum ManualPage {
             """)
     }
 
-    private static func link(_ text: String, to path: String) -> Markup { "<a href=\"\(url(of: path))\">\(text)</a>" }
+    private static func link(_ text: String, to path: String) -> Markup {
+        "<a href=\"\(url: ManualRoutes.path)/\(path)\">\(text)</a>"
+    }
 
     private static func url(of path: String) -> String { URLPrefix.applied(to: "\(ManualRoutes.path)/\(path)") }
 
