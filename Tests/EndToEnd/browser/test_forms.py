@@ -52,7 +52,9 @@ def test_forms_and_charts(browser, program, tmp_path, assert_accessible, scripts
     """A form adds to the present state, keeps refused values, and treats text as data. Charts become tabs."""
     write_lab(tmp_path, LAB)
     with serve(program) as site:
-        person = browser.person(site.address, LEARNER, cards=True, java_script_enabled=scripts)
+        person = browser.person(
+            site.address, LEARNER, cards=True, java_script_enabled=scripts
+        )
         person.open("/labs/shop/first")
         page = person.page
         form = page.get_by_role("group", name="Add")
@@ -60,22 +62,28 @@ def test_forms_and_charts(browser, program, tmp_path, assert_accessible, scripts
         person.field("Item").fill(text)
         page.get_by_label("large").check()
         person.press("Add")
-        assert "${shelf} ${size} <b>" in form.get_by_role("group", name="Reply").inner_text()
+        assert (
+            "${shelf} ${size} <b>"
+            in form.get_by_role("group", name="Reply").inner_text()
+        )
         assert "An item is missing." in form.inner_text()
 
-        person.press("Add")
+        person.field("Item").press("Enter")
+        person.wait()
         person.open("/labs/shop/first")
         assert "duplicate key" in form.inner_text()
         assert person.field("Item").input_value() == text
         assert page.get_by_label("large").is_checked()
 
         person.field("Item").fill("tea")
-        person.press("Add")
+        person.field("Item").press("Enter")
+        person.wait()
         assert 'VALUES ("tea")' in form.inner_text()
         if scripts:
             assert_accessible(person, "a form")
             person.press("Continue")
-        person.press("Draw")
+        person.button("Draw").press("Enter")
+        person.wait()
         page.get_by_label("price", exact=True).check()
         if not scripts:
             person.press("Draw")
