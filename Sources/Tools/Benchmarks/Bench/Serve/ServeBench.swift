@@ -35,15 +35,17 @@ extension Benchmark {
         switch part {
         case .lesson:
             try BenchStore.with { store in
-                let lesson = try Lesson(setup, store: store, lines: BenchLearner.ordinary)
+                let lesson = try BusyClass(setup, store: store, lines: BenchLearner.ordinary)
                 return [
-                    .p90("serve-p90", lesson.outcome, of: Lesson.ordinaryInputs, wanted: 0.05),
+                    .p90("serve-p90", lesson.outcome, of: BusyClass.ordinaryInputs, wanted: 0.05),
                     .replay("serve-return", try lesson.returnTimes(), wanted: 0.05),
                 ]
             }
         case .solving:
             try BenchStore.with { store in
-                let lesson = try Lesson(setup, store: store) { try BenchLearner.solution($0, inputs: Lesson.maxInputs) }
+                let lesson = try BusyClass(setup, store: store) {
+                    try BenchLearner.solution($0, inputs: BusyClass.maxInputs)
+                }
                 var short = lesson.outcome
                 short.times = short.shortTimes
                 return [
@@ -78,7 +80,7 @@ extension Benchmark {
         for _ in 1...5 {
             let size = (low * high).squareRoot()
             let outcome = try BenchStore.with {
-                try Lesson(setup, store: $0, size: Int(size), lines: BenchLearner.ordinary).outcome
+                try BusyClass(setup, store: $0, size: Int(size), lines: BenchLearner.ordinary).outcome
             }
             if outcome.failures == 0, outcome.percentile(90) <= 0.05 {
                 (low, served) = (size, outcome.learners)
@@ -94,16 +96,17 @@ extension Benchmark {
 
     /// The class is small enough not to saturate the server by itself.
     private static func noise(_ setup: ServeSetup) throws -> [BenchResult] {
-        func work(isNoisy: Bool) throws -> Lesson.Outcome {
+        func work(isNoisy: Bool) throws -> BusyClass.Outcome {
             try BenchStore.with {
-                try Lesson(setup, store: $0, size: 100, isNoisy: isNoisy, lines: BenchLearner.ordinary).outcome
+                try BusyClass(setup, store: $0, size: 100, isNoisy: isNoisy, lines: BenchLearner.ordinary).outcome
             }
         }
         let (quiet, noisy) = (try work(isNoisy: false), try work(isNoisy: true))
         return [
-            .p90("serve-quiet", quiet, of: Lesson.ordinaryInputs, wanted: nil),
+            .p90("serve-quiet", quiet, of: BusyClass.ordinaryInputs, wanted: nil),
             .p90(
-                "serve-noisy", noisy, of: "\(Lesson.ordinaryInputs); one more \(NoisyLearner.activities)", wanted: nil),
+                "serve-noisy", noisy, of: "\(BusyClass.ordinaryInputs); one more \(NoisyLearner.activities)",
+                wanted: nil),
             BenchResult(
                 name: "serve-noisy-ratio", value: noisy.percentile(90) / quiet.percentile(90), unit: "x",
                 better: .lower,
@@ -177,7 +180,7 @@ extension Benchmark {
 
 extension BenchResult {
     static func p90(
-        _ name: String, _ work: Lesson.Outcome, of inputs: String, wanted: Double?
+        _ name: String, _ work: BusyClass.Outcome, of inputs: String, wanted: Double?
     ) -> BenchResult {
         let percentile = work.percentile
         let playback = work.playbackTimes.dropFirst(work.playbackTimes.count * 9 / 10).first ?? 0

@@ -30,7 +30,7 @@ enum ServeCost {
             databaseSeconds: database.map { ($0.cpuSeconds - start.database) / Double(inputs) },
             conditions:
                 "user and system CPU time of the server and its \(server.processes.processes.count - 1) workers per input, "
-                + "including its page and its commit; mean of \(inputs) \(Lesson.ordinaryInputs) in all labs")
+                + "including its page and its commit; mean of \(inputs) \(BusyClass.ordinaryInputs) in all labs")
     }
 
     /// Solves all labs. Returns the compressed sizes of the largest first page with its styles and scripts and of the

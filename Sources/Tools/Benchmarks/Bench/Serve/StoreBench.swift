@@ -3,13 +3,13 @@ import SQLDatabase
 /// The parts of the benchmark `serve` that concern PostgreSQL, several servers and large stores.
 extension ServeSetup {
     func comparedStores() throws -> [BenchResult] {
-        let outcomes: [Lesson.Outcome] = try [nil, database].map { (database: PostgresURL?) in
-            try BenchStore.with(database) { try Lesson(self, store: $0, lines: BenchLearner.ordinary).outcome }
+        let outcomes: [BusyClass.Outcome] = try [nil, database].map { (database: PostgresURL?) in
+            try BenchStore.with(database) { try BusyClass(self, store: $0, lines: BenchLearner.ordinary).outcome }
         }
         let (sqlite, postgres) = (outcomes[0], outcomes[1])
         return [
-            .p90("sqlite-p90", sqlite, of: Lesson.ordinaryInputs, wanted: nil),
-            .p90("postgres-p90", postgres, of: Lesson.ordinaryInputs, wanted: nil),
+            .p90("sqlite-p90", sqlite, of: BusyClass.ordinaryInputs, wanted: nil),
+            .p90("postgres-p90", postgres, of: BusyClass.ordinaryInputs, wanted: nil),
             .number(
                 "postgres-ratio", postgres.percentile(90) / sqlite.percentile(90), unit: "x", wanted: 1.5,
                 conditions: "postgres-p90 divided by sqlite-p90"),

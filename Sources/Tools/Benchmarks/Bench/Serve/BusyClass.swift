@@ -5,7 +5,7 @@ import Synchronization
 import SystemIO
 
 /// A class at work in all labs, while its instructor has the dashboard open.
-struct Lesson {
+struct BusyClass {
     /// The sorted latencies of the successful requests, and the number of failures.
     struct Outcome: Sendable {
         /// Pages and inputs.
