@@ -62,7 +62,7 @@ struct LabPlanTests {
             case .shell(let shell): "commands \(shell.commands.map(\.number)), blanks \(shell.blanks.map(\.number))"
             case .fill(let fill): "\(fill.file), blanks \(fill.blanks.map(\.number))"
             case .check(let check): check.title
-            case .code, .given, .quiz, .written, .goal, .picture, .controls, .exercise, .pin: "other"
+            case .code, .given, .quiz, .written, .goal, .picture, .controls, .form, .exercise, .pin: "other"
             }
         }
         #expect(
