@@ -15,11 +15,11 @@ extension CommandLineTests {
                 ),
                 (
                     ["frob"],
-                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, submit, report, add, remove, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, submit, report, add, remove, docs, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, keys, store, lti, bench, version.\n"
                 ),
                 (
                     ["sumbit", "sample/shop"],
-                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, submit, report, add, remove, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, submit, report, add, remove, docs, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, keys, store, lti, bench, version.\n"
                 ),
                 (
                     ["learners", "lits"],

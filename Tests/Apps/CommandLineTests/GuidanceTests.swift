@@ -180,7 +180,9 @@ extension CommandLineTests {
             let lines = try shardlab("run", lab, "--script", "-").output
                 .split(separator: "\n", omittingEmptySubsequences: false)
             let first = try #require(
-                lines.firstIndex { $0.starts(with: #/  \[1\] |Question|Exercise|You will need|The dashboard has/#) })
+                lines.firstIndex {
+                    $0.starts(with: #/  \[1\] |Question|Exercise|Type this|You will need|The dashboard has/#)
+                })
             let rows = lines[..<first].reduce(0) { $0 + max(1, ($1.count + 79) / 80) }
             #expect(rows <= 30)
         }

@@ -50,6 +50,10 @@ extension CommandLineTests {
             for (key, value) in recorded {
                 if let inner = value as? Record, let found = record[key] as? Record {
                     expect(found, toHold: inner)
+                } else if let inner = value as? [Record], let found = record[key] as? [Record],
+                    found.count == inner.count
+                {
+                    for (new, old) in zip(found, inner) { expect(new, toHold: old) }
                 } else {
                     #expect(record[key] == value, "\(key)")
                 }

@@ -98,6 +98,7 @@ SAMPLES = [
           { name: c, label: C, switch: [cold, warm], code: ['0', '1'], real: { nginx: warm } }] }
         """,
     ),
+    ("controls", "{ run: 'print(${a})', start: now, settings: [{ name: a, label: A, text: Your name }] }"),
     ("goal", "{ value: cluster.shards().length, better: lower, unit: shards }"),
     ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
     ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),

@@ -102,7 +102,7 @@ import Testing
             (change("unwind", []), "x goes through the array data.times. Add it to unwind."),
             (change("y", "data.times.seconds"), "no document has both"),
             (change("y", "data.times"), "y must be a number"),
-            (change("type", "pie"), "line, bar or area"), (change("colour", "red"), "no option \"colour\""),
+            (change("type", "pie"), "line, bar, area or stacked"), (change("colour", "red"), "no option \"colour\""),
             (change("source", "results"), "Invalid namespace"),
             (chunks(["data.chunks"]), "y goes through the array data.chunks.chunk_counts"),
         ]

@@ -62,8 +62,8 @@ struct CommandReferenceTests {
         #expect(undocumented.filter { !$0.hasPrefix("SHARDLAB_TEST_") } == [])
     }
 
-    /// The contents of these fields are stored records, or are defined by another product.
-    private static let opaque: Set = ["tables", "records", "header", "journal", "canvasConfiguration"]
+    /// The contents of these fields are stored records or shard keys, or are defined by another product.
+    private static let opaque: Set = ["tables", "records", "header", "journal", "canvasConfiguration", "key"]
 
     private static func keys(in value: Any) -> Set<String> {
         if let array = value as? [Any] { return Set(array.flatMap(keys)) }

@@ -196,7 +196,10 @@ import Testing
         session.type(.undo(2))
         #expect(!session.holdsAllChecks)
         #expect(session.lastResult(of: session.step.exercises[0]) == nil)
-        #expect(try self.session(Self.function, mode: .demo).demonstration == [.exercise(1, code)])
+        var lesson = Lesson(try self.session(Self.function, mode: .demo))
+        for node in lesson.session.step.nodes { lesson.play(node) }
+        lesson.solve(["check-1"])
+        #expect(lesson.entries.map(\.input) == [.exercise(1, code)])
     }
 
     @Test("The line of an input gives that input", arguments: ["db.a.find()", "2 + 2", "a = 1\n{\nb\n}"])

@@ -71,9 +71,10 @@ struct RiskReviewTests {
             traffic.call("shop/stock", { retries: { attempts: 5 } })
             traffic.start("visitors", { to: "shop", rate: 1, retries: { attempts: 10 } })
             """
-        var session = try session(SampleLab.inserts(blocks: "```shell setup\n\(setup)\n```"))
+        var session = try session()
+        #expect(try review(of: &session, after: .command(setup)) == ["retry-amplification"])
         let change = "traffic.call('shop/stock', { retries: { attempts: \(attempts) } })"
-        #expect(try review(of: &session, after: .command(change)) == (isListed ? ["retry-amplification"] : []))
+        #expect(try review(of: &session, after: .next, .command(change)) == (isListed ? ["retry-amplification"] : []))
     }
 
     @Test func listsTheThreeWorstKinds() throws {
