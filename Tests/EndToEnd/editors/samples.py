@@ -43,6 +43,7 @@ SAMPLES = [
     ("lab", LAB.replace("{ shards: 2 }", "{ names: [north], regions: [EU_WEST_1, us-east-1] }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [cfg-1] }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: true, keepFileSizes: true, loadTest: 2 }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20 }")),
     (
         "course",
         """

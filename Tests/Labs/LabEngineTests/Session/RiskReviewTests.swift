@@ -73,7 +73,7 @@ struct RiskReviewTests {
             """
         var session = try session()
         #expect(try review(of: &session, after: .command(setup)) == ["retry-amplification"])
-        let change = "traffic.call('shop/stock', { retries: { attempts: \(attempts) } })"
+        let change = "traffic.configure('shop/stock', { retries: { attempts: \(attempts) } })"
         #expect(try review(of: &session, after: .next, .command(change)) == (isListed ? ["retry-amplification"] : []))
     }
 
