@@ -50,7 +50,8 @@ def test_usage_errors_of_all_commands(program, closed_port):
     for words, options in commands(json.loads(program.output("--experimental-dump-help"))["command"]):
         if "data-dir" in options:
             assert "store" in options, words
-        if words != ("help",):
+        # These two accept any words.
+        if words not in [("help",), ("docs",)]:
             refusal_without_password(program, *words, *urls)
 
 
