@@ -33,7 +33,7 @@ def test_uploaded_lab(browser, program, tmp_path, screenshot):
         assert "pass the file with --labs" in program.run(*run, "Learner 08", input="").stderr
         instructor.press("Remove")
         instructor.press("Remove")
-        assert "Pack removed" in instructor.status, "The pack is not removed."
+        assert "Pack removed" in page.locator("#notice").inner_text(), "The pack is not removed."
 
     points = verified_points(program, "data")
     assert points == [4], f"After the pack is removed, verify gives these points: {points}."
