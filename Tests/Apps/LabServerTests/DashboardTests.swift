@@ -30,7 +30,8 @@ struct DashboardTests {
 
         try await group.site.type("e", at: lab, headers: group.second.headers)
         page = try await group.dashboard()
-        #expect(page.counts == [1, 0, 0, 1] && page.rows[0] == "Learner 08|! 0 min|An item|5 errors in a row|0 of 4")
+        #expect(page.counts == [1, 0, 0, 1])
+        #expect(page.rows[0] == "Learner 08|! 0 min|An item|5 errors in a row|0 of 4")
 
         try await group.site.type(Self.insert, at: lab, headers: group.second.headers)
         #expect(try await group.dashboard().rows[0] == "Learner 08|0 min|done, not checked|0 of 4")
@@ -81,7 +82,8 @@ struct DashboardTests {
         try group.classes.setExtension(
             WallTime.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
         let page = try await group.dashboard()
-        #expect(page.rows[0].hasSuffix("saw 1 solution|4 of 4") && page.body.contains("1 extension"))
+        #expect(page.rows[0].hasSuffix("saw 1 solution|4 of 4"))
+        #expect(page.body.contains("1 extension"))
     }
 
     @Test("It shows the lab with the most recent activity, and stays with a chosen one")
@@ -114,7 +116,8 @@ struct DashboardTests {
         #expect(shown.rows[2] == "Absent Person|–|has not joined|–")
 
         let hidden = try await group.dashboard("?names=hidden")
-        #expect(hidden.counts == shown.counts && hidden.rows[2] == "Learner 03|–|has not joined")
+        #expect(hidden.counts == shown.counts)
+        #expect(hidden.rows[2] == "Learner 03|–|has not joined")
         for name in ["Learner 08", "07&lt;", "Absent", "Signed", "example.org"] { #expect(!hidden.body.contains(name)) }
         let links = hidden.body.matches(of: /(?:href|data-source)="([^"]*(?:lab=|\/labs\/)[^"]*)"/).map(\.1)
         #expect(links.allSatisfy { $0.contains("names=hidden") })

@@ -122,7 +122,7 @@ package struct Demo: Sendable {
 
     private func position(in session: Session) -> Position {
         var position = Position()
-        // Where the solution began. A wrong answer often starts like it, and is taken back as a whole.
+        // Where the solution began. A wrong answer often starts like it, and is undone as a whole.
         var task: Position?
         for line in session.journal.lines.dropFirst(start.journal.lines.count) {
             switch line.input {

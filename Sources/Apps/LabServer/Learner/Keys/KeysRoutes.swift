@@ -29,7 +29,7 @@ struct KeysRoutes: Sendable {
         }
     }
 
-    /// Only for a personal server, so that nobody's data ends up on a class server.
+    /// Only for a personal server, so that private exports are never stored on a class server.
     func addUploads(to router: SiteRouter) {
         let upload = UploadedSample(in: services.host.store)
         router.post(Self.uploadPath, for: .signedIn) { request, _ in
