@@ -3,6 +3,7 @@ import ShardStorage
 
 /// The statistics of a shard that latencies, disk usage and metrics are computed from.
 struct ShardReading {
+    let id: ShardID
     let name: String
     /// Documents that the shard stores, including orphans.
     var documents: Int64 = 0
@@ -20,24 +21,27 @@ struct ShardReading {
     let tier: Tier
 
     /// - Parameter member: Whose disk is read; by default the primary's.
-    init(_ shard: borrowing Shard, member: Int? = nil, in cluster: borrowing Cluster) {
-        name = shard.name
-        collections = shard.collections.count
-        tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
-        migrating = cluster.migrations.involving(shard.id) != nil
-        (documents, bytes) = shard.collections.totals
-        let copied = cluster.reshardingBytes(on: shard.id)
-        let isBuildingIndex = cluster.isBuildingIndex(on: shard.id)
+    init(_ shard: ShardID, member: Int? = nil, in cluster: borrowing Cluster) {
+        // Reads only stored properties: a computed one copies the whole shard.
+        let stored = cluster.shards[shard.slot].history.collections
+        id = shard
+        name = cluster.shards[shard.slot].name
+        collections = stored.count
+        tier = Tier.named(cluster.shards[shard.slot].replicaSet.servingTier) ?? .standard
+        migrating = cluster.migrations.involving(shard) != nil
+        (documents, bytes) = stored.totals
+        let copied = cluster.reshardingBytes(on: shard)
+        let isBuildingIndex = cluster.isBuildingIndex(on: shard)
         hasMaintenance = copied != nil || isBuildingIndex
         let keepsFileSizes = cluster.topology.keepsFileSizes
-        let acting = shard.acting
-        hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard.id), member ?? acting))
+        let acting = cluster.shards[shard.slot].acting
+        hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard), member ?? acting))
         var overhead = copied ?? 0
         if keepsFileSizes {
-            shard.collections.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
+            stored.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
         }
         fileBytes = bytes + (keepsFileSizes ? overhead : documents * Self.indexBytes)
-        chunks = Int64(cluster.catalog.collections.chunkCount(on: shard.id))
+        chunks = Int64(cluster.catalog.collections.chunkCount(on: shard))
     }
 
     /// Disk space for one document's index entries: `_id` and the shard key.
@@ -61,7 +65,7 @@ extension Platform {
         for shard in cluster.shards {
             let total = Double(hardware[shard.name].diskGB) * Volume.bytesPerGB
             for member in shard.replicaSet.members.indices {
-                let used = usedGB(ShardReading(shard, member: member, in: cluster)) * Volume.bytesPerGB
+                let used = usedGB(ShardReading(shard.id, member: member, in: cluster)) * Volume.bytesPerGB
                 cluster.diskReadings[.member(shard.id, member)] = (Int64(used), Int64(total))
             }
         }
@@ -76,16 +80,9 @@ extension Cluster {
     var shardReadings: [ShardReading] {
         var readings: [ShardReading] = []
         readings.reserveCapacity(shards.count)
-        forEachPresentShard { readings.append(ShardReading($0, in: self)) }
-        return readings
-    }
-
-    /// Reads the cluster's shards in place, in the order of joining: a copy of a shard retains some dozens of objects.
-    @inline(__always)
-    func forEachPresentShard(_ body: (borrowing Shard) -> Void) {
-        shards.withUnsafeBufferPointer { shards in
-            guard let start = shards.baseAddress else { return }
-            for place in shards.indices where (start + place).pointee.isPresent { body((start + place).pointee) }
+        for slot in shards.indices where shards[slot].state.isPresent {
+            readings.append(ShardReading(ShardID(slot), in: self))
         }
+        return readings
     }
 }

@@ -15,12 +15,11 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
 
     package subscript(name: Namespace) -> Value? {
         get {
-            let place = position(of: name)
-            return holds(name, at: place) ? values[place] : nil
+            let (place, known) = position(of: name)
+            return known ? values[place] : nil
         }
         _modify {
-            let place = position(of: name)
-            let known = holds(name, at: place)
+            let (place, known) = position(of: name)
             var value: Value? = known ? values.remove(at: place) : nil
             if known { names.remove(at: place) }
             defer {
@@ -37,20 +36,18 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
     package mutating func update<Result, Failure: Error>(
         _ name: Namespace, _ body: (inout Value) throws(Failure) -> Result
     ) throws(Failure) -> Result? {
-        let place = position(of: name)
-        guard holds(name, at: place) else { return nil }
+        guard case (let place, true) = position(of: name) else { return nil }
         return try body(&values[place])
     }
 
     /// Reads a value in place; nil if the name is missing.
     package func read<Result>(_ name: Namespace, _ body: (borrowing Value) -> Result) -> Result? {
-        let place = position(of: name)
-        guard holds(name, at: place) else { return nil }
+        guard case (let place, true) = position(of: name) else { return nil }
         // The subscript of an array or buffer would copy the value; a pointer does not.
         return values.withUnsafeBufferPointer { body(($0.baseAddress.unsafelyUnwrapped + place).pointee) }
     }
 
-    package func contains(_ name: Namespace) -> Bool { holds(name, at: position(of: name)) }
+    package func contains(_ name: Namespace) -> Bool { position(of: name).known }
 
     /// Reads all values in place, in the names' order.
     package func forEachValue(_ body: (borrowing Value) -> Void) {
@@ -67,10 +64,13 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
         }
     }
 
-    private func holds(_ name: Namespace, at place: Int) -> Bool { place < names.count && names[place] == name }
-
     /// The index of a name, or where it would be inserted.
-    private func position(of name: Namespace) -> Int { names.indices.partitioningIndex { names[$0] >= name } }
+    private func position(of name: Namespace) -> (place: Int, known: Bool) {
+        // Testing a few names for equality is faster than ordering them.
+        if names.count <= 4, let place = names.firstIndex(of: name) { return (place, true) }
+        let place = names.indices.partitioningIndex { names[$0] >= name }
+        return (place, place < names.count && names[place] == name)
+    }
 }
 
 // In another module these loops would not be specialised, and would copy each value.

@@ -19,12 +19,12 @@ extension Platform {
     /// Records replication traffic to members outside their primary's region.
     mutating func observeTraffic(_ cluster: Cluster) {
         guard hasCluster else { return rentals.settleTraffic(at: now) }
-        cluster.forEachPresentShard { shard in
+        for shard in cluster.shards where shard.isPresent {
             let set = shard.replicaSet
-            guard set.members.contains(where: { $0.region != nil }) else { return }
+            guard set.members.contains(where: { $0.region != nil }) else { continue }
             let home = set.primary.flatMap { set.members[$0].region }
             let others = set.members.count { $0.isDataBearing && $0.region != home }
-            let bytes = ShardReading(shard, in: cluster).bytes
+            let bytes = ShardReading(shard.id, in: cluster).bytes
             let grown = rentals.growth(of: shard.name, to: bytes)
             let (sent, overflow) = grown.multipliedReportingOverflow(by: Int64(others))
             rentals.send(overflow ? .max : sent, for: shard.name)
@@ -34,7 +34,7 @@ extension Platform {
 
     func rented(_ cluster: Cluster) -> [Rental] {
         var rentals: [Rental] = []
-        if hasCluster { cluster.forEachPresentShard { append($0, to: &rentals) } }
+        for shard in cluster.shards where hasCluster && shard.isPresent { append(shard, to: &rentals) }
         for instance in ec2.instances where instance.state == .running || instance.state == .shuttingDown {
             guard let price = Prices.instance(instance.type.name) else { continue }
             rentals.append(

@@ -64,6 +64,7 @@ struct BatchShares {
         if let index = counts.firstIndex(where: { $0.shard == shard }) {
             counts[index].count += count
         } else {
+            counts.reserveCapacity(4)
             counts.append((shard, count))
         }
     }

@@ -157,8 +157,7 @@ extension Platform {
         loads.nextNumber += specification.inserts
         countReads(of: specification, shares, on: present, &cluster)
         let concern = write.concern
-        var primariesAnswer = true
-        cluster.forEachPresentShard { if !$0.replicaSet.primaryAcknowledges(concern) { primariesAnswer = false } }
+        let primariesAnswer = present.allSatisfy { cluster.shards[$0.id.slot].replicaSet.primaryAcknowledges(concern) }
         let duration = latency(
             of: specification, write.concern, load: index, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)

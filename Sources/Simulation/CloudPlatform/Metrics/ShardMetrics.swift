@@ -87,12 +87,10 @@ extension Platform {
         if let p95 = loads.durations.percentile(95, from: now - MetricStore.interval) {
             metrics.append(Metric.batchP95, at: now, p95)
         }
-        var lags: [ReplicationLag] = []
-        cluster.forEachPresentShard { lags.append(ReplicationLag($0)) }
-        for (shard, lag) in zip(readings, lags) {
+        for shard in readings {
             let index = loads.queueIndex(shard.name)
             let activity = ShardActivity(
-                inserts: loads.queues[index].inserts, lag: lag,
+                inserts: loads.queues[index].inserts, lag: ReplicationLag(cluster[shard.id]),
                 diskShare: usedGB(shard) / Double(hardware[shard.name].diskGB))
             loads.queues[index].inserts = 0
             ShardActivity.meter.sample(activity, shard.name, at: now, into: &metrics)

@@ -30,8 +30,8 @@ extension Platform {
         let busy = series(named: "utilisation")
         func ordered(_ index: Int) -> Micros { run.ordersSince.dropFirst(index).first ?? now }
         var shards: [LoadTestSnapshot.Shard] = []
-        cluster.forEachPresentShard { shard in
-            let reading = ShardReading(shard, in: cluster)
+        for shard in cluster.shards where shard.isPresent {
+            let reading = ShardReading(shard.id, in: cluster)
             shards.append(
                 LoadTestSnapshot.Shard(
                     name: shard.name, ordered: ordered(shards.count), joined: shard.joinedAt, chunks: reading.chunks,

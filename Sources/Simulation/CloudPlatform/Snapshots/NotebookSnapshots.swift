@@ -45,7 +45,7 @@ extension Platform {
 
     package func capacitySnapshot(_ cluster: Cluster) -> CapacitySnapshot {
         var servers: [CapacitySnapshot.Server] = []
-        cluster.forEachPresentShard { shard in
+        for shard in cluster.shards where shard.isPresent {
             let tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
             servers.append(CapacitySnapshot.Server(name: shard.name, tier: tier.name, cpus: tier.vCPUs))
         }

@@ -28,7 +28,7 @@ extension Platform {
         if let load = loads.loads.last(where: { $0.running && !$0.hasQueries && uses($0.specification.namespace) }) {
             snapshot.clients.append(replicaClient(load, primary: primary))
         }
-        snapshot.hardware = replicaHardware(of: snapshot.group, ShardReading(cluster[shard], in: cluster))
+        snapshot.hardware = replicaHardware(of: snapshot.group, ShardReading(shard, in: cluster))
         return snapshot
     }
 

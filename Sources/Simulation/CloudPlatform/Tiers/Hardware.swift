@@ -37,7 +37,8 @@ package struct Volume: Sendable, Hashable {
 /// The volume of each shard, in order of joining.
 package struct Hardware: Sendable {
     private var standard: Volume
-    private var volumes: [(shard: String, volume: Volume)] = []
+    private var shards: [String] = []
+    private var volumes: [Volume] = []
 
     package init(standard: Volume) {
         self.standard = standard
@@ -45,17 +46,16 @@ package struct Hardware: Sendable {
 
     /// A shard without a volume of its own has the cluster's standard one.
     package subscript(shard: String) -> Volume {
-        get { index(of: shard).map { volumes[$0].volume } ?? standard }
-        set {
-            if let index = index(of: shard) {
-                volumes[index].volume = newValue
-            } else {
-                volumes.append((shard, newValue))
+        get { shards.firstIndex(of: shard).map { volumes[$0] } ?? standard }
+        _modify {
+            let index = shards.firstIndex(of: shard) ?? shards.count
+            if index == shards.count {
+                shards.append(shard)
+                volumes.append(standard)
             }
+            yield &volumes[index]
         }
     }
-
-    private func index(of shard: String) -> Int? { volumes.indices.first { volumes[$0].shard == shard } }
 
     mutating func setTier(_ tier: Tier) { changeVolumes { $0.tier = tier } }
 
@@ -69,11 +69,11 @@ package struct Hardware: Sendable {
 
     mutating func changeVolumes(_ change: (inout Volume) -> Void) {
         change(&standard)
-        for index in volumes.indices { change(&volumes[index].volume) }
+        for index in volumes.indices { change(&volumes[index]) }
     }
 
     func hash(into trace: inout TraceHash) {
-        for (shard, volume) in [("", standard)] + volumes {
+        for (shard, volume) in zip([""] + shards, [standard] + volumes) {
             trace.combine(shard)
             trace.combine(volume.tier.name)
             trace.combine(Int64(volume.diskGB))

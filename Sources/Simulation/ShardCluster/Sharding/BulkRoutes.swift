@@ -13,7 +13,7 @@ struct BulkRoutes: Sendable {
         var count: Int64 { ranks.reduce(0) { $0 + Int64($1.count) } }
     }
 
-    struct Route: Sendable {
+    private struct Route: Sendable {
         let table: RoutingTable
         let shape: BulkShape
         /// By shard slot.
@@ -25,12 +25,14 @@ struct BulkRoutes: Sendable {
     private var routes: [Route] = []
 
     /// The route for a table and shape, computed on the first call and then cached.
-    mutating func route(_ shape: BulkShape, by table: RoutingTable) throws(CommandError) -> Route {
-        if let known = routes.first(where: { $0.table === table && $0.shape == shape }) { return known }
+    mutating func route(_ shape: BulkShape, by table: RoutingTable) throws(CommandError) -> [Part] {
+        for index in routes.indices where routes[index].table === table && routes[index].shape == shape {
+            return routes[index].parts
+        }
         let route = Route(table: table, shape: shape, parts: try Self.parts(of: shape, by: table))
         if routes.count == Self.limit { routes.removeFirst() }
         routes.append(route)
-        return route
+        return route.parts
     }
 
     private static func parts(of shape: BulkShape, by table: RoutingTable) throws(CommandError) -> [Part] {

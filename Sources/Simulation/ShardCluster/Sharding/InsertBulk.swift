@@ -54,10 +54,10 @@ extension Cluster {
             return targets.map { BulkRoutes.Part(shard: $0, ranks: [0..<shape.count]) }
         }
         // Routing costs more than inserting a small batch one by one, so it is skipped if the batch will be refused.
-        if let first = targets.first, let stored = self[first].collections[name], stored.options != nil {
-            try stored.checkTakesBulk(field: shape.field)
+        if let first = targets.first, shards[first.slot].collections.read(name, { $0.options != nil }) == true {
+            try self[first].collections[name]?.checkTakesBulk(field: shape.field)
         }
-        return try bulkRoutes.route(shape, by: table).parts
+        return try bulkRoutes.route(shape, by: table)
     }
 
     /// One oplog entry for a shard's part of a batch.

@@ -10,6 +10,8 @@ package struct Shard: Sendable {
         case removed
         /// A replica set that the learner has initiated but not added to the cluster.
         case unattached
+
+        package var isPresent: Bool { self != .removed && self != .unattached }
     }
 
     package let id: ShardID
@@ -49,7 +51,7 @@ package struct Shard: Sendable {
     }
 
     /// Whether it is currently a shard of the cluster.
-    package var isPresent: Bool { state != .removed && state != .unattached }
+    package var isPresent: Bool { state.isPresent }
 
     /// Bytes of the oplogs, and of old versions of documents that a rollback may need.
     package var logBytes: Int64 {
