@@ -56,8 +56,12 @@ struct Group {
             swiftSettings: settings + level.flags)
     }
 
-    func cModule(_ module: String, exclude: [String] = [], settings: [CSetting] = []) -> Target {
-        .target(name: module, path: "Sources/\(name)/\(module)", exclude: exclude, cSettings: settings)
+    func cModule(
+        _ module: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [], settings: [CSetting] = []
+    ) -> Target {
+        .target(
+            name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)", exclude: exclude,
+            cSettings: settings)
     }
 
     /// A library with `pkgConfig` is linked. The program loads the others on first use.
@@ -176,7 +180,8 @@ let package = Package(
         labs.module("DataFiles", ["BSON", "Hashing", "Wording"], optimisation: .speed),
         labs.module("LabFormat", ["Assertions", "ShellSyntax", "DataFiles", "CCMark", yams]),
         labs.module("LabEngine", ["LabFormat", "LabShell"]),
-        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CEmbeddedLabs"]),
+        labs.module("LabLibrary", ["LabEngine", "SystemIO", "CBundle"]),
+        labs.cModule("CBundle", ["CEmbeddedLabs", "CBuildInfo"]),
         labs.cModule("CEmbeddedLabs", exclude: ["released"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
@@ -213,7 +218,7 @@ let package = Package(
         .executableTarget(
             name: "shardlab",
             dependencies: [
-                "LabSites", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
+                "LabSites", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBundle", arguments,
             ] + indirect,
             path: "Sources/Apps/shardlab", swiftSettings: settings + Optimisation.off.flags,
             linkerSettings: [staticSwiftLibraries]),

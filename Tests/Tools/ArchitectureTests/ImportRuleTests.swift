@@ -103,7 +103,7 @@ import Testing
 
     @Test(arguments: [
         ("LabFormat", "CCMark"), ("Benchmarks", "CPeerHeap"),
-        ("LabLibrary", "CEmbeddedLabs"), ("LabServer", "CZlib"),
+        ("LabLibrary", "CBundle"), ("LabServer", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
         let files = try imports(of: module).filter { $0.module == library }

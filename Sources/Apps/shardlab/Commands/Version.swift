@@ -1,5 +1,5 @@
 import ArgumentParser
-import CBuildInfo
+import CBundle
 import LabEngine
 import LabFormat
 import LabLibrary

@@ -1,4 +1,4 @@
-import CEmbeddedLabs
+import CBundle
 package import Foundation
 package import LabFormat
 package import SystemIO
