@@ -21,7 +21,9 @@ function showValues(controls) {
   for (const code of controls.querySelectorAll('.real code')) {
     const [name, value] = code.dataset.for?.split('=') ?? []
     code.hidden = name !== undefined && fieldOf(name).value !== value
-    code.textContent = inserted(code.dataset.text)
+    // A browser would break the line at an option's hyphens.
+    const parts = inserted(code.dataset.text).split(/(--\w\S*(?: [^\s-]\S*)?)/)
+    code.replaceChildren(...parts.map((text, n) => n % 2 ? Object.assign(document.createElement('span'), { textContent: text }) : text))
   }
 }
 

@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import LabScenes
 import LabViews
 import ShellSyntax
 
@@ -25,7 +26,9 @@ struct ProseView {
     func lines(_ markdown: String) -> [String] { lines(values.blocks(of: markdown)) }
 
     /// Renders the prose between a file's blocks. Its footnotes are left to `footnotes(of:)`.
-    func lines(_ text: Prose) -> [String] { lines(values.blocks(of: text.markdown).withoutFootnotes) }
+    func lines(_ text: Prose) -> [String] {
+        lines(values.blocks(of: text.markdown).withoutFootnotes.withoutSceneSentences)
+    }
 
     func footnotes(of texts: [Prose]) -> [String] { lines([.footnotes(values.footnotes(of: texts))]) }
 

@@ -13,11 +13,11 @@ package struct FormPlan: Sendable, Hashable {
 
     package var example: String { command(TrySettings(defaultsOf: block)) }
 
-    /// The number and the settings of the current step's last input that this form could have sent.
+    /// The number and settings of the step's last input that this form could have sent, and that is not undone.
     package func lastUse(in session: Session) -> (input: Int, settings: TrySettings)? {
         let template = bytes(of: values.shell(block.run.text))
         for line in session.journal.lines.suffix(100).reversed() where line.record.step == session.stepNumber {
-            if line.input == .restart { break }
+            guard session.state.recentCommands.contains(line.n) else { continue }
             guard case .command(let text) = line.input, text.utf8.count < 10_000 else { continue }
             if let found = match(template, bytes(of: text), TrySettings(defaultsOf: block)) { return (line.n, found) }
         }

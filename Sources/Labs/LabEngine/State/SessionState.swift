@@ -24,6 +24,10 @@ package struct SessionState: Sendable {
         get { historyBox.value.ranLines }
         set { historyBox.value.ranLines = newValue }
     }
+    var recentCommands: [Int] {
+        get { historyBox.value.recentCommands }
+        set { historyBox.value.recentCommands = newValue }
+    }
     package internal(set) var tries: TryHistory {
         get { historyBox.value.tries }
         set { historyBox.value.tries = newValue }
@@ -46,6 +50,8 @@ package struct SessionState: Sendable {
 
     struct History: Sendable {
         var ranLines: Set<Int> = []
+        /// The journal's numbers of the latest commands that have not been undone.
+        var recentCommands: [Int] = []
         /// Whether a command that the step does not show may have changed the sandbox.
         var hasOwnWrites = false
         /// What the step's shown commands brought in, which its review leaves out.

@@ -96,9 +96,12 @@ package struct Control: Sendable, Hashable {
     /// What a learner can write in the control's place in a form's commands.
     package var spellings: String {
         if isText { return "any text in quotes" }
-        guard options.contains(where: { $0.code != nil }) else { return validValues }
-        return options.map { "\($0.code == "" ? "nothing" : $0.code ?? $0.value) (\($0.label))" }.joined(
-            separator: ", ")
+        if case .slider = kind { return validValues }
+        return options.map { option -> String in
+            let code = option.code == "" ? "nothing" : option.code ?? option.value
+            return option.label == code || option.label.hasPrefix(code + " (")
+                ? option.label : "\(code) (\(option.label))"
+        }.joined(separator: ", ")
     }
 
     /// The valid values for messages: "random, roundRobin" or "2 to 20 in steps of 2".

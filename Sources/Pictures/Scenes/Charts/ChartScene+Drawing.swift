@@ -1,10 +1,14 @@
+import CloudPlatform
 import LabViews
+import SimKernel
 import Wording
 
 extension ChartScene {
     func drawPlot(on canvas: Canvas) {
         let series = series
-        let area = canvas.pick(Rect(62, 26, 510, 302), narrow: Rect(52, 26, 208, 218))
+        let longest = series.map { TextStyle.bold.width(of: $0.line.name) }.max() ?? 0
+        let room = min(max(longest, 70), 120)
+        let area = canvas.pick(Rect(62, 26, 570 - room, 302), narrow: Rect(52, 26, 288 - room, 218))
         let points = series.flatMap(\.line.points)
         let values = points.map(\.y) + [0, data.goal ?? 0]
         let y = ChartScale(covering: (values.min() ?? 0)...max(values.max() ?? 0, 0.001), steps: 6)
@@ -23,14 +27,25 @@ extension ChartScene {
             let start = place(span.lowerBound, tick).moved(-8, 0)
             canvas.text(text(of: tick), at: start, .small, anchor: .end, maxWidth: start.x + 4)
         }
-        let ticks =
-            names.count > 1 && names.count < 30
-            ? places : ChartScale(covering: span, steps: 7, isTime: data.axis == .time).ticks
-        for tick in places.count < 7 ? places : ticks.filter(span.contains) {
-            canvas.textIfFree(
-                data.label(x: tick).cut(to: 20), at: Point(place(tick, 0).x, area.maxY + 16), .small, anchor: .middle)
+        let origin = run?.began.inSeconds ?? 0
+        let axis = ChartScale(
+            covering: (span.lowerBound - origin)...(span.upperBound - origin), steps: 7, isTime: data.axis == .time)
+        let ticks = places.count < 7 || (2..<30).contains(names.count) ? places : axis.ticks.map { $0 + origin }
+        for tick in ticks where span.contains(tick) {
+            let label = run == nil ? data.label(x: tick).cut(to: 20) : Figure.compact((tick - origin) / 60)
+            canvas.textIfFree(label, at: Point(place(tick, 0).x, area.maxY + 16), .small, anchor: .middle)
         }
-        canvas.text(data.limited.xTitle, at: area.bottom.moved(0, 34), .small, anchor: .middle, maxWidth: area.width)
+        let xTitle = run == nil ? data.limited.xTitle : "minute of the test"
+        canvas.text(xTitle, at: area.bottom.moved(0, 34), .small, anchor: .middle, maxWidth: area.width)
+        for (index, shard) in (run?.shards ?? []).enumerated() {
+            guard let time = shard.joined?.inSeconds, time > origin, span.contains(time) else { continue }
+            let top = Point(place(time, 0).x, area.y - 8)
+            let isLeft = index.isMultiple(of: 2)
+            canvas.stroke(.line(top, Point(top.x, area.maxY)), .owner(index), .dashed, width: 1)
+            canvas.textIfFree(
+                shard.name + " joins", at: top.moved(isLeft ? -4 : 4, 0), .small, .owner(index),
+                anchor: isLeft ? .end : .start)
+        }
         var labels: [(text: String, y: Double, ink: Ink)] = []
         if let goal = data.goal {
             canvas.stroke(rule(goal), .text, .dashed, width: 1)
@@ -80,7 +95,9 @@ extension ChartScene {
             series.map { max($0.line.points.filter { $0.x == Double(row) }.map(\.y).reduce(0, +), 0) }
         }
         let scale = (canvas.bounds.width - 60) / max(rows.map { $0.reduce(0, +) }.max() ?? 0, data.goal ?? 0, 1e-9)
-        let height = min((canvas.bounds.height - 40) / Double(rows.count), 72)
+        let height = min((canvas.bounds.height - 40) / Double(rows.count), canvas.pick(72, narrow: 52))
+        let bottom = 33 + height * Double(rows.count)
+        if canvas.isNarrow { canvas.ownBounds = Rect(0, 0, canvas.bounds.width, bottom + 7) }
         var x = 0.0
         for (line, ink) in series where canvas.textIfFree(line.name, at: Point(x + 16, 9), .bold, ink) {
             canvas.rect(Rect(x, 3, 12, 12), .solid, ink, radius: 3)
@@ -95,16 +112,17 @@ extension ChartScene {
                 guard TextStyle.small.width(of: text(of: value)) + 4 < box.width else { continue }
                 canvas.text(text(of: value), at: box.centre, .small, .card, anchor: .middle, maxWidth: box.width)
             }
+            if let goal = data.goal, goal > 0 {
+                canvas.stroke(.line(Point(goal * scale, box.y - 2), Point(goal * scale, box.maxY + 4)), .text, .dashed)
+            }
             let total = parts.reduce(0, +)
             let ink = data.goal.map { total > $0 ? Ink.warning : .good }
             canvas.text(
                 text(of: total), at: Point(canvas.bounds.maxX, box.centre.y), .bold, ink, anchor: .end, maxWidth: 56)
         }
         guard let goal = data.goal, goal > 0 else { return }
-        let end = Point(goal * scale, 24 + height * Double(rows.count))
-        canvas.stroke(.line(Point(end.x, 24), end), .text, .dashed)
         canvas.text(
-            "goal: " + text(of: goal), at: Point(max(end.x, 50), end.y + 9), .small, .text, anchor: .middle,
+            "goal: " + text(of: goal), at: Point(max(goal * scale, 50), bottom), .small, .text, anchor: .middle,
             maxWidth: 100)
     }
 }

@@ -1,6 +1,7 @@
 import CloudPlatform
 package import LabSandbox
 package import LabViews
+import SimKernel
 import Wording
 
 /// One chart that fills the stage. A step cannot choose it: the page shows it when a chart is created.
@@ -12,6 +13,8 @@ package struct ChartScene: Scene {
     let data: ChartData
     private(set) var problem: String?
     private var knownSeries: [String] = []
+    /// The load test in which a chart over time begins. The axis then counts its minutes, and marks its new shards.
+    private(set) var run: LoadTestSnapshot?
 
     /// The parts of a stacked bar differ only in colour.
     private var maxSeries: Int { data.isStacked ? Ink.queryCount : 10 }
@@ -28,6 +31,10 @@ package struct ChartScene: Scene {
         self.data = data
         problem = data.isEmpty ? charts.problem(ofChart: title) : nil
         knownSeries = sandbox.platform.chartHistory.series.filter { data.shardOrder[$0] == nil }
+        guard data.axis == .time, let start = data.lines.compactMap(\.points.first?.x).min(),
+            let run = sandbox.platform.loadTestSnapshot(sandbox.cluster)
+        else { return }
+        if start > run.began.inSeconds - 60, start < run.end.inSeconds { self.run = run }
     }
 
     package var caption: String {

@@ -107,7 +107,7 @@ extension CloudScene {
         let length: Double = isOpen ? 22 : body.height / 2 + 4
         canvas.rect(Rect(body.x, body.y, body.width, length), .solid, ink, key: "upper")
         canvas.rect(Rect(body.x, body.maxY - length, body.width, length), .solid, ink, key: "lower")
-        canvas.text(word, at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 80)
+        canvas.text(word, at: body.top.moved(0, -10), .small, ink, anchor: .middle, maxWidth: 100)
     }
 
     private func drawMachine(_ station: CloudStation, on canvas: Canvas) {
@@ -143,6 +143,7 @@ extension CloudScene {
             if learner != nil, station.rawValue > passed { return ("not tried", .dim) }
             if learner != nil, station == .firewall, passed == 0 { return ("refuses you", .failure) }
             if station == .login, case .role? = snapshot.script?.mistake { return ("no role", .failure) }
+            if station == .login, acceptsLeakedPassword { return ("old password", .failure) }
             return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
         }
         if isStarting(station) { return ("starting", .dim) }

@@ -13,9 +13,15 @@ extension CloudScene {
         }
     }
 
+    var acceptsLeakedPassword: Bool {
+        passed > CloudStation.login.rawValue
+            && snapshot.project?.users.contains { "leaked/" + $0.password == leak } == true
+    }
+
     var intrusion: String? {
         if admitsStranger(at: .firewall) == true { return "A stranger can reach \(hostName)." }
-        return admitsStranger(at: .accessList) == true ? "A stranger can try passwords on \(clusterName)." : nil
+        if admitsStranger(at: .accessList) == true { return "A stranger can try passwords on \(clusterName)." }
+        return acceptsLeakedPassword ? "The old password still works." : nil
     }
 
     /// Another host of the region, and whether the same rules apply to it.

@@ -20,6 +20,8 @@ package struct CloudScene: Scene {
     let learner: CIDRBlock?
     /// Whether the path ends at the host.
     let isOnlySSH: Bool
+    /// The part `leaked/PASSWORD`.
+    let leak: String?
 
     var stations: [CloudStation] { isOnlySSH ? [.firewall, .host] : CloudStation.allCases }
 
@@ -29,6 +31,7 @@ package struct CloudScene: Scene {
         snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
         func planned(_ position: Int) -> String? { focus.names.dropFirst(position).first }
         isOnlySSH = planned(4) == "ssh"
+        leak = focus.names.first { $0.hasPrefix("leaked/") }
         learner = planned(3).flatMap { CIDRBlock($0) }
         hostName = snapshot.host?.name ?? planned(0) ?? "load-host"
         projectName = snapshot.project?.name ?? planned(1) ?? "my-project"
@@ -38,7 +41,7 @@ package struct CloudScene: Scene {
     /// The whole path is drawn from the first step on, so a step may name stations that only later steps create.
     package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
-    package var extraParts: [String] { learner.map { [$0.addressText, "ssh"] } ?? [] }
+    package var extraParts: [String] { learner.map { [$0.addressText, leak ?? "ssh"] } ?? [] }
 
     package var captionIsFailure: Bool { intrusion != nil }
 

@@ -7,7 +7,7 @@ struct LoadTestDrawing {
     let run: LoadTestSnapshot
     let canvas: Canvas
 
-    private var plot: Rect { Rect(62, 20, canvas.pick(570, narrow: 280), 122) }
+    private var plot: Rect { Rect(62, 20, canvas.pick(570, narrow: 280), canvas.bounds.height - 178) }
     private var minutes: Int { max(60, (run.minute(run.end) + 7) / 10 * 10) }
 
     private func x(_ time: Micros) -> Double {
@@ -30,18 +30,31 @@ struct LoadTestDrawing {
                 (cost.isMet ? "Cost: " : "Over budget: ") + figure, at: Point(plot.maxX + 14, 29), .bold,
                 cost.isMet ? .text : .failure)
         }
+        canvas.named(["moves"], drawMoves)
         canvas.named(["batches"], drawBatches)
         canvas.text("minute", at: Point(0, plot.maxY + 14), .small, maxWidth: 50)
         for minute in stride(from: 0, through: minutes, by: (minutes + 59) / 60 * 5) {
             let point = Point(plot.x + plot.width * Double(minute) / Double(minutes), plot.maxY + 14)
             canvas.textIfFree("\(minute)", at: point, .small, anchor: .middle)
         }
-        canvas.text("CPU of each shard (red: overloaded)", at: Point(plot.x, 177), .bold, maxWidth: plot.width)
-        canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, 177), .bold)
-        let lanes = Rect(plot.x, 188, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
+        canvas.text(
+            "CPU of each shard (red: overloaded)", at: Point(plot.x, plot.maxY + 35), .bold, maxWidth: plot.width)
+        canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, plot.maxY + 35), .bold)
+        let lanes = Rect(plot.x, plot.maxY + 46, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
         for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
             canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
         }
+    }
+
+    /// A stripe behind the batch times for each migration.
+    private func drawMoves() {
+        let stripes = run.moves.filter { $0.lowerBound > run.began && $0.lowerBound < run.end }.map {
+            [Point(x($0.lowerBound), plot.y), Point(x($0.upperBound) + 1, plot.y)]
+        }
+        guard let start = stripes.first?.first?.x else { return }
+        canvas.fill(stripes.reduce(Path.line([])) { $0 + area($1, base: plot.maxY) }, .shade, .warning)
+        canvas.textIfFree(
+            "Chunks move", at: Point(max(start - 5, plot.x + 100), plot.maxY - 12), .bold, .warning, anchor: .end)
     }
 
     private func drawBatches() {
@@ -78,7 +91,7 @@ struct LoadTestDrawing {
         let waiting = Rect(x(shard.ordered), lane.y, start - x(shard.ordered), lane.height)
         if waiting.width > 1 { canvas.rect(waiting.inset(0, 1), .dashed, ink, key: "starting") }
         if waiting.width > 46 { canvas.textIfFree("starting", at: waiting.centre, .small, ink, anchor: .middle) }
-        guard shard.joined != nil else { return }
+        guard shard.joined ?? .max <= run.end else { return }
         canvas.rect(Rect(start, lane.y, x(run.end) - start, lane.height), .wash, ink, radius: 0, key: "lane")
         let points = samples(of: shard.utilisation).map { Point($0.x, lane.maxY - lane.height * min($0.value, 1)) }
         let goal = canvas.goal(for: "batchTime")?.limit ?? .infinity

@@ -26,6 +26,7 @@ package struct CloudSnapshot: Sendable, Equatable {
     package struct Account: Sendable, Equatable {
         package struct User: Sendable, Equatable {
             package let name: String
+            package let password: String
             package let writesEverywhere: Bool
             package let roles: [DatabaseUser.Role]
         }
@@ -133,7 +134,9 @@ extension Platform {
         CloudSnapshot.Account(
             name: project.name, accessList: project.accessList.map(\.block),
             admitsHost: host.map { project.admits($0.address) } ?? false,
-            users: project.users.map { .init(name: $0.username, writesEverywhere: $0.mayWrite(""), roles: $0.roles) },
+            users: project.users.map {
+                .init(name: $0.username, password: $0.password, writesEverywhere: $0.mayWrite(""), roles: $0.roles)
+            },
             apiKeys: project.apiKeys, mayChangeClusters: project.apiKeys.contains(where: \.mayChangeClusters))
     }
 

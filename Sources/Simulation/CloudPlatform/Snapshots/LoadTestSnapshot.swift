@@ -22,6 +22,8 @@ package struct LoadTestSnapshot: Sendable, Equatable {
     package let clientsSince: [Micros]
     package let shards: [Shard]
     package let durations: Series
+    /// When chunks were moving.
+    package let moves: [Range<Micros>]
 }
 
 extension Platform {
@@ -44,6 +46,8 @@ extension Platform {
             began: run.insertingSince,
             end: run.isRunning ? now : max(loads.durations.last?.time ?? now, run.insertingSince),
             isRunning: run.isRunning, documents: Int64(run.result.batches) * ProofPlan.batch,
-            clientsSince: run.clientsSince, shards: shards, durations: loads.durations)
+            clientsSince: run.clientsSince, shards: shards, durations: loads.durations,
+            moves: cluster.migrations.history.suffix(500).map { $0.start..<$0.end }
+                + cluster.migrations.active.map { $0.startedAt..<max($0.startedAt, now) })
     }
 }

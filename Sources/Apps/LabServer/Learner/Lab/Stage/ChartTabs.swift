@@ -5,7 +5,7 @@ import LabViews
 import Scenes
 import SimKernel
 
-/// The latest charts of a step. A new one takes the scene's place until time passes.
+/// A step's latest charts. A new one takes the scene's place until a second has passed, so that it outlasts queries.
 struct ChartTabs {
     private let page: LabPage
     private let titles: [String]
@@ -23,8 +23,9 @@ struct ChartTabs {
         let inherited = session.stepStartSandbox.platform.chartHistory.drawn.last
         let isFromEarlierStep =
             session.stepNumber > 1 && inherited?.title == recent.last
-            && sandbox.now.inSeconds == session.secondsBeforeStep
-        let isNew = !isFromEarlierStep && drawn.last?.time == sandbox.now && page.still == nil && page.goal == nil
+            && drawn.last?.time.inSeconds == session.secondsBeforeStep
+        let isRecent = drawn.last.map { (sandbox.now - $0.time).inSeconds < 1 } ?? false
+        let isNew = !isFromEarlierStep && isRecent && page.still == nil && page.goal == nil
         let newest = titles.firstIndex { isNew && $0 == recent.last }.map { $0 + 1 }
         self.page = page
         self.titles = titles

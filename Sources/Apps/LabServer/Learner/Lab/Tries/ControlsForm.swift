@@ -29,9 +29,7 @@ struct ControlsForm {
         self.isCurrent = isCurrent
         let use = (isCurrent ? page.live : page.endOfShownStep).flatMap { form.lastUse(in: $0.shown.session) }
         settings = use?.settings ?? TrySettings(defaultsOf: form.block)
-        let later = page.live.shown.exchanges.drop { $0.number != use?.input }
-        let isOutdated = later.flatMap(\.effects).contains { if case .undone = $0 { true } else { false } }
-        exchange = isOutdated ? nil : later.first
+        exchange = page.live.shown.exchanges.first { $0.number == use?.input }
     }
 
     /// Nil if a value is missing or not valid.
