@@ -45,7 +45,7 @@ extension Platform {
     private static let hosts: [PlatformMethod] = [
         .writes(
             "runInstance", .system, [.options(Instance.options)], "Starts a host.",
-            #"{ name: "load-host", instanceType: "m4.xlarge", imageId: "amazon-linux-2023", region: "eu-west-2", securityGroup: "load-host" }"#
+            #"{ name: "load-host", instanceType: "t3.micro", imageId: "amazon-linux-2023", region: "eu-west-2", securityGroup: "load-host" }"#
         ) { platform, call, _ in try platform.runInstance(call) },
         .reads("instances", [.document("filter").optional], "Lists the hosts, or those with the given fields or tags.")
         { platform, call, _ in try platform.instances(call)
