@@ -94,6 +94,14 @@ struct PresentingTests {
         #expect(shown.contains("1 of 2 correct"))
     }
 
+    @Test func aProjectedExamHasNoLinkToItsGuide() async throws {
+        let projected = site.path("") + "?names=hidden"
+        #expect(try await site.get(projected).body.contains(guide))
+        try lab.assign(.exam)
+        #expect(try await site.get(site.path("")).body.contains(guide))
+        #expect(try await !site.get(projected).body.contains(guide))
+    }
+
     @Test func theGuideOpensADemoAtAMistakeAndChangesNoWork() async throws {
         let before = try site.classes.attempts(in: site.classID)
         let page = try await site.get(guide)

@@ -1,4 +1,4 @@
-package import BSON
+import BSON
 package import QueryLanguage
 
 extension RoutingTable {
@@ -26,7 +26,7 @@ extension ShardKeyPattern {
     /// The one shard key that a filter can match; nil unless it has an equality on each field or on a parent of it.
     ///
     /// Both `{"home.zip": 700}` and `{home: {zip: 700}}` fix the key `{"home.zip": 1}`.
-    package func key(fixedBy matcher: Matcher) -> KeyString? {
+    func key(fixedBy matcher: Matcher) -> KeyString? {
         let fixed = matcher.fixedPaths()
         var values: [BSONValue] = []
         for (place, field) in fields.enumerated() {
