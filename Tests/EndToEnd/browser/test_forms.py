@@ -36,7 +36,7 @@ Draw them.
 start: now
 instant: true
 settings:
-  - { name: y, label: Field, choice: [{ value: size }, { value: price }] }
+  - { name: y, label: Field, choice: [{ value: size }, { value: price }], real: { a CLI: "plot --vertical-axis ${y} --horizontal-axis-field id --sort-by id" } }
 run: 'charts.create({ title: "By ${y}", source: "shop.items", x: "_id", y: "${y}" })'
 button: Draw
 ```
@@ -92,6 +92,31 @@ def test_forms_and_charts(browser, program, tmp_path, assert_accessible, scripts
         page.get_by_role("img", name="By size").wait_for()
         if scripts:
             assert_accessible(person, "a chart on the stage")
+        person.type("db.items.find()")
+        assert page.locator("[data-scene=chart]").is_visible()
         person.type('wait("1s")')
         page.locator("[data-scene=shards]").wait_for()
         assert not person.faults
+
+
+def test_slow_reply_and_undo(browser, program, tmp_path):
+    """A reply keeps the choices made while waiting for it, and Undo reopens a form's card."""
+    write_lab(tmp_path, LAB)
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER)
+        person.open("/labs/shop/first")
+        page = person.page
+        person.field("Item").fill("tea")
+        with person.slow_network():
+            person.button("Add").click()
+            page.get_by_label("large").check()
+        assert page.get_by_label("large").is_checked()
+
+        options = page.locator(".real span")
+        assert options.evaluate_all("all => all.map(each => each.getClientRects().length)") == [1, 1, 1]
+
+        done = page.locator("[data-done] .lab-form")
+        person.press("Draw")
+        assert done.count() == 1
+        person.press("Undo")
+        assert done.count() == 0

@@ -74,7 +74,7 @@ class Player:
         self.run('wait("5m")')
         question = self.reach(self.person.page.locator("#question-3"))
         growth = int(re.search(r"load by (\d+)", question.inner_text())[1])
-        self.fill(question.get_by_role("textbox"), str(math.ceil(5 * 60 * growth / 70)))
+        self.fill(question.get_by_role("textbox"), str(math.ceil(4 * 60 * growth / 70)))
         self.answer(3)
 
     def fix_slowdown(self) -> None:

@@ -24,6 +24,15 @@ import Testing
         #expect(playground.scene(ChartScene.self, parts: ["T"]).series.map(\.ink) == [both.series[1].ink])
     }
 
+    @Test func oneBarLeavesNoGapOnAPhone() throws {
+        let playground = try playground("{ x: 'a', y: 1 }", count: 1, options: "type: 'stacked', goal: 1")
+        let scene = playground.scene(ChartScene.self, parts: ["T"])
+        #expect(
+            RenderedScene(scene, options: RenderOptions(layout: .narrow)).markup.source.contains(
+                #"viewBox="-4 -4 360 100""#))
+        playground.expectUsable(scene)
+    }
+
     @Test(arguments: ["line", "bar", "area", "stacked"]) func hundredsOfSeriesAreCut(type: String) throws {
         let playground = try playground("{ x: n % 20, y: n - 5, s: 'W' + n }", count: 300, options: "type: '\(type)'")
         let scene = playground.scene(ChartScene.self, parts: ["T"])

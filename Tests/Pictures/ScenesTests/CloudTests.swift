@@ -88,6 +88,12 @@ import Testing
         #expect(playground.scene(CloudScene.self, parts: parts).intrusion == "A stranger can try passwords on c.")
     }
 
+    @Test(arguments: ["correct-horse", "replaced"]) func aLeakedPasswordIsDrawnWhileItWorks(leaked: String) throws {
+        let scene = try playground().scene(
+            CloudScene.self, parts: ["host", "p", "c", "203.0.113.10", "leaked/" + leaked])
+        #expect(RenderedScene(scene).texts.contains { $0.text == "old password" } == (leaked == "correct-horse"))
+    }
+
     @Test func theMenusOfTheAccountRemoveAllItsCosts() throws {
         var playground = try playground()
         let scene = playground.scene(AccountScene.self)
@@ -109,6 +115,29 @@ import Testing
         let after = playground.scene(AccountScene.self, parts: ["owner/shop"])
         #expect(RenderedScene(after).texts.contains { $0.text == "it was not yours" })
         #expect(after.headlines == before.headlines)
+    }
+
+    @Test func aLoadTestShowsItsMovesAndJoinsButNoLaterData() throws {
+        var playground = try playground(stops: 3)
+        try playground.run(Self.setup[3].replacing("readWriteAnyDatabase", with: "atlasAdmin"))
+        try playground.run(
+            #"""
+            atlas.createCluster({ project: "p", name: "c", instanceSize: "M40", numShards: 2 }); wait("1h")
+            const key = atlas.createApiKey({ project: "p", roles: ["GROUP_OWNER"] })
+            files.write("a", `project_name=p public_key=${key.publicKey} private_key=${key.privateKey} cluster_name=c
+              region=EU_WEST_2 username=u password=correct-horse`.split(/\s+/).join("\n"))
+            files.copy("shard_test.py", "host"); files.copy("a", "host")
+            ec2.exec("host", "python3 shard_test.py --config a --rounds 2 --batches 150"); wait("50m")
+            atlas.updateCluster("p", "c", { numShards: 4 }); wait("15m")
+            charts.create({ title: "T", metric: "disk_used", last: "65m" })
+            """#)
+        let scene = playground.scene(LoadTestScene.self)
+        let texts = RenderedScene(scene).texts.map(\.text)
+        #expect(texts.contains("Chunks move"))
+        #expect(texts.count { $0.contains(" chunk") } == 3)
+        playground.expectUsable(scene)
+        let chart = RenderedScene(playground.scene(ChartScene.self, parts: ["T"])).texts.map(\.text)
+        #expect(Set(chart).isSuperset(of: ["minute of the test", "30", "shard-03 joins"]))
     }
 
     @Test func longListsAndNamesFit() throws {
