@@ -8,11 +8,13 @@ PROGRAM = ".build/release/shardlab"
 SWIFT_TESTS = ".build/release/ShardLabPackageTests.xctest"
 # `shardlab test` only warns of this.
 UNACCEPTED_RISK = r'(?m)^.*: risk ".*'
-# `make test` runs a sample of these Swift tests, and `make test-integration` all of their cases.
-LONG_SWIFT_TESTS = [
-    "BundledAnswersTests/computed", "ReleasedTests/progress", "ReleasedTests/typedSolutions",
-    "parsesAFileOfOneRepeatedPattern", "repliesAndLatenciesEqualThoseOfTheScan", "tenServersAtNinetyPercentLoad",
+# `make test` proves these labs, and `make test-integration` the others.
+QUICK_LABS = [
+    "scale-out/overview", "scale-up/overview", "mongodb/documents", "mongodb/removing-a-shard", "patterns/cap",
+    "elastic/transactions",
 ]
+# `make test-integration` tests these with a second seed.
+RESEEDED_LABS = ["scale-out/overview", "mongodb/queries", "patterns/caching"]
 
 
 @dataclass(frozen=True)
@@ -35,6 +37,12 @@ def scripts(interpreter: str) -> list[str]:
             if first.startswith(b"#!") and first.endswith(interpreter.encode()):
                 found.append(str(path))
     return found
+
+
+def other_labs() -> list[str]:
+    files = [file for file in sorted(Path("labs").glob("*/*.md")) if file.parent.name != "courses"]
+    names = [f"{file.parent.name}/{file.stem}" for file in files]
+    return [name for name in names if name not in QUICK_LABS and not name.endswith((".test", "/enhancements"))]
 
 
 def pytest(name: str, *arguments: str) -> Suite:
@@ -71,10 +79,10 @@ def swift_and_labs(*labs: str, **environment: str) -> list[Suite]:
     ]
 
 
-def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
-    """The arguments are numbers of seeds."""
+def simulation(labs: list[str], per_lab: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
+    """The integers are numbers of seeds."""
     return [
-        seeded("labs-seeds", "LAB_SEEDS", labs, "test", "labs"),
+        seeded("labs-seeds", "LAB_SEEDS", per_lab, "test", *labs),
         seeded("swarm", "SWARM_SEEDS", swarm, "bench", "swarm"),
         seeded("elastic-swarm", "ELASTIC_SEEDS", elastic, "bench", "elastic-swarm"),
         seeded("fuzz", "FUZZ_SEEDS", fuzz, "bench", "fuzz"),
@@ -85,19 +93,15 @@ def quick() -> list[Suite]:
     # Collecting the other folders needs the packages of the integration tests.
     folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
     folders += ["/authoring", "/exercises", "/lessons/test_on_call.py"]
-    labs = "scale-out/overview scale-up/overview mongodb/removing-a-shard patterns/cap elastic/transactions".split()
-    return [*swift_and_labs(*labs, "mongodb/documents"), pytest("end-to-end", "-m", "quick", *folders), *lint()]
+    return [*swift_and_labs(*QUICK_LABS), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
 def integration() -> list[Suite]:
     folders = "browser conformance stores lti wire servers package wheel durability editors release".split()
     return [
         *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
-        strict("labs-all", "labs"),
-        Suite(
-            "swift-long", [SWIFT_TESTS, "--testing-library", "swift-testing", "--filter", "|".join(LONG_SWIFT_TESTS)],
-            {"SHARDLAB_TEST_ALL": "1"}),
-        *simulation(2, 300, 40, 400),
+        strict("labs-other", *other_labs()),
+        *simulation(RESEEDED_LABS, 2, 100, 15, 150),
     ]
 
 
@@ -115,7 +119,7 @@ def everything() -> list[Suite]:
         *(pytest(f"pymongo-{part}", "/conformance/pymongo", "--all", "-k", f"part{part}") for part in (1, 2, 3)),
         pytest("applications", "/conformance/applications", "--all"),
         pytest("drivers", "/conformance/drivers", "--all"),
-        *simulation(20, 2000, 500, 2000),
+        *simulation(["labs"], 20, 2000, 500, 2000),
         *lint(),
     ]
 

@@ -90,7 +90,7 @@ extension CommandLineTests {
 
         @Test(
             "Each learner has the same passed steps and points, and resumes where they stopped",
-            arguments: sampled(every: 3, of: versions + typed))
+            arguments: versions + typed)
         func progress(version: String) throws {
             let shardlab = try shardlab(version)
             let recorded = try recorded("progress.json", of: version)
@@ -148,8 +148,10 @@ extension CommandLineTests {
             try TestProcess.output(of: ["python3", "-m", "tarfile", "--extract", archive], in: shardlab.folder)
             let json = try Data(contentsOf: file("points.json", of: folder))
             let recorded = try JSONDecoder().decode([String: [Int]].self, from: json)
-            // Each release has a different sample, so that together they cover the labs.
-            let labs = sampled(every: 8, of: recorded.keys.sorted(), offset: Self.typed.firstIndex(of: folder) ?? 0)
+            // The latest release is verified in full, and each earlier one has a different sample.
+            let labs = sampled(
+                every: folder == Self.typed.last ? 1 : 8, of: recorded.keys.sorted(),
+                offset: Self.typed.firstIndex(of: folder) ?? 0)
             let files = labs.map { $0.replacing("/", with: "-") + ".submission" }
             var points: [String: [Int]] = [:]
             for record in try records(Data(shardlab(["verify", "--json"] + files).output.utf8)) {

@@ -33,14 +33,28 @@ ENDED_ATTEMPTS["0.6.0"] = ENDED_ATTEMPTS["0.5.0"] | {
 ENDED_ATTEMPTS["0.8.0"] = ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
 
 
+def level(test, version, database, oldest):
+    """`make test` opens only the oldest release, which needs every migration, and only in SQLite.
+
+    Without --all, whole stores are replayed only for that release and the latest, which has the work of all others.
+    """
+    if version == oldest:
+        return pytest.mark.quick if database == "sqlite" else ()
+    if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
+        is_sampled = (version, database) == (VERSIONS[-1], "sqlite")
+    else:
+        is_sampled = database == "sqlite" or test in (
+            test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
+    return () if is_sampled else pytest.mark.full
+
+
 def pytest_generate_tests(metafunc):
-    """`make test` opens only the oldest release, which needs every migration, and only in SQLite."""
     needs_unfinished = "unfinished" in metafunc.fixturenames
     versions = [each for each in VERSIONS if not needs_unfinished or (RELEASED / each / "unfinished.json").exists()]
     databases = ["sqlite", "postgres"] if "store" in metafunc.fixturenames else ["sqlite"]
     metafunc.parametrize("release", [
         pytest.param((version, database), id=f"{version}-{database}",
-                     marks=pytest.mark.quick if (version, database) == (versions[0], "sqlite") else ())
+                     marks=level(metafunc.function, version, database, versions[0]))
         for version in versions for database in databases
         if database == "sqlite" or (RELEASED / version / POSTGRES_DUMP).exists()])
 
@@ -218,7 +232,11 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
         each["file"]: each["result"]["steps"] for each in submitted}
 
 
-def test_submissions_verify_with_the_same_results(program, folder):
+def test_submissions_verify_with_the_same_results(program, folder, sample):
     shutil.copytree(folder / "submissions", program.folder / "submissions")
+    expected = recorded(folder, "verify.json")
+    if folder.name not in (VERSIONS[0], VERSIONS[-1]):
+        expected = sample(expected[::4], expected)
     install_packs(program, folder)
-    assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), recorded(folder, "verify.json"))
+    paths = sample([each["file"] for each in expected], ["submissions"])
+    assert_contains(program.json("verify", *paths, "--data-dir", "packs"), expected)

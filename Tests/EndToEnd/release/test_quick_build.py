@@ -8,7 +8,8 @@ from support.program import Program
 from support.server import Server
 from support.visitor import Visitor
 
-SAMPLE = {"scale-out/overview", "mongodb/queries", "patterns/caching", "elastic/rebalancing"}
+# One lab of the database and one of the platform. Another test plays the first lab with both programs.
+SAMPLE = {"mongodb/queries", "patterns/caching"}
 STEP = ":solution run\n:check\n:next\n"
 WARNING = "This is a quick build"
 

@@ -21,12 +21,21 @@ from .waiting import TIMEOUT, eventually
 
 PASSWORD = "not-for-logs"
 UNPACKED = TOOLS / "postgresql/usr"
+RAM_DISK = Path("/dev/shm")
+MIN_FREE_BYTES = 4 << 30
 
 
 def find_programs(prefix: Path) -> Path | None:
     """The folder with the newest version's programs."""
     found = [path.parent for path in prefix.glob("lib/postgresql/*/bin/initdb")]
     return max(found, key=lambda path: int(path.parent.name), default=None)
+
+
+def ram_disk() -> Path | None:
+    """Deleting the files of hundreds of schemas can take minutes on a disk. The folder may also hold the programs."""
+    if not os.access(RAM_DISK, os.W_OK) or os.statvfs(RAM_DISK).f_flag & os.ST_NOEXEC:
+        return None
+    return RAM_DISK if shutil.disk_usage(RAM_DISK).free >= MIN_FREE_BYTES else None
 
 
 def scram_verifier(password: str) -> str:
@@ -51,7 +60,7 @@ class Postgres:
 
     def __enter__(self) -> Self:
         # Only the current user can enter pytest's temporary folders.
-        self.folder = Path(tempfile.mkdtemp(prefix="shardlab-postgres-"))
+        self.folder = Path(tempfile.mkdtemp(prefix="shardlab-postgres-", dir=ram_disk()))
         try:
             self.initialize()
             self.start()

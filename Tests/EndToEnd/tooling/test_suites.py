@@ -2,12 +2,13 @@
 
 import os
 import re
+import runpy
 import shutil
 import subprocess
 import time
 
 import pytest
-from support.paths import ROOT
+from support.paths import LAB_IDS, ROOT
 
 pytestmark = pytest.mark.quick
 
@@ -98,6 +99,13 @@ def test_ci_gives_only_the_integration_suites_a_deadline(checkout):
     *_, quick, integration = subprocess.check_output([checkout / ".ci/run"], env=environment, text=True).splitlines()
     assert quick == "test"
     assert start <= int(integration.removeprefix("test-integration ")) - 82 * 60 <= time.time()
+
+
+def test_ci_proves_every_lab_once(monkeypatch):
+    monkeypatch.chdir(ROOT)
+    levels = runpy.run_path(".ci/suites.py")["LEVELS"]
+    commands = [suite.command for level in ("quick", "integration") for suite in levels[level]()]
+    assert sorted(lab for command in commands if command[-1] == "--strict" for lab in command[2:-1]) == LAB_IDS
 
 
 @pytest.mark.parametrize(("keys", "status"), [("", 1), ("accepts: { weak-write-concern: It is a test. }", 0)])
