@@ -39,7 +39,7 @@ extension ChartScene {
         canvas.text(xTitle, at: area.bottom.moved(0, 34), .small, anchor: .middle, maxWidth: area.width)
         for (index, shard) in (run?.shards ?? []).enumerated() {
             guard let time = shard.joined?.inSeconds, time > origin, span.contains(time) else { continue }
-            let top = Point(place(time, 0).x, area.y - 8)
+            let top = Point(place(time, 0).x, area.y - 17)
             let isLeft = index.isMultiple(of: 2)
             canvas.stroke(.line(top, Point(top.x, area.maxY)), .owner(index), .dashed, width: 1)
             canvas.textIfFree(
@@ -110,7 +110,7 @@ extension ChartScene {
                 box = Rect(box.maxX, box.y, value * scale, box.height)
                 canvas.rect(box.inset(min(0.5, box.width / 2), 0), .solid, ink, radius: 2)
                 guard TextStyle.small.width(of: text(of: value)) + 4 < box.width else { continue }
-                canvas.text(text(of: value), at: box.centre, .small, .card, anchor: .middle, maxWidth: box.width)
+                canvas.text(text(of: value), at: box.left.moved(4, 0), .small, .card, maxWidth: box.width)
             }
             if let goal = data.goal, goal > 0 {
                 canvas.stroke(.line(Point(goal * scale, box.y - 2), Point(goal * scale, box.maxY + 4)), .text, .dashed)

@@ -52,9 +52,9 @@ struct LoadTestDrawing {
             [Point(x($0.lowerBound), plot.y), Point(x($0.upperBound) + 1, plot.y)]
         }
         guard let start = stripes.first?.first?.x else { return }
-        canvas.fill(stripes.reduce(Path.line([])) { $0 + area($1, base: plot.maxY) }, .shade, .warning)
+        canvas.fill(stripes.reduce(Path.line([])) { $0 + area($1, base: plot.maxY) }, .shade, .dim)
         canvas.textIfFree(
-            "Chunks move", at: Point(max(start - 5, plot.x + 100), plot.maxY - 12), .bold, .warning, anchor: .end)
+            "Chunks move", at: Point(max(start - 5, plot.x + 100), plot.maxY - 12), .bold, .dim, anchor: .end)
     }
 
     private func drawBatches() {
