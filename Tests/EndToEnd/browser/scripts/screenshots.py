@@ -88,6 +88,8 @@ SCENES = {
     "transactions": Moment("elastic/transactions", 1),
     "race": Moment(None, command=RACE, query="scene=race"),
     "cloud": Moment("scale-out/setup", 2),
+    "account": Moment("scale-out/setup", 3, command=":restart"),
+    "load-test": Moment("scale-out/execute", command=":try first=30 second=40"),
 }
 
 
