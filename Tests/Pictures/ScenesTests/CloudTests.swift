@@ -71,9 +71,11 @@ import Testing
         var playground = try playground()
         try playground.run(#"atlas.deleteDatabaseUser("p", "u");"# + Self.setup[3].replacing("readWrite", with: "read"))
         try playground.run(startInserter(password: "correct-horse"))
-        #expect(
-            playground.scene(CloudScene.self).obstacle?.reason
-                == "the user is logged in, but may not write to scale_test")
+        let scene = playground.scene(CloudScene.self)
+        #expect(scene.obstacle?.reason == "the user is logged in, but may not write to scale_test")
+        #expect(RenderedScene(scene).texts.contains { $0.text == "missing role" })
+        let blocked = playground.scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.11"])
+        #expect(RenderedScene(blocked).parts.contains { $0.label == "Database user, not tried" })
     }
 
     @Test func aStrangerPassesTheRulesForOtherAddresses() throws {

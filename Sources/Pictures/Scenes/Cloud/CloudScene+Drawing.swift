@@ -19,7 +19,7 @@ extension CloudScene {
         if isOnlySSH { canvas.group("neighbour") { drawNeighbour(on: canvas) } }
         canvas.group("you") { canvas.node(canvas.places.you, "You") }
         for station in stations {
-            let state: String = obstacle(at: station)?.reason ?? "open"
+            let state: String = isUntried(station) ? "not tried" : obstacle(at: station)?.reason ?? "open"
             canvas.part(
                 "station-\(station.rawValue)", name: title(of: station), label: "\(title(of: station)), \(state)",
                 commands: commands(at: station)
@@ -138,11 +138,15 @@ extension CloudScene {
         station == .host ? snapshot.host?.isRunning == false : snapshot.cluster?.state == .creating
     }
 
+    private func isUntried(_ station: CloudStation) -> Bool {
+        station.isGate && learner != nil && station.rawValue > passed
+    }
+
     private func status(of station: CloudStation) -> (String, Ink) {
         if station.isGate {
-            if learner != nil, station.rawValue > passed { return ("not tried", .dim) }
+            if isUntried(station) { return ("not tried", .dim) }
             if learner != nil, station == .firewall, passed == 0 { return ("refuses you", .failure) }
-            if station == .login, case .role? = snapshot.script?.mistake { return ("no role", .failure) }
+            if station == .login, case .role? = snapshot.script?.mistake { return ("missing role", .failure) }
             if station == .login, acceptsLeakedPassword { return ("old password", .failure) }
             return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
         }
