@@ -127,11 +127,13 @@ package struct Activity: Sendable, Hashable, Codable {
 extension LabPlan {
     /// The commands that the lab shows, and those of its solutions and wrong answers, in the form of `compared`.
     var shownCommands: Set<String> {
-        Set(
-            steps.flatMap { step in
-                step.commands.map { $0.text(entered: [:]) } + (step.solutions + step.wrongs).flatMap(\.commands)
-                    + step.exerciseCode
-            }.map(Self.compared))
+        var commands: [String] = []
+        for step in steps {
+            commands += step.commands.map { $0.text(entered: [:]) }
+            for answer in step.solutions + step.wrongs { commands += answer.commands }
+            commands += step.exerciseCode
+        }
+        return Set(commands.map(Self.compared))
     }
 
     /// Normalizes a command for comparison by removing white space and the final semicolon.

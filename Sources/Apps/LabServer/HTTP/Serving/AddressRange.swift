@@ -17,7 +17,11 @@ package struct AddressRange: Sendable {
 
     func contains(_ address: String) -> Bool {
         guard let other = Self.bytes(of: address) else { return false }
-        return (0..<prefixBits).allSatisfy { (bytes[$0 / 8] ^ other[$0 / 8]) & (0x80 >> UInt8($0 % 8)) == 0 }
+        return (0..<prefixBits).allSatisfy { (bit: Int) in
+            let (index, offset) = bit.quotientAndRemainder(dividingBy: 8)
+            let mask = UInt8(0x80) >> offset
+            return bytes[index] & mask == other[index] & mask
+        }
     }
 
     private static func bytes(of address: String) -> [UInt8]? {
