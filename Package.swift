@@ -8,7 +8,7 @@ let isQuickBuild: Bool = Context.environment["SHARDLAB_BUILD"] == "quick"
 /// The modules that a quick build optimises: those that save one learner the most time for their compile time.
 let optimisedInQuickBuild: Set<String> = [
     "SimKernel", "Assertions", "Wording", "Signatures", "Hashing", "BSON", "ShardStorage", "PlatformCore",
-    "TrafficModel", "ElasticModel", "LabSandbox", "MongoWire",
+    "TrafficModel", "ElasticModel", "MongoWire",
 ]
 
 /// Settings for all of our targets: Swift 6 mode, explicit imports.
