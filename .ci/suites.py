@@ -99,8 +99,8 @@ def quick() -> list[Suite]:
 def integration() -> list[Suite]:
     folders = "browser conformance stores lti wire servers package wheel durability editors release".split()
     return [
-        *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
         strict("labs-other", *other_labs()),
+        *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
         *simulation(RESEEDED_LABS, 2, 100, 15, 150),
     ]
 

@@ -71,7 +71,7 @@ def test_failure_before_the_deadline_counts(checkout, line):
     assert summary(result)[-1] == "FAILED total 0 of 1 passed; failed: one"
 
 
-def test_order_depends_on_the_commit_only_with_a_deadline(checkout):
+def test_order_depends_on_the_commit_only_near_a_deadline(checkout):
     names = list("abcdefghijkl")
 
     def order(*options):
@@ -79,6 +79,7 @@ def test_order_depends_on_the_commit_only_with_a_deadline(checkout):
 
     deadline = ("--deadline", time.time() + 600)
     assert order() == names
+    assert order("--deadline", time.time() + 3600) == names
     first = order(*deadline)
     assert sorted(first) == names
     assert order(*deadline) == first
