@@ -13,6 +13,8 @@ QUICK_BUILD_TIME := 7 to 16 minutes on two cores
 RESUME := If you interrupt it, make resumes it.
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
+# SwiftPM compiles all manifests again whenever the environment changes, which takes half a minute.
+unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DEADLINE DESTDIR FILTER PREFIX SUITE_JOBS SUITES TEST
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
 	for lab in overview setup execute; do \

@@ -86,6 +86,15 @@ def test_options_of_swift_build(machine):
     assert machine.calls("swift") == ["swift build --build-system native -c debug --product shardlab"]
 
 
+def test_arguments_of_make_do_not_change_the_environment_of_swift_build(machine):
+    machine.during_build('env >"$MACHINE/environment"')
+    environments = []
+    for arguments in ([], ["--jobs", "2", "DEADLINE=1", "SUITES=browser lti", "PREFIX=/opt"]):
+        machine.make("build", *arguments)
+        environments.append(sorted((machine.path / "environment").read_text().splitlines()))
+    assert environments[0] == environments[1]
+
+
 def test_the_manual_lists_the_packages_of_a_plain_build():
     manual = (ROOT / "Docs/internals/Contributing.md").read_text()
     command = re.search(r"^sudo apt-get install ([^`]+?)\nswift", manual, re.M)
