@@ -97,7 +97,7 @@ def quick() -> list[Suite]:
 
 
 def integration() -> list[Suite]:
-    folders = "browser conformance stores lti wire servers package wheel durability editors release".split()
+    folders = "browser release lti stores conformance package durability servers wheel wire editors".split()
     return [
         strict("labs-other", *other_labs()),
         *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
