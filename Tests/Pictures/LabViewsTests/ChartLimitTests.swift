@@ -40,7 +40,8 @@ struct ChartLimitTests {
     }
 
     @Test func aLineWithManyPausesStaysSmall() {
-        let points = (0..<12_000).map { ChartData.Point(x: Double($0 / 3 * 100 + $0 % 3), y: 1) }
+        let times = (0..<12_000).map { (index: Int) -> Int in index / 3 * 100 + index % 3 }
+        let points = times.map { ChartData.Point(x: Double($0), y: 1) }
         let data = ChartData(title: "Bursts", axis: .time, lines: [.init(name: "", points: points)])
         #expect(ChartSVG.embedded(data, id: "a").utf8.count < Self.maxBytes)
     }

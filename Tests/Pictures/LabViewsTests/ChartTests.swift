@@ -137,7 +137,9 @@ import Testing
     }
 
     @Test func thinningKeepsPeaksAndEnds() throws {
-        let values = (0..<10_000).map { $0 == 7_777 ? 90.0 : $0 == 1_234 ? -90 : Double($0 % 7) }
+        var values = (0..<10_000).map { Double($0 % 7) }
+        values[7_777] = 90
+        values[1_234] = -90
         let points = values.enumerated().map { ChartData.Point(x: Double($0), y: $1) }
         let thinned = ChartData.Line(name: "a", points: points).thinned(to: 100).points
         #expect((50...100).contains(thinned.count))

@@ -89,9 +89,9 @@ import Testing
 
     @Test func charts() throws {
         let lines = (0..<9).map { number in
-            ChartData.Line(
-                name: "series <\(number)>",
-                points: (0..<2_000).map { .init(x: Double($0), y: Double(($0 * (number + 3)) % 97) - 20) })
+            let values = (0..<2_000).map { (index: Int) -> Int in index * (number + 3) % 97 - 20 }
+            let points = values.enumerated().map { ChartData.Point(x: Double($0), y: Double($1)) }
+            return ChartData.Line(name: "series <\(number)>", points: points)
         }
         for form in ChartData.Form.allCases {
             let many = ChartData(title: "Many & more", form: form, yTitle: "ms", axis: .time, lines: lines)

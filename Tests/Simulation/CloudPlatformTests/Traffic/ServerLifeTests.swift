@@ -78,7 +78,8 @@ import Testing
         world.advance(to: .seconds(400 as Int64))
         let parts = try world.utilisation(of: "web", since: .seconds(20 as Int64)).compactMap(\.part)
         #expect(parts.count == 4)
-        #expect(abs(parts.reduce(0, +) / 4 - 0.5) < 0.03)
+        let mean = parts.reduce(0, +) / 4
+        #expect(abs(mean - 0.5) < 0.03)
         let reading = try #require(try world.readings(of: "web").first)
         #expect(reading.capacity == .seconds(800 as Int64))
     }

@@ -30,7 +30,7 @@ struct BalancingTests {
         #expect(history.count == 3)
         for record in history {
             #expect(record.outcome == .committed)
-            #expect((7 * 1024 * 1024...9 * 1024 * 1024).contains(record.bytes))
+            #expect((7...9).contains(Double(record.bytes) / 1_048_576))
         }
         for (first, second) in zip(history, history.dropFirst()) { #expect(second.start - first.end == 1_000_000) }
         let bytes = harness.cluster.shardFacts.map(\.bytes)
