@@ -19,7 +19,7 @@ extension CloudScene {
         if isOnlySSH { canvas.group("neighbour") { drawNeighbour(on: canvas) } }
         canvas.group("you") { canvas.node(canvas.places.you, "You") }
         for station in stations {
-            let state: String = isUntried(station) ? "not tried" : obstacle(at: station)?.reason ?? "open"
+            let state = isUntried(station) ? "not tried" : obstacle(at: station)?.reason ?? "open"
             canvas.part(
                 "station-\(station.rawValue)", name: title(of: station), label: "\(title(of: station)), \(state)",
                 commands: commands(at: station)
