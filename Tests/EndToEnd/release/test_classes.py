@@ -1,6 +1,6 @@
 """The classes that releases stored open unchanged, in SQLite and in PostgreSQL.
 
-Each release continued the store of the one before, so its folder may omit the files that stayed the same.
+If a release continued the store of the one before, its folder may omit the files that stayed the same.
 """
 
 import csv
@@ -10,14 +10,20 @@ import json
 import lzma
 import re
 import shutil
+from itertools import pairwise
 from urllib.parse import urlencode
 
 import pytest
-from support.paths import RELEASED
+from support.paths import LAB_IDS, RELEASED
 from support.server import Server
 from support.visitor import Visitor
 
-VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/links.json"))
+VERSIONS = sorted((file.parent.name for file in RELEASED.glob("*/links.json")),
+                  key=lambda version: [int(part) for part in version.split(".")])
+# The releases that began with an empty store.
+FRESH = {"0.3.0", "0.9.0"}
+# The releases whose stores no other continued. Together they have all work.
+FINAL = {version for version, later in pairwise(VERSIONS) if later in FRESH} | {VERSIONS[-1]}
 POSTGRES_DUMP = "store.pgdump.sql.xz"
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
@@ -31,17 +37,18 @@ ENDED_ATTEMPTS = {"0.5.0": {
 ENDED_ATTEMPTS["0.6.0"] = ENDED_ATTEMPTS["0.5.0"] | {
     (name, "dock/incident") for name in ("Hana Sato", "Jörg Weiß", "Uma Patel")}
 ENDED_ATTEMPTS["0.8.0"] = ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
+ENDED_ATTEMPTS["0.9.0"] = {("Learner B", "orchard/exam")}
 
 
 def level(test, version, database, oldest):
     """`make test` opens only the oldest release, which needs every migration, and only in SQLite.
 
-    Without --all, whole stores are replayed only for that release and the latest, which has the work of all others.
+    Without --all, whole stores are replayed only for that release and the final ones.
     """
     if version == oldest:
         return pytest.mark.quick if database == "sqlite" else ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
-        is_sampled = (version, database) == (VERSIONS[-1], "sqlite")
+        is_sampled = version in FINAL and database == "sqlite"
     else:
         is_sampled = database == "sqlite" or test in (
             test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
@@ -49,8 +56,8 @@ def level(test, version, database, oldest):
 
 
 def pytest_generate_tests(metafunc):
-    needs_unfinished = "unfinished" in metafunc.fixturenames
-    versions = [each for each in VERSIONS if not needs_unfinished or (RELEASED / each / "unfinished.json").exists()]
+    needed = {"unfinished", "mistakes"}.intersection(metafunc.fixturenames)
+    versions = [each for each in VERSIONS if all((RELEASED / each / f"{name}.json").exists() for name in needed)]
     databases = ["sqlite", "postgres"] if "store" in metafunc.fixturenames else ["sqlite"]
     metafunc.parametrize("release", [
         pytest.param((version, database), id=f"{version}-{database}",
@@ -69,8 +76,16 @@ def unfinished(folder):
     return recorded(folder, "unfinished.json")
 
 
+@pytest.fixture
+def mistakes(folder):
+    return recorded(folder, "mistakes.json")
+
+
 def folders_up_to(folder):
-    return [RELEASED / version for version in VERSIONS[:VERSIONS.index(folder.name) + 1]]
+    """The folders of the releases that wrote to this folder's store, oldest first."""
+    if folder.name in FRESH:
+        return [folder]
+    return [*folders_up_to(RELEASED / VERSIONS[VERSIONS.index(folder.name) - 1]), folder]
 
 
 def files(folder, pattern):
@@ -125,9 +140,14 @@ def signed_in(server, folder, name):
     return Visitor(server.port).sign_in(recorded(folder, "links.json")[name])
 
 
-def type_line(learner, path, line):
-    version = re.search(r'data-version="(\d+)"', learner.get(path))[1]
-    learner.post(path, {"do": "line", "line": line, "n": version})
+def send(learner, path, entered):
+    """Sends a line for the shell, or the fields of a form."""
+    page = learner.get(path)
+    fields = {"do": "line", "line": entered} if isinstance(entered, str) else dict(entered)
+    if fields["do"] == "form":
+        control = next(name for name in fields if name.startswith("control-"))
+        fields["number"] = re.findall(r'id="form-(\d+)"', page[:page.index(f'name="{control}"')])[-1]
+    learner.post(path, {**fields, "n": re.search(r'data-version="(\d+)"', page)[1]})
 
 
 def install_packs(program, folder):
@@ -157,7 +177,7 @@ def test_only_commands_that_write_migrate(program, store, folder, request):
     before = state()
     for command in (["progress"], ["learners", "list"], ["lti", "list"]):
         program.output(*command, *store)
-    program.output("verify", store[1], "--class", list(recorded(folder, "classes.json"))[1])
+    program.output("verify", store[1], "--class", list(recorded(folder, "classes.json"))[-1])
     assert state() == before
     # The latest release may have the current format.
     if folder.name == VERSIONS[0]:
@@ -173,7 +193,7 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
         assert ("closed to new learners" if has_ended else title) in page
     administrator = signed_in(server, folder, "(administrator)")
     exports = files(folder, "*-class-*.csv")
-    assert len(exports) >= 3
+    assert len(exports) >= 2
     for file in exports:
         new, old = administrator.get(export_path(file.name)), file.read_bytes().decode()
         if file.name.startswith("answers") or "details" in file.name:
@@ -184,10 +204,11 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
 
 
 def test_verify_and_class_report_the_grades(program, store, folder):
-    [export] = files(folder, "grades-class-2.csv")
+    title, entry = recorded(folder, "classes.json").popitem()
+    [export] = files(folder, f"grades-class-{entry['id']}.csv")
     header, _, *rows = csv.reader(export.read_text("utf-8-sig").splitlines())
     expected = {(row[0], lab): float(cell) for row in rows for lab, cell in zip(header[1:-1], row[1:]) if cell}
-    source = [store[1], "--class", list(recorded(folder, "classes.json"))[1]]
+    source = [store[1], "--class", title]
     for grades in program.json("class", *source)["grades"], [each["grade"] for each in program.json("verify", *source)]:
         assert {(grade["learner"], grade["lab"]): grade["points"] for grade in grades} == expected
 
@@ -202,7 +223,7 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     for row in unfinished:
         learner = signed_in(server, folder, row["learner"])
         path = f"/labs/{row['lab']}?" + urlencode({key: row[key] for key in ("mode", "course") if row[key]})
-        type_line(learner, path, "6 * 7")
+        send(learner, path, "6 * 7")
     after = program.json("progress", *store)
     expected = [(row["points"], row["passed"], row["inputs"] + (row in unfinished)) for row in before]
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
@@ -214,12 +235,27 @@ def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, s
         learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"
         if "draft" in entry:
             assert entry["draft"] in html.unescape(learner.get(path))
-            continue
-        for line in entry["inputs"]:
-            type_line(learner, path, line)
-        expected[entry["learner"], entry["lab"]] = entry["points"]
+        if "inputs" in entry:
+            for entered in entry["inputs"]:
+                send(learner, path, entered)
+            expected[entry["learner"], entry["lab"]] = entry["points"]
     points = {(row["learner"], row["lab"]): row["points"] for row in program.json("progress", *store)}
     assert {key: points[key] for key in expected} == expected
+
+
+def test_mistakes_in_uploaded_labs_keep_their_counts(server, folder, mistakes):
+    """Bundled labs are left out, because rewording advice restarts its count."""
+    expected = [each for each in mistakes if each["lab"] not in LAB_IDS]
+    assert expected
+    administrator = signed_in(server, folder, "(administrator)")
+    row = re.compile(r'class="figure">(\d+).*?class="text">(.*?)</span>.*?class="dim">(.*?)</span>', re.DOTALL)
+    found = []
+    for lab in dict.fromkeys(each["lab"] for each in expected):
+        page = html.unescape(administrator.get(f"/classes/1?lab={lab}&show=mistakes"))
+        for step, section in re.findall(r'id="mistakes-(\d+)"(.*?)</section>', page, re.DOTALL):
+            found += [{"lab": lab, "step": int(step), "learners": int(count), "text": text, "task": task}
+                      for count, text, task in row.findall(section)]
+    assert found == expected
 
 
 def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store, folder):
