@@ -3,8 +3,8 @@ package import Testing
 
 /// How long a test waits for a thread, a process or a socket. Only a failing test should ever reach it.
 ///
-/// All tests start at once, so a suspended one may not resume until the others have finished. The timeout must therefore
-/// be longer than a whole run on a busy machine. It is shorter than that of the suite in `.ci/test`.
+/// A suspended test may not resume until others have finished, which can take minutes on a busy machine. The timeout is
+/// shorter than the silence after which `.ci/test` stops a suite.
 package let testTimeoutSeconds = 25 * 60
 
 /// Polls until the condition is true. Otherwise the test fails with "Timed out waiting for `what`".

@@ -51,7 +51,7 @@ struct Site {
     ///   - learner: the owner's name. Without one the site asks for it, or learners join with their links.
     ///   - files: more labs and courses, by their paths in the folder `labs`.
     init(
-        learner: String? = "Ann", access: SiteAccess = .owner, uploadSeconds: Double = 30,
+        learner: String? = "Ann", access: SiteAccess = .owner, uploadSeconds: Double = Double(testTimeoutSeconds),
         text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil, listsShippedLabs: Bool = false
     ) throws {
         folder = try temporaryFolder()

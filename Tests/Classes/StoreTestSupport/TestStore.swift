@@ -20,6 +20,7 @@ package enum TestStore {
 
     /// An empty store.
     package static func open() throws -> DataStore {
+        TestClock.freeze()
         guard !isPostgres else { return try DataStore(postgres: emptySchema()) }
         let database = try DatabaseQueue()
         try template.get().backup(to: database)
@@ -28,6 +29,7 @@ package enum TestStore {
 
     /// The store of a data folder, which is created if it is missing. Each call opens it as another process would.
     package static func open(folder: URL) throws -> DataStore {
+        TestClock.freeze()
         try FileAccess.createFolder(folder)
         guard isPostgres else {
             try copyTemplate(to: folder.appending(path: DataStore.fileName).path)

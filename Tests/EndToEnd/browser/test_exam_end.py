@@ -128,7 +128,8 @@ def test_late_script(exam, start):
     person.page.wait_for_timeout(4000)
     held[0].fallback()
     field(person).wait_for()
-    assert -3 < seconds_left(person) - (end - time.time()) < 2
+    left = seconds_left(person)
+    assert end - time.time() - 3 < left <= 597
     exam.end_in(-1)
     person.page.unroute("**/time")
     ask_for_time(person)

@@ -145,7 +145,7 @@ struct AssignmentTests {
         #expect(try await site.get(site.path("gradebook")).body.contains("done, not checked"))
         let due = WallTime.now()
         try lab.assign(.homework) { $0.due = due }
-        try await eventually("the due date to pass") { WallTime.now() > due }
+        TestClock.tick()
         #expect(try lab.grade() == "8 of 8")
     }
 }

@@ -90,7 +90,7 @@ struct RegradeTests {
         let unchecked = try await learner("C", Self.insertTwo)
         let due = WallTime.now()
         try site.classes.changeSchedule(of: site.classID) { $0.assignments[Self.id, default: Assignment()].due = due }
-        try await eventually("the due date to pass") { WallTime.now() > due }
+        TestClock.tick()
 
         #expect(try await upload(count: 2).body.contains("3 attempts are"))
         for user in [hit, unchecked] {

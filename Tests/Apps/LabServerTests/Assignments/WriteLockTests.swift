@@ -5,6 +5,7 @@ import LabHosting
 import SQLDatabase
 import Storage
 import StoreTestSupport
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -39,7 +40,7 @@ struct WriteLockTests {
         let (classes, written) = (site.classes, DispatchSemaphore(value: 0))
         try doubleMaximum {
             Thread.detachNewThread { if (try? classes.addClass(named: "Other", clock: 0)) != nil { written.signal() } }
-            #expect(written.wait(timeout: .now() + 20) == .success)
+            #expect(written.wait(timeout: .now() + .seconds(testTimeoutSeconds)) == .success)
         }
         #expect(try history() == [["6 of 8", "12 of 16"]])
     }

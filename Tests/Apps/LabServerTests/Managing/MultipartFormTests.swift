@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 import SystemIO
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -21,7 +22,7 @@ struct MultipartFormTests {
         return Request(head: head, body: body)
     }
 
-    private func refusal(of request: Request, seconds: Double = 30) async -> SiteError? {
+    private func refusal(of request: Request, seconds: Double = Double(testTimeoutSeconds)) async -> SiteError? {
         await #expect(throws: SiteError.self) {
             try await FormReader(timeoutSeconds: seconds).upload(of: request, maxBytes: 1 << 10)
         }
