@@ -2,8 +2,15 @@
 
 import PackageDescription
 
-/// Set by `.ci/build quick`, for the first `make run` or `make serve`.
-let isQuickBuild: Bool = Context.environment["SHARDLAB_BUILD"] == "quick"
+/// `.ci/build` sets this to "quick" or "release".
+let build: String? = Context.environment["SHARDLAB_BUILD"]
+let isQuickBuild: Bool = build == "quick"
+
+/// The test targets of `make test`, which uses the quick build. `make test-integration` has the others.
+let testedInQuickBuild: Set<String> = [
+    "SimKernelTests", "HashingTests", "BSONTests", "QueryLanguageTests", "ShardClusterTests", "ShellSyntaxTests",
+    "LabShellTests", "DataFilesTests", "LabFormatTests", "LabEngineTests",
+]
 
 /// The modules that a quick build optimises: those that save one learner the most time for their compile time.
 let optimisedInQuickBuild: Set<String> = [
@@ -17,8 +24,8 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
-    // The tests run against the release build, so that it is compiled only once.
-    isQuickBuild ? .define("QUICK_BUILD") : .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
+    // The tests share the program's modules, so that these are compiled only once.
+    .unsafeFlags(["-enable-testing"] + (isQuickBuild ? ["-DQUICK_BUILD"] : []), .when(configuration: .release)),
 ]
 
 /// How a module is compiled in a release build. The optimiser takes most of the build time.
@@ -189,6 +196,7 @@ let package = Package(
         labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
         labs.tests("LabEngineTests", ["LabEngine"]),
         labs.tests("LabLibraryTests", ["LabLibrary"]),
+        labs.tests("LimitTests", ["LabFormat", "LabShell"]),
 
         pictures.module("LabViews", ["LabSandbox"]),
         pictures.module("Scenes", ["LabViews"]),
@@ -292,5 +300,7 @@ extension Target {
 
 // `swift test` builds all test targets, whatever the filter. SHARDLAB_TESTS=BSONTests,HashingTests builds only these.
 if let chosen = Context.environment["SHARDLAB_TESTS"]?.split(separator: ",").map(String.init), !chosen.isEmpty {
-    package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
+    if chosen != ["all"] { package.targets.removeAll { $0.isTest && !chosen.contains($0.name) } }
+} else if build != nil {
+    package.targets.removeAll { $0.isTest && testedInQuickBuild.contains($0.name) != isQuickBuild }
 }

@@ -1,6 +1,5 @@
 import Foundation
 import LabFormat
-import TestSupport
 import Testing
 
 /// Reading arbitrary bytes gives diagnostics and never traps.
@@ -52,28 +51,6 @@ struct HostileTextTests {
                     #expect(isSound, "\(example.testDescription), round \(round): \(diagnostic.rendered)")
                 }
             }
-        }
-    }
-
-    private static let patterns = [
-        "{{", "{{a | b}}", "${x}", "${x} é", "é\u{7}", "<b>é", "a: b\n", "- x\n", "[", "{a: ", "&a *a ", "*a ", "> ",
-        "## x\n", "```check \"é\"\nx\n```\n", " fails=\"é\"", "`", "\\", "((((", "// mutant ok: x\n",
-        "a|b\n-|-\n\n", "|", "[^a] ", "&#27;",
-    ]
-
-    /// Texts at the size limit on which a naive parser takes quadratic time.
-    @Test(arguments: sampled(every: 6, of: patterns))
-    func parsesAFileOfOneRepeatedPattern(_ part: String) {
-        let head = SampleLab.frontMatter
-        let places = [
-            "", "---\n", "---\nsandbox:\n  ", head, head + "## a\n\n```shell\n", head + "## a\n\n```shell wrong \"a\"",
-        ]
-        for place in places {
-            let count = (131_072 - place.utf8.count) / part.utf8.count
-            let text = place + String(repeating: part, count: count)
-            let found = Self.lint(Array(text.utf8))
-            #expect(!found.isEmpty)
-            #expect(found.count <= 3_000)
         }
     }
 }

@@ -6,7 +6,7 @@ import Testing
 
 /// Values that grow or nest without bound end with an error. Without the limits, each of these inputs crashes, takes
 /// gigabytes, or runs for minutes.
-@Suite struct LimitTests {
+@Suite struct MemoryLimitTests {
     private static let setup = """
         const s = 'x'.repeat(1e6), list = n => Array(n).fill(0), range = n => ({ $range: [0, n] })
         const compute = value => db.one.aggregate([{ $project: { value } }]).toArray()

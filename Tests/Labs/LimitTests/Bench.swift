@@ -1,0 +1,1 @@
+../LabShellTests/Bench.swift
