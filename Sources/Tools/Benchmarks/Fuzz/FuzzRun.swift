@@ -37,12 +37,15 @@ package struct FuzzRun {
                     }
                     guard start < end else { return }
                     let found = Self.failures(from: start, to: min(end, start + Self.batchCount))
-                    failures.withLock { $0 += found }
+                    // Failures are printed at once, so that an interrupted run still shows them.
+                    failures.withLock {
+                        $0 += found
+                        for failure in found { try? Console.print(failure) }
+                    }
                 }
             }
         }
         let found = failures.withLock { $0 }
-        for failure in found { try Console.print(failure) }
         try Console.print("\(count) random inputs, \(found.count) failed; \(Int(duration)) s")
         if !found.isEmpty { throw PlainError("\(found.count) of the random inputs failed.", kind: .failedCheck) }
     }
