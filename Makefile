@@ -9,12 +9,12 @@ QUICK_PROGRAM := .build/quick/release/shardlab
 # `run`, `serve` and `demo` use the full program if it has been built, and the quick one otherwise.
 PLAYED = $$([ -x $(PROGRAM) ] && echo $(PROGRAM) || echo $(QUICK_PROGRAM))
 FULL_BUILD_TIME := 16 to 40 minutes on two cores
-QUICK_BUILD_TIME := 7 to 16 minutes on two cores
 RESUME := If you interrupt it, make resumes it.
+QUICK_ESTIMATE := The quick build takes 7 to 16 minutes on two cores. $(RESUME)
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 # SwiftPM compiles all manifests again whenever the environment changes, which takes half a minute.
-unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DEADLINE DESTDIR FILTER PREFIX SUITE_JOBS SUITES TEST
+unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DEADLINE DESTDIR FILTER PREFIX ROTATION SOFT_DEADLINE SUITE_JOBS SUITES TEST
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
 	for lab in overview setup execute; do \
@@ -35,13 +35,13 @@ demo: playable
 playable: setup
 	@if [ -x $(PROGRAM) ]; then echo "Using the full build. $(UPDATE_TIME)"; \
 	elif [ -x $(QUICK_PROGRAM) ]; then echo "Using the quick build. $(UPDATE_TIME)"; \
-	else echo "The quick build takes $(QUICK_BUILD_TIME). $(RESUME)"; fi
+	else echo "$(QUICK_ESTIMATE)"; fi
 	@.ci/build $$([ -x $(PROGRAM) ] && echo release || echo quick) shardlab
 
 build-quick: setup
+	@[ -x $(QUICK_PROGRAM) ] || echo "$(QUICK_ESTIMATE)"
 	@.ci/build quick shardlab
 
-# The full program and the tests share one build.
 build: setup
 	@[ -x $(PROGRAM) ] || echo "The full build takes $(FULL_BUILD_TIME). $(RESUME)"
 	@.ci/build release shardlab
@@ -92,26 +92,30 @@ $(SETUP): setup-%: setup
 setup-install: $(if $(SUDO_USER),,setup)
 	@.ci/setup install
 
+# Compile all Swift test targets in the full build. `test` and `test-integration` each compile only their own.
 build-tests: build
-	@.ci/build release ShardLabPackageTests
+	@SHARDLAB_TESTS=$${SHARDLAB_TESTS:-all} .ci/build release ShardLabPackageTests
 
 # SUITES='browser lti' runs only these suites, and CONTINUE=1 only those that have not passed on this commit.
-# DEADLINE is the Unix time at which the suites stop.
+# `.ci/test --help` explains the other variables.
 SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) \
-	$(if $(DEADLINE),--deadline $(DEADLINE)) $(SUITES)
+	$(if $(DEADLINE),--deadline $(DEADLINE)) $(if $(SOFT_DEADLINE),--soft-deadline $(SOFT_DEADLINE)) \
+	$(if $(ROTATION),--rotation $(ROTATION)) $(SUITES)
 
 lint:
 	@.ci/toolchain
 	@.ci/setup test
-	@.ci/test lint
+	@.ci/test lint $(SELECTION)
 
-test: setup-test build-tests
+test: setup-test build-quick
+	@.ci/build quick ShardLabPackageTests
 	@.ci/test quick $(SELECTION)
 
 # The suite `release` compares the quick program with the full one.
 COMPARED = $(if $(filter release,$(or $(SUITES),release)),build-quick)
 
-test-integration: setup-integration build-tests $(COMPARED)
+test-integration: setup-integration build $(COMPARED)
+	@.ci/build release ShardLabPackageTests
 	@.ci/test integration $(SELECTION)
 
 test-all: setup-all build-tests $(COMPARED)

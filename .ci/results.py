@@ -7,8 +7,9 @@ from enum import Enum
 
 SKIPPED_IN_PYTEST = re.compile(r"SKIPPED \[(?P<count>\d+)\] \S+: (?P<reason>.*)")
 SKIPPED_IN_SWIFT = re.compile(r'➜ Test .*? skipped(?:\.|: "(?P<reason>.*)")$')
-# pytest's summary, pytest's progress, and Swift Testing.
-FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$|✘ ")
+# pytest's summary, pytest's progress, Swift Testing, `shardlab test`, and the swarms and the fuzzer.
+FAILED_TEST = re.compile(
+    r"(FAILED|ERROR) \S+::|[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$|✘ |.* \d+ of [\d,]+ tests? failed|seed \d+(:| failed)")
 PASSED_OR_SKIPPED_TEST = re.compile(r"[✔➜] ")
 # The arguments of a test case can span several lines.
 STARTED_TEST = re.compile(r"^◇ .*? started\.$", re.DOTALL | re.MULTILINE)
@@ -18,9 +19,8 @@ class Status(Enum):
     PASSED = "ok"
     FAILED = "FAILED"
     SKIPPED = "skipped"
-    # The deadline passed while the suite was running, or before it started.
-    STOPPED = "stopped"
-    LEFT_OUT = "left out"
+    # The required sample passed, and the time ran out before all other tests had run.
+    PARTIAL = "partial"
 
 
 @dataclass(frozen=True)
@@ -35,6 +35,21 @@ class Result:
     def __str__(self) -> str:
         times = "" if self.seconds is None else f"{self.seconds:.0f} s {self.cpu_seconds:5.0f} s CPU"
         return f"{self.status.value:<8}  {self.name:<18} {times:>18}  {self.summary[:110]}".rstrip()
+
+
+def combine(batches: list[tuple[Result, int]], unit: str) -> Result:
+    """The result of a suite, from the result and the number of tests of each batch."""
+    results = [result for result, _ in batches]
+    total = sum(count for _, count in batches)
+    finished = sum(count for result, count in batches if result.status == Status.PASSED)
+    status = Status.PASSED if finished == total else Status.PARTIAL
+    summary = f"{finished} of {total} {unit} ran"
+    if failures := [result.summary for result in results if result.status == Status.FAILED]:
+        status = Status.FAILED
+        summary += f" in batches that passed; {failures[0]}"
+    return Result(
+        results[0].name, status, summary, sum(result.seconds or 0 for result in results),
+        sum(result.cpu_seconds for result in results), sum((result.skipped_tests for result in results), Counter()))
 
 
 class Output:
@@ -73,7 +88,7 @@ def print_summary(results: list[Result], seconds: float) -> None:
         print(result)
     names = {status: [result.name for result in results if result.status == status] for status in Status}
     passed = names.pop(Status.PASSED)
-    parts = [f"{len(passed)} of {len(results)} passed"]
+    parts = [f"{len(passed)} of {len(results)} passed{' in full' if names[Status.PARTIAL] else ''}"]
     parts += [f"{status.value.lower()}: {' '.join(names[status])}" for status in names if names[status]]
     cpu_seconds = sum(result.cpu_seconds for result in results)
     total = Result("total", Status.FAILED if names[Status.FAILED] else Status.PASSED, "", seconds, cpu_seconds)

@@ -1,20 +1,52 @@
 """The test suites of each level, longest first."""
 
 import os
-from dataclasses import dataclass, field
+import re
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-PROGRAM = ".build/release/shardlab"
-SWIFT_TESTS = ".build/release/ShardLabPackageTests.xctest"
+from batches import Batching
+from discovery import END_TO_END, changed_labs, lab_ids, newest_release, pytest_files, scripts, swift_suites
+
+FULL_BUILD = ".build/release"
+QUICK_BUILD = ".build/quick/release"
+PROGRAM = f"{FULL_BUILD}/shardlab"
 # `shardlab test` only warns of this.
 UNACCEPTED_RISK = r'(?m)^.*: risk ".*'
-# `make test` proves these labs, and `make test-integration` the others.
-QUICK_LABS = [
-    "scale-out/overview", "scale-up/overview", "mongodb/documents", "mongodb/removing-a-shard", "patterns/cap",
-    "elastic/transactions",
-]
+# `make test` proves these labs.
+QUICK_LABS = ["mongodb/documents", "patterns/cap", "elastic/transactions"]
 # `make test-integration` tests these with a second seed.
 RESEEDED_LABS = ["scale-out/overview", "mongodb/queries", "patterns/caching"]
+MAX_CHANGED_LABS = 6
+
+# The required samples are regular expressions for the ids of tests. NEWEST stands for the newest release.
+REQUIRED_SWIFT_TESTS = r"^ArchitectureTests\.|[./](Released|ReleasedCommandLine|Role|Transcript|\w*Reference)Tests/"
+# Each folder of Tests/EndToEnd is a suite.
+REQUIRED_IN_FOLDER = {
+    "browser": r"test_(first_step|editor|dashboard)\.py",
+    "release": r"NEWEST|test_work_continues_with_the_other_program",
+    "lti": r"NEWEST|test_refusals\.py",
+    "stores": r"test_commands\.py",
+    "conformance": r"test_(collations|patterns)\.py",
+    "package": r"test_docs\.py",
+    "durability": r"test_power\.py",
+    "servers": r"test_journal\.py",
+    "wheel": r"test_cluster\.py",
+    "wire": r"test_(protocol|drivers)\.py",
+    "tooling": r"test_suites\.py",
+    "manual": r"test_authoring\.py",
+    "editors": r"test_workflow\.py",
+    "authoring": r"test_converting\.py",
+    "exercises": r"test_class\.py",
+    "lessons": r"test_on_call\.py",
+    "journeys": r"",
+}
+
+# What a level prints after its summary.
+NOT_RUN = {
+    "quick": "Not run: the other Swift targets and labs, browsers, real databases, packages and swarms.\n"
+    "`make test-integration` makes the full build and runs those. `make test-all` also runs the longest tests.",
+}
 
 
 @dataclass(frozen=True)
@@ -26,33 +58,66 @@ class Suite:
     environment: dict[str, str] = field(default_factory=dict)
     # A regular expression for a line of output that fails the suite, whatever its exit code.
     forbidden: str | None = None
-
-
-def scripts(interpreter: str) -> list[str]:
-    """Scripts have no extension, so they are found by their shebang line."""
-    found: list[str] = []
-    for path in sorted([*Path(".ci").rglob("*"), *Path("Tests").rglob("*")]):
-        if path.is_file() and os.access(path, os.X_OK):
-            first = path.read_bytes().partition(b"\n")[0]
-            if first.startswith(b"#!") and first.endswith(interpreter.encode()):
-                found.append(str(path))
-    return found
-
-
-def other_labs() -> list[str]:
-    files = [file for file in sorted(Path("labs").glob("*/*.md")) if file.parent.name != "courses"]
-    names = [f"{file.parent.name}/{file.stem}" for file in files]
-    return [name for name in names if name not in QUICK_LABS and not name.endswith((".test", "/enhancements"))]
+    # Used in a run with a deadline. Without it, the whole suite is required.
+    batching: Batching | None = None
 
 
 def pytest(name: str, *arguments: str) -> Suite:
     """Arguments that start with a slash are paths in Tests/EndToEnd."""
-    words = [f"Tests/EndToEnd{word}" if word.startswith("/") else word for word in arguments]
+    words = [f"{END_TO_END}{word}" if word.startswith("/") else word for word in arguments]
     return Suite(name, ["pytest", "--quiet", "--durations=10", *words])
 
 
-def seeded(name: str, variable: str, default: int, *command: str) -> Suite:
-    return Suite(name, [PROGRAM, *command, "--seeds", os.environ.get(variable, str(default))])
+def pytest_folder(name: str, required: str) -> Suite:
+    pattern = re.compile(required.replace("NEWEST", re.escape(newest_release())))
+    batching = Batching(
+        "tests", lambda: pytest_files(name), pattern.search, lambda tests: pytest(name, *tests).command, size=20)
+    return replace(pytest(name, f"/{name}"), batching=batching)
+
+
+def swift(build: str, **environment: str) -> Suite:
+    command = [f"{build}/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"]
+    batching = Batching(
+        "tests", lambda: swift_suites(command), re.compile(REQUIRED_SWIFT_TESTS).search,
+        lambda tests: [*command, "--filter", f"^(?:{'|'.join(map(re.escape, tests))})"], size=250)
+    # By default all tests start at once and take turns, so that each lasts as long as the whole run.
+    environment["SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH"] = str(2 * len(os.sched_getaffinity(0)))
+    return Suite("swift", command, environment, r"Test run with 0 tests|No matching test.*", batching)
+
+
+def lab_tests(name: str, labs: list[str], required: list[str], *options: str) -> Suite:
+    def command(some: list[str]) -> list[str]:
+        return [PROGRAM, "test", *some, *options]
+
+    batching = Batching("labs", lambda: [[lab] for lab in labs], lambda lab: lab in required, command, size=1)
+    return Suite(name, command(labs), batching=batching)
+
+
+def strict(labs: list[str]) -> Suite:
+    required = changed_labs()[:MAX_CHANGED_LABS] or labs[:1]
+    return replace(lab_tests("labs", labs, required, "--strict"), forbidden=UNACCEPTED_RISK)
+
+
+def seeded(name: str, variable: str, default: int) -> Suite:
+    """A batch is a fifth of the seeds, and the first batch is required."""
+    def command(some: list[str]) -> list[str]:
+        return [PROGRAM, "bench", name, "--from", some[0], "--seeds", str(len(some))]
+
+    seeds = [str(index + 1) for index in range(int(os.environ.get(variable, default)))]
+    size = max(len(seeds) // 5, 1)
+    ranges = [seeds[start:start + size] for start in range(0, len(seeds), size)]
+    batching = Batching("seeds", lambda: ranges, lambda seed: seed in ranges[0], command, size=1)
+    return Suite(name, command(seeds), batching=batching)
+
+
+def simulation(labs: list[str], per_lab: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
+    """The integers are numbers of seeds."""
+    return [
+        lab_tests("labs-seeds", labs, labs[:1], "--seeds", os.environ.get("LAB_SEEDS", str(per_lab))),
+        seeded("swarm", "SWARM_SEEDS", swarm),
+        seeded("elastic-swarm", "ELASTIC_SEEDS", elastic),
+        seeded("fuzz", "FUZZ_SEEDS", fuzz),
+    ]
 
 
 def lint() -> list[Suite]:
@@ -67,49 +132,30 @@ def lint() -> list[Suite]:
     ]
 
 
-def strict(name: str, *labs: str) -> Suite:
-    return Suite(name, [PROGRAM, "test", *labs, "--strict"], forbidden=UNACCEPTED_RISK)
-
-
-def swift_and_labs(*labs: str, **environment: str) -> list[Suite]:
-    return [
-        Suite("swift", [SWIFT_TESTS, "--testing-library", "swift-testing"], environment),
-        strict("labs", *labs),
-        Suite("labs-lint", [PROGRAM, "lint", "labs"]),
-    ]
-
-
-def simulation(labs: list[str], per_lab: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
-    """The integers are numbers of seeds."""
-    return [
-        seeded("labs-seeds", "LAB_SEEDS", per_lab, "test", *labs),
-        seeded("swarm", "SWARM_SEEDS", swarm, "bench", "swarm"),
-        seeded("elastic-swarm", "ELASTIC_SEEDS", elastic, "bench", "elastic-swarm"),
-        seeded("fuzz", "FUZZ_SEEDS", fuzz, "bench", "fuzz"),
-    ]
-
-
 def quick() -> list[Suite]:
-    # Collecting the other folders needs the packages of the integration tests.
-    folders = ["/wire", "/wheel", "/durability", "/editors", "/release", "/manual", "/tooling"]
-    folders += ["/authoring", "/exercises", "/lessons/test_on_call.py"]
-    return [*swift_and_labs(*QUICK_LABS), pytest("end-to-end", "-m", "quick", *folders), *lint()]
+    program = f"{QUICK_BUILD}/shardlab"
+    # Collecting the other files needs the packages of the integration tests.
+    files = [str(file) for file in sorted(Path(END_TO_END).rglob("test_*.py")) if "mark.quick" in file.read_text()]
+    return [
+        replace(swift(QUICK_BUILD), batching=None),
+        Suite("labs", [program, "test", *QUICK_LABS]),
+        pytest("end-to-end", f"--program={program}", "-m", "quick", *files),
+        Suite("labs-lint", [program, "lint", "labs"]),
+        *lint(),
+    ]
 
 
 def integration() -> list[Suite]:
-    folders = "browser release lti stores conformance package durability servers wheel wire editors".split()
-    return [
-        strict("labs-other", *other_labs()),
-        *(pytest(name, f"/{name}", "-m", "not quick") for name in folders),
-        *simulation(RESEEDED_LABS, 2, 100, 15, 150),
-    ]
+    browser, *folders = (pytest_folder(name, required) for name, required in REQUIRED_IN_FOLDER.items())
+    return [browser, swift(FULL_BUILD), strict(lab_ids()), *folders, *simulation(RESEEDED_LABS, 2, 100, 15, 150)]
 
 
 def everything() -> list[Suite]:
-    folders = "stores lti wire servers package wheel durability editors release manual lessons tooling".split()
-    folders += ["authoring", "exercises"]
+    folders = [name for name in REQUIRED_IN_FOLDER if name not in ("browser", "conformance")]
     return [
-        *swift_and_labs("labs", SHARDLAB_TEST_ALL="1"),
+        swift(FULL_BUILD, SHARDLAB_TEST_ALL="1"),
+        strict(lab_ids()),
+        Suite("labs-lint", [PROGRAM, "lint", "labs"]),
         pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
         pytest("browser-cards", "/browser", "--all", "-k", "every_card"),
         pytest("browser", "/browser", "--all", "-k", "not every_step and not every_card"),
@@ -119,7 +165,7 @@ def everything() -> list[Suite]:
         *(pytest(f"pymongo-{part}", "/conformance/pymongo", "--all", "-k", f"part{part}") for part in (1, 2, 3)),
         pytest("applications", "/conformance/applications", "--all"),
         pytest("drivers", "/conformance/drivers", "--all"),
-        *simulation(["labs"], 20, 2000, 500, 2000),
+        *simulation(lab_ids(), 20, 2000, 500, 2000),
         *lint(),
     ]
 

@@ -14,7 +14,8 @@ extension CommandLineTests {
         private static let seed: UInt64 = 7
 
         @Test(
-            "A wrong answer fails the checks that it names, with an explanation", arguments: sampled(every: 8, of: labs)
+            "A wrong answer fails the checks that it names, with an explanation",
+            arguments: rotating(every: 8, of: labs)
         )
         func wrongAnswers(lab id: String) throws {
             let path = Checkout.root.appending(path: "labs").appending(path: id + ".md")

@@ -7,8 +7,6 @@ from support.server import Server
 
 from .author import LAB, TASK, block, lab, preview_page
 
-pytestmark = pytest.mark.quick
-
 INSERT = "db.pets.insertOne({ _id: 1, age: 7 })"
 FIND = "db.pets.find()"
 CODE = block("js", INSERT)

@@ -6,8 +6,6 @@ import pytest
 
 from .author import CHECK, KEY, LAB, SOLUTION, TASK, block, lab
 
-pytestmark = pytest.mark.quick
-
 any_release = pytest.mark.parametrize("keys", [KEY, ""], ids=["key", "no key"])
 new_finding = pytest.mark.parametrize(("keys", "status"), [(KEY, 1), ("shardlab: 0.8.0\n", 0), ("", 0)])
 TYPO = "db.items.aggregate([{ $grup: { _id: 1 } }])"

@@ -9,8 +9,6 @@ from support.waiting import eventually
 
 from .author import LAB, TASK, block, lab, preview_page
 
-pytestmark = pytest.mark.quick
-
 FILE = "labs/shop/a.test.md"
 WRONG = block('shell wrong "two at once"', "db.items.insertMany([{}, {}])")
 TESTS = "## Fill it\n\n" + WRONG + block('claim "It starts empty"', "db.items.countDocuments() == 0")

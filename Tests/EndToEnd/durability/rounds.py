@@ -3,9 +3,9 @@
 import pytest
 
 
-def rounds(quick: int, sampled: int, full: int) -> pytest.MarkDecorator:
+def rounds(sampled: int, full: int) -> pytest.MarkDecorator:
     """How often the test runs at each level. Each round has its own `rng`, because it has its own name."""
     def marks(number: int) -> list[pytest.MarkDecorator]:
-        return [pytest.mark.quick] if number < quick else [] if number < sampled else [pytest.mark.full]
+        return [] if number < sampled else [pytest.mark.full]
 
     return pytest.mark.parametrize("_round", [pytest.param(number, marks=marks(number)) for number in range(full)])

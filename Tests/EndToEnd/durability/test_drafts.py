@@ -43,7 +43,7 @@ class Writer(Learner):
                 self.base, self.words = re.search(r'"base":"(\w+)"', response.text)[1], self.words + 1
 
 
-@rounds(quick=0, sampled=1, full=20)
+@rounds(sampled=1, full=20)
 def test_kills_lose_no_acknowledged_draft(program, serve, rng, _round):
     (program.folder / "labs/shop").mkdir()
     (program.folder / "labs/shop/first.md").write_text(LAB)

@@ -4,7 +4,6 @@ import concurrent.futures
 import os
 import signal
 
-import pytest
 from support.learners import LAB_PATH, RUNAWAY, Learner, one_in_each_place, working
 from support.processes import is_running
 from support.waiting import eventually
@@ -23,7 +22,6 @@ def others(server):
     return [learner.enter(server) for learner in one_in_each_place()]
 
 
-@pytest.mark.quick
 def test_crashing_input_is_isolated(serve):
     with serve(*ONE_WORKER, trap=TRAP) as server:
         culprit = Learner("culprit").enter(server)
@@ -42,7 +40,6 @@ def test_crashing_input_is_isolated(serve):
         assert server.log.count("crashed with signal") == 3, server.log
 
 
-@pytest.mark.quick
 def test_crashing_replay_is_isolated(serve):
     culprit = Learner("culprit")
     with serve(*ONE_WORKER) as server:
@@ -87,7 +84,6 @@ def test_inputs_that_exceed_the_memory_cap_together_are_retried(serve):
         assert [filler.evaluate("a.length") for filler in fillers] == ["35"] * len(fillers)
 
 
-@pytest.mark.quick
 def test_runaway_input_can_be_stopped(serve):
     with serve(*ONE_WORKER) as server:
         runner = Learner("runner").enter(server)
@@ -101,7 +97,6 @@ def test_runaway_input_can_be_stopped(serve):
             runner.assert_items_are_stored_once()
 
 
-@pytest.mark.quick
 def test_workers_end_with_their_server_and_not_before(serve):
     """Ctrl-C and systemd signal all processes of the server."""
     with serve(*ONE_WORKER) as server:

@@ -89,21 +89,18 @@ def validators(print_schema):
     return {kind: Draft7Validator(print_schema(kind)) for kind in print_schema()["definitions"]}
 
 
-@pytest.mark.quick
 def test_schemas_are_valid_draft_7(print_schema, validators):
     for schema in [print_schema(), *(validator.schema for validator in validators.values())]:
         assert schema["$schema"] == Draft7Validator.META_SCHEMA["$id"]
         Draft7Validator.check_schema(schema)
 
 
-@pytest.mark.quick
 def test_combined_schema_accepts_every_kind(print_schema):
     validator = Draft7Validator(print_schema())
     assert [sample for _, sample in samples() if not validator.is_valid(sample)] == []
     assert not validator.is_valid({"unknown": "a"})
 
 
-@pytest.mark.quick
 def test_samples_use_every_key(validators):
     found = samples()
     for kind, validator in validators.items():
@@ -112,7 +109,6 @@ def test_samples_use_every_key(validators):
         assert declared <= used, f"No sample of {kind} has {sorted(declared - used)}. Add it to samples.py."
 
 
-@pytest.mark.quick
 def test_schema_accepts_the_shipped_labs(validators):
     assert DOCUMENTS
     for path in DOCUMENTS:

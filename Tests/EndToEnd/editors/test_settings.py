@@ -3,7 +3,6 @@
 import json
 import re
 
-import pytest
 from support.tools import require
 
 from .docs import example
@@ -14,7 +13,6 @@ TEXT = f"---\n{LAB}language: German\nvariables:\n  home: {{ pick: [a, b] }}\n---
 PLACES = [(FILE, "7", "11", "error"), (FILE, "9", "3", "warning")]
 
 
-@pytest.mark.quick
 def test_problem_matcher_of_vs_code(project):
     project.write(FILE, TEXT)
     task = json.loads(example("json", "problemMatcher"))["tasks"][0]

@@ -2,7 +2,6 @@
 
 from xml.etree import ElementTree
 
-import pytest
 import yaml
 from support.tools import require
 
@@ -16,7 +15,6 @@ def test_workflow_passes_actionlint(project):
     project.run(require("actionlint"), FILE)
 
 
-@pytest.mark.quick
 def test_workflow_runs_on_a_new_course(project):
     [job] = yaml.safe_load(example("yaml", "runs-on"))["jobs"].values()
     project.environment |= job["env"]

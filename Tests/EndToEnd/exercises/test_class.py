@@ -12,8 +12,6 @@ from support.writing import PATH, Exam
 
 from .sample import LAB_ID, LIST_OF_IDS, RIGHT, STARTER, secrets
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.fixture
 def server(program):

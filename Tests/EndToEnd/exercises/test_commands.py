@@ -8,8 +8,6 @@ from support.terminal import Terminal
 
 from .sample import LAB_ID, LIST_OF_IDS, RIGHT, STARTER, secrets
 
-pytestmark = pytest.mark.quick
-
 RUN = ("run", LAB_ID, "--learner", "Ada")
 PROMPT = "test> "
 # It shows the file, and replaces it with a line that it reads from the terminal.

@@ -8,8 +8,6 @@ import pytest
 
 from support.paths import ROOT
 
-pytestmark = pytest.mark.quick
-
 # Each lab's main collection.
 LABS = {
     "full-disk": "receipts",

@@ -5,8 +5,6 @@ import re
 import pytest
 from support.paths import ROOT
 
-pytestmark = pytest.mark.quick
-
 STEPS = [
     step for page in sorted(ROOT.glob("Docs/reference/*.md"))
     for step in re.findall(r"(?ms)^````markdown good step\n(.*?)^````$", page.read_text())]

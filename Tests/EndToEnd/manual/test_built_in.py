@@ -12,8 +12,6 @@ from support.program import Program, free_port
 from support.server import Server
 from support.terminal import Terminal
 
-pytestmark = pytest.mark.quick
-
 PAGES = {str(page.relative_to(ROOT / "Docs").with_suffix("")) for page in ROOT.glob("Docs/*/*.md")}
 
 

@@ -2,10 +2,7 @@
 
 import re
 
-import pytest
 from support.paths import ROOT
-
-pytestmark = pytest.mark.quick
 
 
 def test_the_page_builds_a_lab_with_cases(program):

@@ -3,10 +3,7 @@
 import json
 import re
 
-import pytest
 from support.paths import ROOT
-
-pytestmark = pytest.mark.quick
 
 
 def documented():

@@ -5,13 +5,11 @@ import shutil
 import subprocess
 import tarfile
 
-import pytest
 from support.paths import ROOT
 
 ARCHIVES = "Sources/Labs/CEmbeddedLabs/released"
 
 
-@pytest.mark.quick
 def test_archive_does_not_depend_on_times_modes_or_hidden_files(tmp_path):
     for folder in (ARCHIVES, ".ci", "labs/topic"):
         (tmp_path / folder).mkdir(parents=True)

@@ -41,12 +41,9 @@ ENDED_ATTEMPTS["0.9.0"] = {("Learner B", "orchard/exam")}
 
 
 def level(test, version, database, oldest):
-    """`make test` opens only the oldest release, which needs every migration, and only in SQLite.
-
-    Without --all, whole stores are replayed only for that release and the final ones.
-    """
+    """Without --all, stores are replayed only for the oldest release, which needs every migration, and the final ones."""
     if version == oldest:
-        return pytest.mark.quick if database == "sqlite" else ()
+        return ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
         is_sampled = version in FINAL and database == "sqlite"
     else:

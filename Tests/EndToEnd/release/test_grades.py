@@ -8,7 +8,6 @@ from support.server import Server
 from support.visitor import Visitor
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("version", ["0.1.0", "0.2.0"])
 def test_grades_and_totals_are_the_same(program, tmp_path, version):
     (tmp_path / "data").mkdir()

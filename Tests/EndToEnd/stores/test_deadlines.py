@@ -2,12 +2,10 @@
 
 import time
 
-import pytest
 from support.waiting import eventually
 from support.writing import LAB, SOLUTION
 
 
-@pytest.mark.quick
 def test_unchecked_tasks_count_on_request(program):
     (program.folder / "labs/shop").mkdir(parents=True)
     (program.folder / "labs/shop/first.md").write_text(LAB)

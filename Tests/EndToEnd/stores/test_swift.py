@@ -12,7 +12,7 @@ TEST_PROGRAM = BUILD / "ShardLabPackageTests.xctest"
 TIMEOUT = 1200
 # They run separately, because rows would expire while their tasks wait for other tests.
 EXPIRING = "RemoteStopTests"
-# These suites do not use PostgreSQL, and `make test` runs them.
+# These suites do not use PostgreSQL, and the suite `swift` runs them.
 WITHOUT_POSTGRES = """
     AsyncLock AttemptLock AttemptScore BadFile BatchWriter ClassDate CommandHistory CourseRules DataFolder
     LongComputationQueue Migration ReplacedFile Sharing ZoneFile""".split()

@@ -3,10 +3,7 @@
 import re
 from urllib.request import urlopen
 
-import pytest
 from support.server import Server
-
-pytestmark = pytest.mark.quick
 
 
 def test_a_changed_asset_needs_only_a_reload(program, tmp_path):

@@ -14,8 +14,6 @@ from support.paths import ROOT
 
 from .machine import PACKAGES, SUPPORTED, Machine
 
-pytestmark = pytest.mark.quick
-
 ESTIMATE = "The full build takes"
 FULL, QUICK = ".build/release/shardlab", ".build/quick/release/shardlab"
 UNHANDLED = "found 1 file(s) which are unhandled; explicitly declare them as resources or exclude from the target"
@@ -89,7 +87,7 @@ def test_options_of_swift_build(machine):
 def test_arguments_of_make_do_not_change_the_environment_of_swift_build(machine):
     machine.during_build('env >"$MACHINE/environment"')
     environments = []
-    for arguments in ([], ["--jobs", "2", "DEADLINE=1", "SUITES=browser lti", "PREFIX=/opt"]):
+    for arguments in ([], ["--jobs", "2", "DEADLINE=1", "SOFT_DEADLINE=1", "ROTATION=1", "SUITES=browser lti", "PREFIX=/opt"]):
         machine.make("build", *arguments)
         environments.append(sorted((machine.path / "environment").read_text().splitlines()))
     assert environments[0] == environments[1]
@@ -262,7 +260,7 @@ def test_run_without_a_terminal_builds_once_and_plays_the_labs(machine):
 
 def test_serve_uses_the_quick_build_until_there_is_a_full_one(machine):
     def serve(start, program):
-        machine.during_build(f'[ "$SHARDLAB_BUILD" = "{"quick" if program == QUICK else ""}" ] || exit 1')
+        machine.during_build(f'[ "$SHARDLAB_BUILD" = "{"quick" if program == QUICK else "release"}" ] || exit 1')
         [line] = machine.make("serve").splitlines()
         assert line.startswith(start)
         assert len(machine.calls("swift")) == 1
@@ -277,11 +275,24 @@ def test_serve_uses_the_quick_build_until_there_is_a_full_one(machine):
     serve("Using the full build.", FULL)
 
 
-@pytest.mark.parametrize("target", ["build", "test", "install", "package", "wheel", "release"])
-def test_only_the_full_build_is_tested_and_shipped(machine, target):
+@pytest.mark.parametrize("target", ["build", "install", "package", "wheel", "release"])
+def test_only_the_full_build_is_shipped(machine, target):
     machine.make("serve")
     commands = machine.make("--dry-run", target)
     assert ".ci/build release shardlab" in commands and ".build/quick" not in commands
+
+
+def test_make_test_shares_the_quick_build_and_its_environment_with_make_serve(machine):
+    for script in ("setup", "test"):
+        (machine.checkout / ".ci" / script).write_text("#!/bin/sh\n")
+    machine.during_build('env >"$MACHINE/environment"')
+    environments = []
+    for target in ("serve", "test"):
+        machine.make(target)
+        environments.append(sorted((machine.path / "environment").read_text().splitlines()))
+    assert environments[0] == environments[1]
+    assert "SHARDLAB_BUILD=quick" in environments[1]
+    assert not (machine.checkout / FULL).exists()
 
 
 def test_sudo_make_install_does_not_take_the_quick_build(machine):

@@ -1,22 +1,22 @@
 """`.ci/test` and `.ci/run`, in a repository whose suites are shell commands."""
 
 import os
+import random
 import re
 import runpy
 import shutil
 import subprocess
+import sys
 import time
 
 import pytest
 from support.paths import LAB_IDS, ROOT
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.fixture
 def checkout(tmp_path):
     (tmp_path / ".ci").mkdir()
-    for name in ("run", "test", "results.py"):
+    for name in ("run", "test", "batches.py", "discovery.py", "results.py", "running.py"):
         shutil.copy(ROOT / ".ci" / name, tmp_path / ".ci")
     (tmp_path / ".gitignore").write_text(".build\n")
     subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
@@ -31,60 +31,129 @@ def commit(checkout, message):
         cwd=checkout, check=True, env=os.environ | {"GIT_AUTHOR_DATE": date, "GIT_COMMITTER_DATE": date})
 
 
-def run(checkout, commands, *options):
-    suites = ", ".join(f"Suite({name!r}, ['sh', '-c', {command!r}])" for name, command in commands.items())
-    (checkout / ".ci/suites.py").write_text(
-        (ROOT / ".ci/suites.py").read_text() + f"\nLEVELS = {{'level': lambda: [{suites}]}}\n")
-    return subprocess.run([checkout / ".ci/test", "level", *map(str, options)], capture_output=True, text=True)
+STAND_INS = """
+def stand_in(name, tests):
+    def command(some):
+        return ["sh", "-ec", "; ".join(some)]
+
+    batching = Batching("tests", lambda: [[test] for test in tests], lambda test: test == tests[0], command, size=1)
+    return Suite(name, command(tests), forbidden=UNACCEPTED_RISK, batching=batching)
+"""
+# The runner reads the time from a file, so that a test decides when a deadline passes.
+WITH_CLOCK = """
+import os, runpy, sys, time
+time.time = lambda: os.stat(".build/clock").st_mtime
+sys.path.insert(0, ".ci")
+runpy.run_path(".ci/test", run_name="__main__")
+"""
+DEADLINES = ["--soft-deadline", 78, "--deadline", 87]
+
+
+def at(seconds):
+    return f"touch -d @{seconds} .build/clock"
+
+
+def hang_until(seconds):
+    return f"{at(seconds)}; exec sleep 600"
+
+
+def run(checkout, suites, *options):
+    """Each suite is a command, or a list of commands of which the first is required. The clock starts at 1."""
+    tests = {name: [each] if isinstance(each, str) else each for name, each in suites.items()}
+    levels = f"LEVELS = {{'level': lambda: [stand_in(*item) for item in {tests!r}.items()]}}\n"
+    (checkout / ".ci/suites.py").write_text((ROOT / ".ci/suites.py").read_text() + STAND_INS + levels)
+    subprocess.run(f"mkdir -p .build; {at(1)}", shell=True, cwd=checkout, check=True)
+    command = [sys.executable, "-c", WITH_CLOCK, "level", *map(str, options)]
+    return subprocess.run(command, cwd=checkout, capture_output=True, text=True)
 
 
 def summary(result):
     """The lines after the blank one, without times."""
     return [re.sub(r" +", " ", re.sub(r"\d+ s +\d+ s CPU", "", line))
-            for line in result.stdout.rpartition("\n\n")[2].splitlines()]
+            for line in result.stdout.rpartition("\n\n")[2].strip().splitlines()]
 
 
 def test_run_ends_with_skips_by_reason_then_suites_and_total(checkout):
     swift = """printf '%s\\n' '➜ Suite S skipped: "no proxy"' '➜ Test "a" skipped: "no proxy"' \\
         '➜ Test b() skipped: "only with --all"' '3 tests passed'"""
     python = "echo 'SKIPPED [2] test_a.py:3: no proxy'; echo 'the cause'; echo '1 failed'; exit 1"
-    result = run(checkout, {"swift": swift, "python": python})
+    result = run(checkout, {"swift": swift, "python": python}, "--rotation", 7)
     assert result.returncode == 1
     assert "    the cause\n" in result.stdout
     assert summary(result) == [
         "Skipped 3 tests: no proxy", "Skipped 1 test: only with --all", "ok swift 3 tests passed",
-        "FAILED python 1 failed", "FAILED total 1 of 2 passed; failed: python"]
+        "FAILED python 1 failed", "FAILED total 1 of 2 passed; failed: python",
+        "To repeat what failed: make test-level ROTATION=7 SUITES='python'"]
 
 
-def test_deadline_names_what_it_stopped_and_left_out(checkout):
-    result = run(checkout, {"one": "exec sleep 60", "two": "exec sleep 60"}, "--jobs", 1, "--deadline", time.time() + 5)
-    assert result.returncode == 0
-    assert summary(result)[-1] in [
-        f"ok total 0 of 2 passed; stopped: {first}; left out: {second}"
-        for first, second in (("one", "two"), ("two", "one"))]
-
-
-@pytest.mark.parametrize("line", ["FAILED test_a.py::test_b", "..F."])
-def test_failure_before_the_deadline_counts(checkout, line):
-    result = run(checkout, {"one": f"echo '{line}'; exec sleep 60"}, "--deadline", time.time() + 5)
+def test_no_time_fails(checkout):
+    result = run(checkout, {"one": ["true", "echo"]}, "--deadline", 1)
     assert result.returncode == 1
-    assert summary(result)[-1] == "FAILED total 0 of 1 passed; failed: one"
+    assert "not started before the deadline" in result.stdout
 
 
-def test_order_depends_on_the_commit_only_near_a_deadline(checkout):
-    names = list("abcdefghijkl")
+def test_required_sample_that_hangs_fails(checkout):
+    result = run(checkout, {"one": [hang_until(87), "true"]}, *DEADLINES)
+    assert result.returncode == 1
+    assert "required tests were still running" in result.stdout
 
-    def order(*options):
-        return re.findall(r"Running (\w)", run(checkout, dict.fromkeys(names, "true"), "--jobs", 12, *options).stdout)
 
-    deadline = ("--deadline", time.time() + 600)
-    assert order() == names
-    assert order("--deadline", time.time() + 3600) == names
-    first = order(*deadline)
-    assert sorted(first) == names
-    assert order(*deadline) == first
-    commit(checkout, "second")
-    assert order(*deadline) != first
+def test_required_samples_run_first_and_after_the_soft_deadline(checkout):
+    result = run(checkout, {"one": [at(86), "false"], "two": "echo fine"}, *DEADLINES, "--jobs", 1, "--rotation", 7)
+    assert result.returncode == 0
+    assert summary(result) == [
+        "partial one 1 of 2 tests ran", "ok two fine", "ok total 1 of 2 passed in full; partial: one",
+        "To run the partial suites in full: make test-level ROTATION=7 SUITES='one'"]
+
+
+def test_stopped_tests_do_not_count_as_passed(checkout):
+    for _ in range(2):
+        result = run(checkout, {"one": ["true", hang_until(78)]}, *DEADLINES, "--continue")
+        assert result.returncode == 0
+        assert summary(result)[0] == "partial one 1 of 2 tests ran"
+
+
+@pytest.mark.parametrize("line", [
+    "FAILED test_a.py::test_b", "..F.", "✘ Test a() recorded an issue", "a/b: 1 of 9 tests failed with 1 seed.",
+    'b.md:3: risk "x"', "seed 3 failed; replay: x", "seed 3: crashes with signal 4",
+])
+def test_failure_before_a_slow_test_counts(checkout, line):
+    result = run(checkout, {"one": ["true", f"echo '{line}'; {hang_until(78)}"]}, *DEADLINES)
+    assert result.returncode == 1
+    assert "FAILED total 0 of 1 passed; failed: one" in summary(result)
+
+
+def test_one_failed_batch_fails_its_suite(checkout):
+    result = run(checkout, {"one": ["true", "echo broken; false", "echo"]}, *DEADLINES)
+    assert result.returncode == 1
+    assert summary(result)[0] == "FAILED one 2 of 3 tests ran in batches that passed; broken"
+
+
+def test_suite_without_a_required_test_fails(checkout):
+    assert "FAILED one the required sample has no tests" in summary(run(checkout, {"one": []}, *DEADLINES))
+
+
+def test_only_a_silent_suite_times_out(checkout):
+    later = int(time.time()) + 86_400
+    slow = f"touch -d @{later} .build/logs/one.log; {at(later)}; sleep 0.5"
+    assert run(checkout, {"one": slow}).returncode == 0
+    assert summary(run(checkout, {"one": hang_until(later)}))[0] == "FAILED one no output for 1800 s"
+
+
+def test_every_test_comes_first_for_some_commit(checkout):
+    suites = {name: ["true", *(f"echo {name}{n} >>.build/ran; {at(78)}" for n in (1, 2))] for name in "ab"}
+
+    def first():
+        run(checkout, suites, *DEADLINES, "--jobs", 1)
+        return (checkout / ".build/ran").read_text().split()[-1]
+
+    seen = {first(), first()}
+    assert len(seen) == 1
+    for number in range(60):
+        if len(seen) < 4:
+            commit(checkout, str(number))
+            seen.add(first())
+    assert seen == {"a1", "a2", "b1", "b2"}
 
 
 def test_continue_runs_only_what_has_not_passed(checkout):
@@ -93,20 +162,41 @@ def test_continue_runs_only_what_has_not_passed(checkout):
     assert re.findall(r"Running (\w+)", run(checkout, commands, "--continue").stdout) == ["bad"]
 
 
-def test_ci_gives_only_the_integration_suites_a_deadline(checkout):
-    (checkout / "Makefile").write_text("run setup-integration build test test-integration:\n\t@echo $@ $(DEADLINE)\n")
+def test_ci_gives_only_the_integration_suites_deadlines(checkout):
+    (checkout / "Makefile").write_text(
+        "run setup-integration build test test-integration:\n\t@echo $@ $(SOFT_DEADLINE) $(DEADLINE)\n")
     start = int(time.time())
-    environment = {"PATH": os.environ["PATH"]}
-    *_, quick, integration = subprocess.check_output([checkout / ".ci/run"], env=environment, text=True).splitlines()
-    assert quick == "test"
-    assert start <= int(integration.removeprefix("test-integration ")) - 82 * 60 <= time.time()
+    lines = subprocess.check_output([checkout / ".ci/run"], env={"PATH": os.environ["PATH"]}, text=True).splitlines()
+    assert lines[:2] == ["run", "test"]
+    soft, hard = map(int, lines[-1].removeprefix("test-integration ").split())
+    assert start <= soft - 78 * 60 == hard - 87 * 60 <= time.time()
 
 
-def test_ci_proves_every_lab_once(monkeypatch):
+@pytest.fixture
+def suites(monkeypatch):
     monkeypatch.chdir(ROOT)
-    levels = runpy.run_path(".ci/suites.py")["LEVELS"]
-    commands = [suite.command for level in ("quick", "integration") for suite in levels[level]()]
-    assert sorted(lab for command in commands if command[-1] == "--strict" for lab in command[2:-1]) == LAB_IDS
+    monkeypatch.syspath_prepend(ROOT / ".ci")
+    monkeypatch.setattr(sys, "dont_write_bytecode", True)
+    return runpy.run_path(".ci/suites.py")
+
+
+def test_integration_has_every_folder_and_proves_every_lab_once(suites):
+    by_name = {suite.name: suite for suite in suites["integration"]()}
+    tests = ROOT / "Tests/EndToEnd"
+    assert {file.relative_to(tests).parts[0] for file in tests.rglob("test_*.py")} <= by_name.keys()
+    batches = by_name["labs"].batching.split(random.Random(1))
+    assert sorted(lab for batch in batches for lab in batch.command[2:-1]) == LAB_IDS
+
+
+def test_the_six_labs_that_changed_last_are_required(suites, checkout, monkeypatch):
+    monkeypatch.chdir(checkout)
+    (checkout / "labs/t").mkdir(parents=True)
+    for name in [*"abcdefgh", "a.test", "enhancements"]:
+        (checkout / f"labs/t/{name}.md").touch()
+        subprocess.run(["git", "add", "labs"], check=True)
+        commit(checkout, name)
+    required, *_ = suites["strict"](suites["lab_ids"]()).batching.split(random.Random(1))
+    assert required.command[2:-1] == [f"t/{name}" for name in "adefgh"]
 
 
 @pytest.mark.parametrize(("keys", "status"), [("", 1), ("accepts: { weak-write-concern: It is a test. }", 0)])
@@ -134,7 +224,7 @@ risks().length == 1   // Change the default write concern.
 db.adminCommand({{ setDefaultRWConcern: 1, defaultWriteConcern: {{ w: 1 }} }})
 ```
 """)
-    levels = f"\nPROGRAM = {str(program_path)!r}\nLEVELS = {{'level': lambda: [strict('labs', 'lab.md')]}}\n"
+    levels = f"\nPROGRAM = {str(program_path)!r}\nLEVELS = {{'level': lambda: [strict(['lab.md'])]}}\n"
     (checkout / ".ci/suites.py").write_text((ROOT / ".ci/suites.py").read_text() + levels)
     result = subprocess.run([checkout / ".ci/test", "level"], capture_output=True, text=True)
     assert result.returncode == status, result.stdout

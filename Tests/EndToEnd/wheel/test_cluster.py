@@ -12,8 +12,6 @@ from shardlab import Cluster, CommandError, SandboxError
 from support.processes import is_running
 from support.waiting import eventually
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.fixture
 def start(program_path):

@@ -7,8 +7,6 @@ from pymongo.errors import OperationFailure
 
 from . import raw
 
-pytestmark = pytest.mark.quick
-
 
 def server_time(client):
     return client.admin.command("serverStatus")["localTime"].replace(tzinfo=UTC)

@@ -9,8 +9,6 @@ from support.waiting import TIMEOUT, eventually
 
 from . import raw
 
-pytestmark = pytest.mark.quick
-
 
 def test_a_waiting_stream_survives_a_failover_and_a_migration(start):
     sandbox = start("--shards", "2")

@@ -10,8 +10,6 @@ import pytest
 from pymongo.errors import OperationFailure
 from support.waiting import TIMEOUT
 
-pytestmark = pytest.mark.quick
-
 LOGIN = ("--user", "ann", "--password", "secret")
 
 

@@ -49,7 +49,6 @@ def test_stalled_uploads_are_closed_when_the_buffers_are_full(sandbox, client, c
     client.db.a.insert_one({})
 
 
-@pytest.mark.quick
 def test_a_transaction_parks_only_the_conflicting_write_and_survives_its_connection(sandbox, client, connect):
     client.db.a.insert_one({"_id": 1, "n": 0})
     session = {"id": bson.Binary.from_uuid(uuid.uuid4())}
@@ -92,7 +91,6 @@ def test_fail_command_hits_only_the_named_application(sandbox, client):
         named.db.a.find_one()
 
 
-@pytest.mark.quick
 def test_close_connection_closes_the_socket_and_the_driver_retries(sandbox, client):
     fail_command(client, failCommands=["insert"], closeConnection=True)
     with pytest.raises(AutoReconnect):

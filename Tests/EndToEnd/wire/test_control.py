@@ -6,8 +6,6 @@ import subprocess
 import pytest
 from support.waiting import TIMEOUT
 
-pytestmark = pytest.mark.quick
-
 SANDBOX = ("sandbox", "--port", 0, "--control")
 
 

@@ -21,7 +21,6 @@ def ids(cursor):
     return [document["_id"] for document in cursor]
 
 
-@pytest.mark.quick
 def test_cursors_return_every_document(fill):
     collection, everything = fill(20, 1_000_000), list(range(20))
     assert sorted(ids(collection.find())) == everything
@@ -33,7 +32,6 @@ def test_cursors_return_every_document(fill):
     assert ids(collection.aggregate([{"$sort": {"_id": 1}}, {"$limit": 18}], batchSize=18)) == everything[:18]
 
 
-@pytest.mark.quick
 def test_a_default_first_batch_of_101_documents_is_limited_in_size(fill):
     assert sorted(ids(fill(101, 200_000).find())) == list(range(101))
 

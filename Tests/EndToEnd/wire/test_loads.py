@@ -3,8 +3,6 @@
 import pytest
 from pymongo.errors import ExecutionTimeout
 
-pytestmark = pytest.mark.quick
-
 
 def test_diagnostics_show_queries(sandbox, client):
     orders = client.shop.orders

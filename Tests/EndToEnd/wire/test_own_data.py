@@ -5,8 +5,6 @@ import json
 import pytest
 from support.sandbox import Sandbox
 
-pytestmark = pytest.mark.quick
-
 TABLE = "tenant,number\nacme,1\nacme,2\nother,3\nacme,4\n"
 
 

@@ -3,12 +3,9 @@
 import struct
 
 import bson
-import pytest
 from support.waiting import eventually
 
 from . import raw
-
-pytestmark = pytest.mark.quick
 
 PING = raw.message({"ping": 1})
 

@@ -6,7 +6,7 @@ from support.tools import missing
 
 @pytest.fixture
 def models(cluster, db):
-    """Imported here, because `make test` collects this file without MongoEngine."""
+    """Imported here, so that this file can be collected without MongoEngine."""
     try:
         from . import models
     except ImportError:

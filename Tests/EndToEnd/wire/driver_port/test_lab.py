@@ -106,7 +106,6 @@ def assert_submission_is_complete(program):
     assert 5 <= page.count("(external commands)") <= 20, "The report does not list each run of the worker once."
 
 
-@pytest.mark.quick
 @pytest.mark.timeout(900)
 def test_in_a_terminal(program, start_front, skips_failures):
     terminal = start_front(Terminal)

@@ -1,0 +1,42 @@
+"""Splits a suite into its required sample and batches of its other tests."""
+
+import random
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from discovery import DiscoveryError
+
+
+@dataclass(frozen=True)
+class Batch:
+    command: list[str]
+    is_required: bool = True
+    # The number of tests.
+    count: int = 1
+
+
+@dataclass(frozen=True)
+class Batching:
+    # What the summary calls the tests, such as "labs".
+    unit: str
+    # Lists the tests, in groups that should run together, for example because they share a server.
+    groups: Callable[[], list[list[str]]]
+    is_required: Callable[[str], object]
+    command: Callable[[list[str]], list[str]]
+    # A batch takes further groups until it has this many tests.
+    size: int
+
+    def split(self, rng: random.Random) -> list[Batch]:
+        groups = self.groups()
+        tests = [test for group in groups for test in group]
+        required = [test for test in tests if self.is_required(test)]
+        if not required:
+            raise DiscoveryError("the required sample has no tests")
+        others: list[list[str]] = [[]]
+        for group in rng.sample(groups, len(groups)):
+            if len(others[-1]) >= self.size:
+                others.append([])
+            others[-1] += [test for test in group if test not in required]
+        return [
+            Batch(self.command(sorted(batch, key=tests.index)), batch is required, len(batch))
+            for batch in [required, *others] if batch]

@@ -1,0 +1,125 @@
+"""Runs the batches of suites, and collects their results."""
+
+import contextlib
+import os
+import re
+import resource
+import shlex
+import signal
+import subprocess
+import time
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from batches import Batch
+from results import Output, Result, Status
+from suites import Suite
+
+LOGS = Path(".build/logs")
+# A suite that prints nothing for this many seconds has hung.
+MAX_SILENCE = 30 * 60
+# After SIGTERM, a suite has this many seconds to stop its servers.
+GRACE = 20
+
+
+@dataclass(frozen=True, eq=False)
+class Job:
+    suite: Suite
+    batch: Batch
+    # The suite's name, followed by a number unless the batch is the required one.
+    name: str
+    # A Unix time.
+    deadline: float
+
+
+def cpu_seconds_of_children() -> float:
+    """A child counts once it has been waited for, together with the descendants that it has waited for."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+class Run:
+    """A running job, in a process group of its own."""
+
+    def __init__(self, job: Job) -> None:
+        self.job: Job = job
+        self.log: Path = LOGS / f"{job.name}.log"
+        self.start: float = time.monotonic()
+        self.heading: str = f"$ {shlex.join(job.batch.command)}\n"
+        self.log.write_text(self.heading)
+        with self.log.open("a") as log:
+            self.process: subprocess.Popen[bytes] = subprocess.Popen(
+                job.batch.command, env=os.environ | job.suite.environment, stdin=subprocess.DEVNULL, stdout=log,
+                stderr=log, start_new_session=True)
+
+    def stop(self) -> None:
+        """Also kills the processes that the suite has left behind."""
+        self.process.terminate()
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self.process.wait(GRACE)
+        with contextlib.suppress(ProcessLookupError, PermissionError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+
+    def read_output(self) -> Output:
+        return Output(self.log.read_text(errors="replace").removeprefix(self.heading))
+
+    def poll(self) -> Result | None:
+        """Returns None while the job makes progress and has time left."""
+        cpu_before = cpu_seconds_of_children()
+        code = self.process.poll()
+        has_hung = time.time() - self.log.stat().st_mtime > MAX_SILENCE
+        if code is None and not has_hung and time.time() < self.job.deadline:
+            return None
+        # Stopping can make the running test fail, so only the output before it counts.
+        status, summary = self.verdict(code, self.read_output(), has_hung)
+        self.stop()
+        output = self.read_output()
+        if status == Status.FAILED:
+            print(f"{self.job.name} failed:", *output.failures, f"Full output: {self.log}", sep="\n    ", flush=True)
+        cpu_seconds = cpu_seconds_of_children() - cpu_before
+        seconds = time.monotonic() - self.start
+        return Result(self.job.suite.name, status, summary, seconds, cpu_seconds, output.skipped_tests)
+
+    def verdict(self, code: int | None, output: Output, has_hung: bool) -> tuple[Status, str]:
+        """`code` is None if the job is still running."""
+        if code and code < 0:
+            return Status.FAILED, f"killed by signal {-code} ({signal.strsignal(-code)})"
+        if code:
+            return Status.FAILED, output.summary
+        if self.job.suite.forbidden and (line := re.search(self.job.suite.forbidden, "\n".join(output.lines))):
+            return Status.FAILED, line[0]
+        if code == 0:
+            return Status.PASSED, output.summary
+        if has_hung:
+            return Status.FAILED, f"no output for {MAX_SILENCE} s"
+        if output.has_failed_test:
+            return Status.FAILED, "a test failed before the deadline"
+        if self.job.batch.is_required:
+            return Status.FAILED, "required tests were still running at the deadline"
+        return Status.PARTIAL, ""
+
+
+def run_all(jobs: list[Job], width: int) -> Iterator[tuple[Job, Result]]:
+    """Starts the jobs in order, but only one of each suite at a time, because its tests may share files or users."""
+    running: list[Run] = []
+    waiting = list(jobs)
+    try:
+        while waiting or running:
+            for job in list(waiting):
+                if time.time() >= job.deadline:
+                    waiting.remove(job)
+                    status = Status.FAILED if job.batch.is_required else Status.PARTIAL
+                    yield job, Result(job.suite.name, status, "not started before the deadline")
+                elif len(running) < width and all(run.job.suite is not job.suite for run in running):
+                    waiting.remove(job)
+                    print(f"Running {job.name}", flush=True)
+                    running.append(Run(job))
+            time.sleep(0.1)
+            for run in list(running):
+                if result := run.poll():
+                    running.remove(run)
+                    yield run.job, result
+    finally:
+        for run in running:
+            run.stop()
