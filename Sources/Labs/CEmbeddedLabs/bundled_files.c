@@ -679,6 +679,10 @@ static const unsigned char file_168[] = {
 #embed "released/0.8.0.tar.gz"
 };
 
+static const unsigned char file_169[] = {
+#embed "released/0.9.0.tar.gz"
+};
+
 static const struct bundled_file files[] = {
     {"Docs/README.md", file_0, sizeof file_0},
     {"Docs/connect/Drivers.md", file_1, sizeof file_1},
@@ -849,6 +853,7 @@ static const struct bundled_file files[] = {
     {"released/0.6.0.tar.gz", file_166, sizeof file_166},
     {"released/0.7.0.tar.gz", file_167, sizeof file_167},
     {"released/0.8.0.tar.gz", file_168, sizeof file_168},
+    {"released/0.9.0.tar.gz", file_169, sizeof file_169},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
