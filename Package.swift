@@ -186,7 +186,7 @@ let package = Package(
         labs.module("LabShell", ["LabSandbox", "ShellSyntax"]),
         labs.module("DataFiles", ["BSON", "Hashing", "Wording"], optimisation: .speed),
         labs.module("LabFormat", ["Assertions", "ShellSyntax", "DataFiles", "CCMark", yams]),
-        labs.module("LabEngine", ["LabFormat", "LabShell"]),
+        labs.module("LabEngine", ["LabFormat", "LabShell", "SystemIO"]),
         labs.module("LabLibrary", ["LabEngine", "SystemIO", "CBundle"]),
         labs.cModule("CBundle", ["CEmbeddedLabs", "CBuildInfo"]),
         labs.cModule("CEmbeddedLabs", exclude: ["released"]),

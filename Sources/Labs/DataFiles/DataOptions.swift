@@ -4,6 +4,8 @@ package struct DataOptions: Sendable, Hashable {
         case csv
         /// An array of documents, or one document after the other.
         case json
+        /// One collection from mongodump.
+        case bson
     }
 
     package enum FieldType: String, Sendable, CaseIterable {
@@ -35,6 +37,8 @@ package struct DataOptions: Sendable, Hashable {
     package var missing: [String] = []
     /// Files that go into the same collection need different numbers, so that their generated ids differ.
     package var idSeries = 0
+    /// Whether the notations of MongoDB's tools are detected, which would change the data of existing labs.
+    var isExport: Bool = false
 
     package init(format: Format) {
         self.format = format

@@ -14,11 +14,18 @@ package struct DataSet: Sendable {
     package internal(set) var hasOwnIDs: Bool = true
     /// Warnings about data that may not be read as the author intends.
     package internal(set) var warnings: [DataProblem] = []
+    /// Names the columns of an export that were not read as plain text.
+    package internal(set) var guessedTypes: DataProblem?
 
-    /// `text` is UTF-8 with `\n` line endings. Linear in its size.
+    /// Except in a dump, `text` is UTF-8 with `\n` line endings. Linear in its size.
     static func reading(_ text: [UInt8], _ options: DataOptions) -> Result<DataSet, DataProblem> {
         do throws(DataProblem) {
-            let data = options.format == .csv ? try CSVImport.read(text, options) : try JSONImport.read(text, options)
+            let data =
+                switch options.format {
+                case .csv: try CSVImport.read(text, options)
+                case .json: try JSONImport.read(text, options)
+                case .bson: try DumpImport.read(text, options)
+                }
             guard !data.documents.isEmpty else { throw .noDocuments }
             return .success(data)
         } catch {

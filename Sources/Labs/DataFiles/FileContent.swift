@@ -8,20 +8,38 @@ package final class FileContent: Sendable {
         weak var content: FileContent?
     }
 
-    /// UTF-8 with `\n` line endings.
+    /// UTF-8 with `\n` line endings, or the bytes of a dump.
     package let text: [UInt8]
     /// SHA-256 of `text` in hexadecimal, so it does not depend on the encoding or line endings of the file.
     package let hash: String
+    /// Nil for the file of a lab.
+    package let exportFormat: DataOptions.Format?
     private let parsed = Mutex<[DataOptions: Result<DataSet, DataProblem>]>([:])
 
     /// Limits the parse cache, because the preview may read a file with other options after each edit.
     private static let maxParsed = 8
     private static let instances = Mutex<[String: Weak]>([:])
 
-    private init(text: [UInt8], hash: String) {
+    private init(text: [UInt8], hash: String, exportFormat: DataOptions.Format? = nil) {
         self.text = text
         self.hash = hash
+        self.exportFormat = exportFormat
     }
+
+    /// A user's own file, in which the notations of MongoDB's tools are detected. It is neither shared nor stored.
+    ///
+    /// - Parameter suffix: The lower-case extension of the file's name.
+    package static func export(_ bytes: [UInt8], suffix: String) throws(DataProblem) -> FileContent {
+        if DumpImport.recognises(bytes) || suffix == "bson" && bytes.contains(0) {
+            return FileContent(text: bytes, hash: hash(of: bytes), exportFormat: .bson)
+        }
+        let content = try decoding(bytes)
+        let start = content.text.first { $0 > ASCII.space } ?? 0
+        let isJSON = suffix.firstRange(of: "json") != nil || !suffix.hasSuffix("sv") && "[{".utf8.contains(start)
+        return FileContent(text: content.text, hash: content.hash, exportFormat: isJSON ? .json : .csv)
+    }
+
+    private static func hash(of bytes: [UInt8]) -> String { Hexadecimal.text(HashFunction.sha256.hash(bytes).bytes) }
 
     /// Decodes and hashes the bytes of a file.
     package static func decoding(_ bytes: [UInt8]) throws(DataProblem) -> FileContent {
@@ -39,7 +57,7 @@ package final class FileContent: Sendable {
                 "Save it as UTF-8; in Excel, choose the file type \"CSV UTF-8\"")
         }
         let text = TextDecoding.normalizingLineEndings(decoded.text)
-        return shared(text: text, hash: Hexadecimal.text(HashFunction.sha256.hash(text).bytes))
+        return shared(text: text, hash: hash(of: text))
     }
 
     /// The instance for a text that was decoded and hashed earlier.
@@ -58,7 +76,10 @@ package final class FileContent: Sendable {
 
     /// The documents. Callers that arrive while the text is being parsed wait for that result.
     package func dataSet(_ options: DataOptions) -> Result<DataSet, DataProblem> {
-        parsed.withLock { parsed in
+        var options = options
+        options.format = exportFormat ?? options.format
+        options.isExport = exportFormat != nil
+        return parsed.withLock { [options] parsed in
             if let known = parsed[options] { return known }
             let result = DataSet.reading(text, options)
             if parsed.count >= Self.maxParsed { parsed = [:] }

@@ -81,6 +81,11 @@ struct ColumnTypeTests {
                 == "a=2024-01-02T00:00:00Z b=2024-01-13T00:00:00Z c=2024-02-01T00:00:00Z")
     }
 
+    @Test("The notations of MongoDB's tools stay text in the file of a lab")
+    func exportNotations() {
+        #expect(read("a,b[0],c\n65a0000000000000000000ff,x,[1]") == "a='65a0000000000000000000ff' b[0]='x' c='[1]'")
+    }
+
     @Test("A few other values keep a column as text, with a warning")
     func mixed() {
         #expect(column("1|n/a|2").hasPrefix("'1'|'n/a'|'2'|4: `v` has numbers, but is loaded as text because of `n/a`"))

@@ -28,14 +28,16 @@ struct DataFileOptions: ParsableArguments {
         do {
             let file = try DataFile(name: name, bytes: Array(data ?? Data()), options: read ?? "")
             for warning in file.data.warnings { Console.warn(Self.text(of: warning, in: name)) }
-            if !file.data.warnings.isEmpty { Console.printError("Give such options as in --read 'missing: [NA]'.") }
+            if file.data.warnings.contains(where: { !$0.remedy.isEmpty }) {
+                Console.printError("Give such options as in --read 'missing: [NA]'.")
+            }
             return file
         } catch {
             throw PlainError(Self.text(of: error, in: name))
         }
     }
 
-    fileprivate static func text(of problem: DataProblem, in file: String) -> String {
+    static func text(of problem: DataProblem, in file: String) -> String {
         TerminalText.cleanLine(problem.text(file: file, optionsPlace: "--read"))
     }
 }
@@ -43,7 +45,7 @@ struct DataFileOptions: ParsableArguments {
 /// `--load`, for the commands that start a cluster without a lab.
 struct LoadOptions: ParsableArguments {
     @Option(
-        help: ArgumentHelp("Load a CSV or JSON file: orders.csv becomes test.orders.", valueName: "file"),
+        help: ArgumentHelp("Load a CSV, JSON or BSON file: orders.csv becomes test.orders.", valueName: "file"),
         completion: .file())
     var load: String?
 
@@ -53,7 +55,11 @@ struct LoadOptions: ParsableArguments {
         guard load != nil || reading.read == nil else { throw ValidationError("--read requires --load.") }
     }
 
-    func file() throws(PlainError) -> DataFile? { try load.map(reading.file) }
+    func file() throws(PlainError) -> DataFile? {
+        guard let file = try load.map(reading.file) else { return nil }
+        if let types = file.data.guessedTypes { Console.printError(DataFileOptions.text(of: types, in: file.name)) }
+        return file
+    }
 
     func load(into sandbox: inout Sandbox) throws(PlainError) {
         guard let file = try file() else { return }

@@ -20,11 +20,32 @@ struct CSVImport {
         options.separator = DataOptions.Separator.allCases.first { $0.byte == layout.separator }
         let table = try CSVImport(grid(of: text, layout), options)
         try table.checkHeader()
-        let tree = try FieldTree(names: table.names, line: table.header.line)
-        let surveys = try table.surveys()
-        var data = try table.documents(tree, try ColumnSurvey.converters(for: surveys, options))
+        let tree = try FieldTree(names: table.names, line: table.header.line, isExport: options.isExport)
+        // The elements of an array share their type.
+        let fields = table.names.enumerated().map { options.types[$1] == nil ? tree.arrayFields[$0] ?? $1 : $1 }
+        try table.checkTypes(of: fields)
+        let firstColumns = Dictionary(zip(fields, fields.indices)) { first, _ in first }
+        let places = fields.compactMap { firstColumns[$0] }
+        let surveys = try table.surveys(of: fields, places: places)
+        let converters = try ColumnSurvey.converters(for: surveys, options)
+        var data = try table.documents(tree, places.map { converters[$0] })
         data.warnings = surveys.compactMap(\.warning) + table.unusualRows
+        if options.isExport {
+            let guessed = Set(places).sorted().map { converters[$0] }.filter { options.types[$0.name] == nil }
+            data.guessedTypes = describe(guessed, arrays: Set(tree.arrayFields.values))
+        }
         return data
+    }
+
+    private static func describe(_ converters: [ValueConverter], arrays: Set<String>) -> DataProblem? {
+        let guessed = converters.filter { $0.summary != nil || arrays.contains($0.name) }
+        guard let first = guessed.first else { return nil }
+        let types = guessed.map {
+            "\($0.name.quoted) as \($0.summary ?? "string")" + (arrays.contains($0.name) ? " in an array" : "")
+        }
+        return DataProblem(
+            "Types were guessed: \(listed(types))",
+            DataProblem.adding(DataProblem.types(first.name, .string)) + " to override one")
     }
 
     private init(_ grid: CSVGrid, _ options: DataOptions) throws(DataProblem) {
@@ -82,7 +103,10 @@ struct CSVImport {
                 line: header.line, "This row has numbers or dates where column names are expected",
                 "Add a row of names above the data, or name the line that has them with `header: \(header.line)`")
         }
-        if let unknown = options.types.keys.sorted().first(where: { !names.contains($0) }) {
+    }
+
+    private func checkTypes(of fields: [String]) throws(DataProblem) {
+        if let unknown = options.types.keys.sorted().first(where: { !fields.contains($0) }) {
             let known = names.filter { !$0.isEmpty }.map(\.quoted)
             throw DataProblem(
                 line: header.line, "`types` names \(unknown.quoted), which is not a column",
@@ -90,8 +114,9 @@ struct CSVImport {
         }
     }
 
-    private func surveys() throws(DataProblem) -> [ColumnSurvey] {
-        var surveys: [ColumnSurvey] = names.map { ColumnSurvey(name: $0, options) }
+    /// - Parameter places: For each column, the survey that gets its values.
+    private func surveys(of fields: [String], places: [Int]) throws(DataProblem) -> [ColumnSurvey] {
+        var surveys: [ColumnSurvey] = fields.map { ColumnSurvey(name: $0, options) }
         for row in rows {
             for index in row.cells {
                 let cell = grid.cells[index]
@@ -100,7 +125,7 @@ struct CSVImport {
                 grid.withBytes(of: cell) { bytes in
                     let value = bytes.trimmed
                     guard !missing.contains(value) else { return }
-                    surveys[column].add(value, isText: cell.isText, line: Int(cell.line))
+                    surveys[places[column]].add(value, isText: cell.isText, line: Int(cell.line))
                 }
             }
         }
@@ -127,6 +152,11 @@ struct CSVImport {
                     throw converters[column].problem(with: grid.withBytes(of: cell, \.text), line: Int(cell.line))
                 }
                 values[column] = value
+            }
+            if options.isExport, let name = tree.conflict(in: values) {
+                throw DataProblem(
+                    line: row.line, "\(name.quoted) is both a column and a nested document or array",
+                    "Rename one of them")
             }
             let id = try builder.id(given: tree.id(in: values), line: row.line)
             try builder.add(tree.document(id: id, values), line: row.line)

@@ -9,28 +9,17 @@ struct JSONImport {
     private var lines: [Int] = []
 
     static func read(_ text: [UInt8], _ options: DataOptions) throws(DataProblem) -> DataSet {
-        var (documents, lines) = try text.withUnsafeBufferPointer(parse).get()
-        try JSONTypes(options).apply(to: &documents, lines: lines)
-        var builder = DataSetBuilder(options)
-        for (document, line) in zip(documents, lines) {
-            let given: BSONValue? = document["_id"]
-            let id = try builder.id(given: given, line: line)
-            var identified = document
-            if given == nil || document.firstKey != "_id" {
-                identified = BSONDocument(reservingCapacity: document.bytes.count + 17)
-                identified.append("_id", id)
-                identified.append(fieldsOf: given == nil ? document : document.setting("_id", nil))
-            }
-            try builder.add(identified, line: line)
-        }
-        return builder.data
+        try text.withUnsafeBufferPointer { parse($0, options) }.get()
     }
 
-    private static func parse(_ text: ValueBytes) -> Result<([BSONDocument], [Int]), DataProblem> {
-        var reader = JSONImport(cursor: ByteCursor(text), transcoder: JSONTranscoder(text))
+    private static func parse(_ text: ValueBytes, _ options: DataOptions) -> Result<DataSet, DataProblem> {
+        var reader = JSONImport(
+            cursor: ByteCursor(text), transcoder: JSONTranscoder(text, readsDeprecatedTypes: options.isExport))
         do {
             try reader.readDocuments()
-            return .success((reader.documents, reader.lines))
+            var data = try DataSetBuilder.dataSet(of: &reader.documents, lines: reader.lines, options)
+            if reader.transcoder.hasDeprecatedTypes { data.warnings.append(.deprecatedTypes) }
+            return .success(data)
         } catch {
             return .failure(error)
         }

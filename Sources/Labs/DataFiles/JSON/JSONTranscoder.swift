@@ -6,9 +6,14 @@ import BSON
 struct JSONTranscoder {
     private var cursor: ByteCursor
     private var output: [UInt8] = []
+    private let readsDeprecatedTypes: Bool
+    private(set) var hasDeprecatedTypes: Bool = false
 
     /// `text` must be valid UTF-8 without NUL.
-    init(_ text: ValueBytes) { cursor = ByteCursor(text) }
+    init(_ text: ValueBytes, readsDeprecatedTypes: Bool = false) {
+        cursor = ByteCursor(text)
+        self.readsDeprecatedTypes = readsDeprecatedTypes
+    }
 
     /// Whether the last document was abandoned because of its size.
     var isTooLarge: Bool { output.count > BSONLimits.documentBytes }
@@ -29,7 +34,7 @@ struct JSONTranscoder {
         case UInt8(ascii: "{"):
             cursor.position += 1
             skipSpace()
-            if cursor.take("\"$") { return wrapper(from: start) }
+            if cursor.take("\"$") { return wrapper(from: start) ?? append(deprecatedValue(from: start)) }
             return elements(isArray: false, depth: depth) ? .document : nil
         case UInt8(ascii: "["):
             cursor.position += 1
@@ -131,6 +136,27 @@ struct JSONTranscoder {
         default: break
         }
         return append(value) ?? parsed(from: start)
+    }
+
+    /// The closest value to the object before the cursor, which the general parser has refused.
+    private mutating func deprecatedValue(from start: Int) -> BSONValue? {
+        guard readsDeprecatedTypes else { return nil }
+        // Without its first dollar sign, it is an ordinary document.
+        let rest = cursor.bytes[start..<cursor.position].drop { $0 != UInt8(ascii: "$") }.dropFirst()
+        guard let fields = try? ExtendedJSON.parse("{\"" + String(decoding: rest, as: UTF8.self)).document,
+            let value = fields.firstValue
+        else { return nil }
+        if fields.keys == ["binary", "$type"] {
+            let modern: BSONValue = ["$binary": ["base64": value, "subType": fields.values[1]]]
+            return try? ExtendedJSON.parse(ExtendedJSON.relaxed(modern))
+        }
+        hasDeprecatedTypes = true
+        switch fields.keys {
+        case ["code", "$scope"]: return value.string.map(BSONValue.javascript)
+        case ["symbol"]: return value
+        case ["dbPointer"]: return value.document?["$id"]
+        default: return nil
+        }
     }
 
     private mutating func parsed(from start: Int) -> BSONType? { append(parsedValue(from: start)) }

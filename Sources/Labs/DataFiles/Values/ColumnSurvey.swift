@@ -35,14 +35,16 @@ struct ColumnSurvey {
     private var shortYear: Example?
     /// Whether a date with a two-digit year proves that the year comes last.
     private var provesYearLast = false
+    private var notation: ExportNotation?
 
     init(name: String, _ options: DataOptions) {
         (self.name, declared, decimal) = (name, options.types[name], options.decimal)
+        if options.isExport, declared == nil { notation = ExportNotation() }
     }
 
     /// `bytes` is trimmed and not empty.
     mutating func add(_ bytes: ValueBytes, isText: Bool, line: Int) {
-        guard declared != .string, declared != .json else { return }
+        guard declared != .string, declared != .json, notation?.add(bytes) != false else { return }
         let kind = isText && declared == nil ? Kind.code : examine(bytes, line: line)
         if counts[kind.rawValue] == 0 { firstExamples[kind.rawValue] = Example(text: bytes.text, line: line) }
         counts[kind.rawValue] += 1
@@ -82,7 +84,8 @@ struct ColumnSurvey {
         case .date: return .date
         case .some: return .text
         case nil:
-            return numbersNeedingContext == total
+            if notation?.isObjectID == true { return .objectID }
+            return numbersNeedingContext == total || notation?.isText == true
                 ? .text : Kind.allCases.first { counts[$0.rawValue] == total } ?? .text
         }
     }
@@ -92,7 +95,7 @@ struct ColumnSurvey {
         let plurals: [(Kind, String)] = [
             (.number, "numbers"), (.date, "dates"), (.bool, "booleans"), (.objectID, "ids"),
         ]
-        guard declared == nil, counts[Kind.code.rawValue] == 0,
+        guard declared == nil, kind != .objectID, counts[Kind.code.rawValue] == 0,
             let (most, plural) = plurals.first(where: { counts[$0.0.rawValue] * 2 >= total })
         else { return nil }
         let others: [Example] = Kind.allCases.filter { $0 != most }.compactMap { firstExamples[$0.rawValue] }
@@ -110,16 +113,21 @@ struct ColumnSurvey {
         if options.separator == .semicolon, marks == [.point] { marks = [] }
         let orders = Set(surveys.filter { $0.kind == .date }.flatMap(\.orders.proven))
         let isYearLast = surveys.contains { $0.kind == .date && $0.provesYearLast }
+        let isFromMongoDB = options.isExport && options.separator == .comma && surveys.contains { $0.name == "_id" }
         var converters: [ValueConverter] = []
         for survey in surveys {
             switch survey.kind {
-            case .number: converters.append(try survey.numberConverter(others: marks))
+            case .number:
+                // MongoDB's tools never separate thousands.
+                let hasPoint = isFromMongoDB && survey.marks.ambiguous?.text.utf8.contains(ASCII.point) == true
+                converters.append(try survey.numberConverter(others: hasPoint && marks.isEmpty ? [.point] : marks))
             case .date:
                 converters.append(try survey.dateConverter(options.dates, others: orders, isYearLast: isYearLast))
             case .bool: converters.append(ValueConverter(name: survey.name, type: .bool))
             case .objectID: converters.append(ValueConverter(name: survey.name, type: .objectId))
             case .code, .text: converters.append(ValueConverter(name: survey.name, type: survey.declared ?? .string))
             }
+            converters[converters.count - 1].notation = survey.notation
         }
         return converters
     }

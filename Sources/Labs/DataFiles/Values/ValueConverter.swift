@@ -6,9 +6,23 @@ struct ValueConverter {
     let type: DataOptions.FieldType
     var mark = DataOptions.DecimalMark.point
     var order: DataOptions.DateOrder?
+    var notation: ExportNotation?
+
+    /// How the column is read, for a message; nil for plain text.
+    var summary: String? {
+        if notation?.hasJSON == true { return type == .string ? "json" : "json or \(type.rawValue)" }
+        if notation?.escapesFormulas == true { return "text without a leading apostrophe" }
+        return type == .string ? nil : type.rawValue
+    }
 
     /// Nil if the text is not a value of the type.
     func value(of text: ValueBytes) -> BSONValue? {
+        if let notation {
+            if notation.hasJSON, let value = ExportNotation.embeddedValue(text.trimmed) { return value }
+            if notation.escapesFormulas, ExportNotation.isEscapedFormula(text) {
+                return .string(String(decoding: text.dropFirst(), as: UTF8.self))
+            }
+        }
         if type == .string { return .string(text.text) }
         let bytes = text.trimmed
         switch type {

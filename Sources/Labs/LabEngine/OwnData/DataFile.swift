@@ -2,9 +2,10 @@ package import DataFiles
 import Foundation
 package import LabFormat
 package import LabSandbox
+import SystemIO
 import Wording
 
-/// A user's own export, read like a data file of a lab.
+/// A user's own export or dump, which may be gzipped.
 package struct DataFile: Sendable {
     package let name: String
     package let data: DataSet
@@ -24,11 +25,9 @@ package struct DataFile: Sendable {
     package init(name: String, bytes: [UInt8], options: String = "") throws(DataProblem) {
         guard bytes.count <= AttachedFile.maxBytes else { throw Self.tooLarge }
         self.name = name
-        let content = try FileContent.decoding(bytes)
-        let start = content.text.first { $0 > UInt8(ascii: " ") } ?? 0
-        let suffix = name.lowercased().split(separator: ".").last ?? ""
-        let isJSON = suffix.contains("json") || !suffix.hasSuffix("sv") && "[{".utf8.contains(start)
-        attached = AttachedFile(path: isJSON ? "data.json" : "data.csv", content: content)
+        let suffix = name.lowercased().split(separator: ".").last { $0 != "gz" } ?? ""
+        let content = try FileContent.export(Self.decompressed(bytes), suffix: String(suffix))
+        attached = AttachedFile(path: content.exportFormat == .csv ? "data.csv" : "data.json", content: content)
         let words = name.prefix { $0 != "." }.prefix(60).split { !$0.isASCII || !$0.isLetter && !$0.isNumber }
         collection = (words.first?.first?.isLetter == true ? words : ["data"] + words).joined(separator: "_")
         let keys = ["file: \(attached.path)", "into: \(Self.database).\(collection)", options.filter { !$0.isNewline }]
@@ -41,6 +40,16 @@ package struct DataFile: Sendable {
                 "Write them like `dates: day-first, missing: [NA]`")
         }
         data = try content.dataSet(entry.options).get()
+    }
+
+    private static func decompressed(_ bytes: [UInt8]) throws(DataProblem) -> [UInt8] {
+        guard bytes.starts(with: Gzip.signature) else { return bytes }
+        do { return try Gzip.decompress(bytes, maxBytes: AttachedFile.maxBytes) } catch {
+            guard case .damaged(let offset) = error else {
+                throw DataProblem(tooLarge.message + " after decompression", tooLarge.remedy)
+            }
+            throw DataProblem("The gzip file is truncated or damaged at byte \(offset)", "Copy or export it again")
+        }
     }
 
     package var namespace: String { "\(Self.database).\(collection)" }

@@ -15,7 +15,7 @@ package final class ReleasedLabs: Sendable {
         unpacked.withLock { unpacked in
             if let unpacked { return unpacked }
             let name = "released/\(version)"
-            guard let tar = BundledFiles.bytes(name + ".tar.gz").flatMap(Gzip.decompress) else {
+            guard let tar = BundledFiles.bytes(name + ".tar.gz").flatMap({ try? Gzip.decompress($0) }) else {
                 preconditionFailure("The archive of \(version) is missing or damaged.")
             }
             let folder = LabsFolder(name: name, files: Self.files(inTar: tar), origin: .bundled)

@@ -1,28 +1,40 @@
 import CZlib
 
-/// Reads gzip files that ShardLab has written. It trusts their stated size, so it must not be used for users' files.
 package enum Gzip {
-    /// Nil if the bytes are not one complete gzip member.
-    package static func decompress(_ bytes: [UInt8]) -> [UInt8]? {
-        guard bytes.starts(with: [0x1F, 0x8B]) else { return nil }
-        // gzip ends with the length of the original.
-        let count = bytes.suffix(4).reversed().reduce(0) { $0 << 8 | Int($1) }
-        var input = bytes
-        var output = [UInt8](repeating: 0, count: count)
-        var stream = z_stream()
-        let status = input.withUnsafeMutableBufferPointer { source in
-            output.withUnsafeMutableBufferPointer { target in
-                stream.next_in = source.baseAddress
-                stream.avail_in = uInt(source.count)
-                stream.next_out = target.baseAddress
-                stream.avail_out = uInt(count)
-                return withUnsafeMutablePointer(to: &stream) { stream in
-                    inflateInit2_(stream, 16 + MAX_WBITS, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-                    defer { inflateEnd(stream) }
-                    return inflate(stream, Z_FINISH)
-                }
+    package enum Failure: Error {
+        case tooLarge
+        /// The input is invalid at this offset, or ends there too early.
+        case damaged(offset: Int)
+    }
+
+    package static let signature: [UInt8] = [0x1F, 0x8B]
+
+    /// Reads all members of a file. It ignores their stated sizes, and stops as soon as the output exceeds `maxBytes`.
+    package static func decompress(_ bytes: [UInt8], maxBytes: Int = .max) throws(Failure) -> [UInt8] {
+        let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
+        let buffer = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 1 << 16)
+        stream.initialize(to: z_stream())
+        inflateInit2_(stream, 16 + MAX_WBITS, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
+        defer {
+            inflateEnd(stream)
+            stream.deallocate()
+            buffer.deallocate()
+        }
+        var output: [UInt8] = []
+        var status = Z_OK
+        bytes.withUnsafeBufferPointer { input in
+            stream.pointee.next_in = UnsafeMutablePointer(mutating: input.baseAddress)
+            stream.pointee.avail_in = uInt(input.count)
+            while status == Z_OK, output.count <= maxBytes {
+                stream.pointee.next_out = buffer.baseAddress
+                stream.pointee.avail_out = uInt(buffer.count)
+                status = inflate(stream, Z_NO_FLUSH)
+                output += UnsafeBufferPointer(rebasing: buffer.dropLast(Int(stream.pointee.avail_out)))
+                if status == Z_STREAM_END, stream.pointee.avail_in > 0 { status = inflateReset(stream) }
             }
         }
-        return status == Z_STREAM_END ? output : nil
+        guard output.count <= maxBytes else { throw .tooLarge }
+        guard status == Z_STREAM_END else { throw .damaged(offset: bytes.count - Int(stream.pointee.avail_in)) }
+        return output
     }
 }

@@ -155,7 +155,7 @@ final class ServeClient: @unchecked Sendable {
     /// Loads the playbacks that a browser plays after this reply to an input: that of a wait, or those of all forks.
     /// The last one may be an offer.
     func playbacks(after reply: Answer, on path: String) throws -> [Answer] {
-        let page = (Gzip.decompress(reply.body) ?? reply.body) + [0]
+        let page = ((try? Gzip.decompress(reply.body)) ?? reply.body) + [0]
         func contains(_ text: String) -> Bool {
             page.withUnsafeBufferPointer { $0.baseAddress.flatMap { strstr($0, text) } != nil }
         }
