@@ -1,4 +1,5 @@
 package import LabEngine
+import LabFormat
 import LabSandbox
 package import Scenes
 import SimKernel
@@ -77,7 +78,9 @@ extension Stage {
             focus = isStepScene ? SceneChoice.focus(of: session, in: sandbox, scene: type) : .everything
             focus.hidesPlans = session.step.parts.contains(Focus.noPlans)
             focus.since = session.secondsBeforeStep
-            focus.start = session.stepStartSandbox.now
+            // The setup of a free sandbox can run the user's own query.
+            let showsSetup = session.plan.lab.path.isEmpty && type.kind == IndexScene.kind
+            focus.start = showsSetup ? sandbox.start : session.stepStartSandbox.now
             focus.showsOnlySymptoms = session.hidesCase && !revealsCase
         }
     }

@@ -77,11 +77,19 @@ import Testing
         #expect(try compare(#"{"minute":1}"#, size: "500 GB").keys[0].largestBytes == nil)
     }
 
+    @Test(arguments: [("500GB", true, false), ("150GB", false, true), ("1GB", false, false)])
+    func rareValuesCanStillBeTooLarge(size: String, isLarge: Bool, isUnknown: Bool) throws {
+        let key = try compare(#"{"minute":"hashed"}"#, size: size).keys[0]
+        #expect(key.has(.largeValue) == isLarge)
+        #expect(key.unchecked.contains { $0.kind == .splitting } == isUnknown)
+    }
+
     @Test func theLargestTenantNeedsMoreChunks() throws {
         let pipeline = #"[{"$sort":{"n":1}},{"$match":{"tenant":"$$doc.tenant"}}]"#
         let routing = try compare(#"{"tenant":1,"n":1}"#, query: pipeline).keys[0].queries[0]
         #expect(routing.kind == .range)
         #expect(routing.typical == 1.0 / 90)
         #expect(abs(routing.mostFrequent - 0.4) < 0.02)
+        #expect([routing.shards, routing.shardsForLargest] == [1, 4])
     }
 }

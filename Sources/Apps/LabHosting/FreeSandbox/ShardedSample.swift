@@ -1,7 +1,7 @@
 import BSON
 import DataFiles
 import Foundation
-import LabEngine
+package import LabEngine
 import LabSandbox
 import QueryLanguage
 import ShardCluster
@@ -10,20 +10,26 @@ import ShardCluster
 package struct ShardedSample: Sendable {
     private let upload: String
     private let options: String
-    private let key: String
-    private let queries: [String]
+    private var question: KeyQuestion
 
     private static let prefix: String = "data-"
     /// The name is part of an index key in the store.
     private static let maxNameBytes: Int = 1_800
     private static let shards: Int = 4
     private static let maxChunks: Int = 12
+    /// Longer bounds would exceed the size limit of the setup.
+    private static let maxBoundBytes: Int = 2_500
+    /// These mark the parts of the name that are not queries.
+    private static let uniqueMark: String = "unique="
+    private static let orderMark: String = "order="
 
     /// Queries that do not fit into the name are left out.
-    package static func startingPoint(upload: String, options: String, key: String, queries: [String]) -> StartingPoint?
+    package static func startingPoint(upload: String, options: String, key: String, question: KeyQuestion)
+        -> StartingPoint?
     {
-        (0...queries.count).reversed().lazy.compactMap { count in
-            let parts = [upload, options, key] + queries.prefix(count)
+        let marked = question.unique.map { uniqueMark + $0 } + (question.order.map { [orderMark + $0] } ?? [])
+        return (0...question.queries.count).reversed().lazy.compactMap { count in
+            let parts = [upload, options, key] + marked + question.queries.prefix(count)
             return StartingPoint.named(prefix + Data(parts.joined(separator: "\0").utf8).base64EncodedString())
         }.first
     }
@@ -38,32 +44,51 @@ package struct ShardedSample: Sendable {
         guard parts.count >= 3 else { return nil }
         upload = parts[0]
         options = parts[1]
-        key = parts[2]
-        queries = Array(parts[3...])
+        question = KeyQuestion(keys: [parts[2]])
+        for part in parts[3...] {
+            if part.hasPrefix(Self.uniqueMark) {
+                question.unique.append(String(part.trimmingPrefix(Self.uniqueMark)))
+            } else if part.hasPrefix(Self.orderMark) {
+                question.order = String(part.trimmingPrefix(Self.orderMark))
+            } else {
+                question.queries.append(part)
+            }
+        }
     }
 
     func edition(on host: LabHost) throws(HostingError) -> LabEdition {
         let file: DataFile
-        let report: KeyReport
+        let comparison: KeyComparison
         do { file = try UploadedSample.file(upload, options: options, on: host) } catch {
             throw .notFound(error.message + ".")
         }
-        do { report = try KeyQuestion(keys: [key], queries: queries).answer(on: file).keys[0] } catch {
+        do { comparison = try question.answer(on: file) } catch {
             throw .notFound(error.message)
         }
+        let report = comparison.keys[0]
         if let reason = report.refused { throw .notFound(reason) }
-        let filters = report.queries.map { BSONValue.document($0.example).shellLiteral }
-        let finds = (filters.isEmpty ? [""] : filters).map {
-            "db.getCollection(\"\(file.collection)\").find(\($0))"
+        let collection = "db.getCollection(\"\(file.collection)\")"
+        let calls = comparison.advice.trials.map(\.calls)
+        let finds = (calls.isEmpty ? [".find()"] : calls).map { collection + $0 }
+        let unique = comparison.options.uniqueKeys.enumerated().map { number, key in
+            "try { \(collection).createIndex(\(key.orderedLiteral), { unique: true, name: \"unique_\(number + 1)\" }) } catch (duplicates) {}"
         }
+        let indexes = comparison.advice.indexes.map { "\(collection).createIndex(\($0.orderedLiteral))" }
         let text = """
-            `\(file.namespace)` is sharded by your key. Run a query, and see which shards the router asks.
+            ```shell setup
+            \((unique + indexes).joined(separator: "\n"))
+            \(finds[0]).explain()
+            ```
+
+            `\(file.namespace)` is sharded by your key\(indexes.isEmpty ? "" : ", and has the proposed indexes").
+            \(unique.isEmpty ? "" : "It has your unique indexes, unless the file violates them. ")\
+            Run a query, and see which shards the router asks.
 
             ```shell
             \(finds.joined(separator: "\n"))
             ```
 
-            After a query, the **Scene** menu also shows its indexes.
+            Choose **Index** in the **Scene** menu to see how the last query finds its documents.
             """
         let point = StartingPoint(
             name: StartingPoint.shards.name, title: "Your shard key", sandbox: "{ shards: \(Self.shards) }",
@@ -73,12 +98,23 @@ package struct ShardedSample: Sendable {
 
     /// A sample is too small for the balancer, so its chunks are placed before it is loaded.
     private static func setup(of namespace: String, _ report: KeyReport) -> String {
-        let sharding = "sh.shardCollection(\"\(namespace)\", \(report.text))"
+        let sharding = "sh.shardCollection(\"\(namespace)\", \(report.pattern.document.orderedLiteral))"
         guard !report.pattern.fields[0].hashed else { return sharding }
         let available = report.bounds.count - 1
         let count = min(available, maxChunks)
-        let bounds = (0...count).map { BSONValue.document(report.bounds[$0 * available / count].document).shellLiteral }
-        let moves = (0..<count).filter { $0 % shards > 0 }.map {
+        var kept = [report.bounds[0]]
+        let end = report.bounds[available]
+        for index in 1..<count {
+            // The start of a long text divides the chunks as well, and a value can be MinKey or MaxKey itself.
+            let fields = report.bounds[index * available / count].document.map { name, value in
+                (name, value.string.map { BSONValue.string(String($0.unicodeScalars.prefix(200))) } ?? value)
+            }
+            let bound = KeyBound(BSONDocument(fields))
+            let isBetween = kept[kept.count - 1].key < bound.key && bound.key < end.key
+            if isBetween, bound.document.orderedLiteral.utf8.count <= maxBoundBytes { kept.append(bound) }
+        }
+        let bounds = (kept + [end]).map(\.document.orderedLiteral)
+        let moves = kept.indices.filter { $0 % shards > 0 }.map {
             "sh.moveRange(\"\(namespace)\", \"shard-0\($0 % shards + 1)\", \(bounds[$0]), \(bounds[$0 + 1]))"
         }
         return ([sharding] + moves).joined(separator: "\n")

@@ -7,17 +7,27 @@ import SystemIO
 /// The export that the owner of a personal server has uploaded last. It is a file, so that any worker can read it.
 package struct UploadedSample: Sendable {
     private let folder: URL
+    private let ownerFile: URL
 
     private static let bundled: Result<DataFile, DataProblem> = Result { () throws(DataProblem) in
         try DataFile(name: SampleInvoices.name, bytes: SampleInvoices.bytes(count: 10_000))
     }
 
     package init(in store: DataStore) {
-        folder = (store.folder ?? .userDataFolder).appending(path: "uploaded-sample")
+        folder = store.sampleFolder
+        ownerFile = store.sampleOwnerFile
+    }
+
+    /// Nil if there is no upload, or it has expired.
+    package var id: String? {
+        try? deleteIfExpired()
+        return try? FileManager.default.contentsOfDirectory(atPath: folder.path).first {
+            $0 != ownerFile.lastPathComponent
+        }
     }
 
     /// Replaces the previous upload without parsing the new one, and returns its id.
-    package func save(_ bytes: [UInt8], name: String) throws -> String {
+    package func save(_ bytes: [UInt8], name: String, for learner: String) throws -> String {
         try delete()
         try FileManager.default.createDirectory(
             at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
@@ -25,6 +35,7 @@ package struct UploadedSample: Sendable {
             CharacterSet.alphanumerics.contains($0) || $0 == "." ? $0 : "-"
         }
         let id = Token.random() + "." + String(String.UnicodeScalarView(plain))
+        try Data(learner.utf8).write(to: ownerFile)
         try Data(bytes).write(to: folder.appending(path: id))
         return id
     }
@@ -47,9 +58,7 @@ package struct UploadedSample: Sendable {
     package static func file(_ id: String, options: String, on host: LabHost) throws(DataProblem) -> DataFile {
         guard !id.isEmpty else { return try bundled.get() }
         let upload = UploadedSample(in: host.store)
-        try? upload.deleteIfExpired()
-        guard host.addsLearners,
-            (try? FileManager.default.contentsOfDirectory(atPath: upload.folder.path))?.contains(id) == true,
+        guard host.addsLearners, upload.id == id,
             let data = try? Data(contentsOf: upload.folder.appending(path: id))
         else { throw DataProblem("This file is no longer stored", "Upload it again") }
         return try DataFile(name: name(of: id), bytes: Array(data), options: options)

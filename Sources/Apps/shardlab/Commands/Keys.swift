@@ -1,5 +1,6 @@
 import ArgumentParser
 import BSON
+import DataFiles
 import LabEngine
 import LabSandbox
 import LabTerminal
@@ -11,17 +12,21 @@ struct Keys: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Compare shard keys on an export of your data.",
         discussion: """
-            Shows for each key whether its values can be split, whether inserts crowd into one chunk, and which \
-            queries ask every shard. It needs no cluster. The file must be a fair sample of the collection.
+            Shows for each key whether its values can be split, whether inserts crowd into one chunk, and how many \
+            shards each query asks. It proposes indexes, and prints the commands to run. It needs no cluster. The \
+            file must be a fair sample of the collection.
             """)
 
-    @Argument(help: "A CSV or JSON file. Use - for standard input.", completion: .file())
+    @Argument(help: "A CSV, JSON or BSON file, which may be gzipped. Use - for standard input.", completion: .file())
     var file: String
 
     @Option(help: "A key to try, such as '{ tenant: 1 }'. Can be repeated. Without it, keys are proposed.")
     var key: [String] = []
 
-    @Option(help: #"A filter or pipeline, such as '{ tenant: "$$doc.tenant" }'. Can be repeated."#)
+    @Option(
+        help:
+            #"A query, filter or pipeline, such as 'db.orders.find({ tenant: "$$doc.tenant" }).limit(20)'. Can be repeated."#
+    )
     var query: [String] = []
 
     @Option(
@@ -31,11 +36,15 @@ struct Keys: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The field that gives the order of arrival. Defaults to ObjectIds, or the only date.", valueName: "field"))
+            "The field that gives the order of arrival. Otherwise it is guessed from ObjectIds and dates.",
+            valueName: "field"))
     var order: String?
 
     @Option(help: "The size of the whole collection, such as 500GB.")
     var size: String?
+
+    @Option(help: "The number of shards to plan for.")
+    var shards: Int = KeyComparison.Options().shards
 
     @OptionGroup var reading: DataFileOptions
 
@@ -44,12 +53,16 @@ struct Keys: ParsableCommand {
 
     func run() throws {
         let data = try reading.file(at: file)
-        let comparison: KeyComparison
+        let question = KeyQuestion(
+            keys: key, queries: query, unique: unique, order: order, size: size, shards: String(shards))
+        var comparison: KeyComparison
         do {
-            comparison = try KeyQuestion(keys: key, queries: query, unique: unique, order: order, size: size).answer(
-                on: data)
+            comparison = try question.answer(on: data)
         } catch {
             throw PlainError(TerminalText.cleanLine(error.message))
+        }
+        if let types = data.data.guessedTypes {
+            comparison.notes.insert(DataFileOptions.text(of: types, in: data.name), at: 0)
         }
         guard !json else { return try Console.print(ExtendedJSON.relaxed(.document(comparison.document))) }
         try Console.print(

@@ -28,7 +28,10 @@ extension DataStore {
             try Self.markSchedulesChanged(db)
             return (old, new)
         }
-        afterCommit { moveHistory(from: old.learner, to: new.learner) }
+        afterCommit {
+            moveHistory(from: old.learner, to: new.learner)
+            moveSample(from: old.learner, to: new.learner)
+        }
     }
 
     private static func highestRole(of person: Person, _ db: Database) throws -> String {

@@ -22,7 +22,10 @@ extension DataStore {
         var (people, attempts, hasErased): ([Person], [SavedAttempt], Bool) = ([], [], false)
         defer {
             afterCommit { [people, attempts, hasErased] in
-                for person in people { removeHistory(of: person.learner) }
+                for person in people {
+                    removeHistory(of: person.learner)
+                    removeSample(of: person.learner)
+                }
                 if hasErased { backend.cleanUp(afterDeleting: attempts) }
             }
         }

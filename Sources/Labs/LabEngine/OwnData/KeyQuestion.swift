@@ -4,6 +4,7 @@ import Foundation
 package import LabSandbox
 import LabShell
 package import QueryLanguage
+import Wording
 
 /// What to compare on a data file, as it was typed on the command line or into a form.
 package struct KeyQuestion: Sendable {
@@ -12,25 +13,42 @@ package struct KeyQuestion: Sendable {
     package var unique: [String]
     package var order: String?
     package var size: String?
+    package var shards: String?
 
     package init(
-        keys: [String] = [], queries: [String] = [], unique: [String] = [], order: String? = nil, size: String? = nil
+        keys: [String] = [], queries: [String] = [], unique: [String] = [], order: String? = nil, size: String? = nil,
+        shards: String? = nil
     ) {
         self.keys = keys
         self.queries = queries
         self.unique = unique
         self.order = order
         self.size = size
+        self.shards = shards
     }
 
     package func answer(on file: DataFile, addsProposals: Bool = false) throws(CommandError) -> KeyComparison {
         var options = KeyComparison.Options()
         options.keys = try keys.map(Self.pattern)
-        options.queries = try queries.map(Self.value)
+        var collections: Set<String> = []
+        for text in queries {
+            if Self.isLiteral(text) {
+                options.queries.append(try WrittenQuery.value(text))
+            } else {
+                let query = try WrittenQuery(text)
+                options.queries.append(try query.pipeline())
+                if let name = query.collection { collections.insert(name) }
+            }
+        }
+        guard collections.count <= 1 else {
+            throw .badValue("The queries must all read the same collection, not \(listed(collections.sorted())).")
+        }
+        options.collection = collections.first ?? file.collection
         options.unique = try unique.map(Self.pattern).map(\.keys)
         options.order = order
         options.addsProposals = addsProposals
         if let size { try options.setSize(size) }
+        if let shards { try options.setShards(Int(shards)) }
         return try KeyComparison(of: file.data.documents, hasOwnIDs: file.data.hasOwnIDs, options)
     }
 
@@ -45,18 +63,14 @@ package struct KeyQuestion: Sendable {
         return fields
     }
 
-    /// Reads Extended JSON, or the shell's notation.
+    private static func isLiteral(_ text: String) -> Bool {
+        text.first { !$0.isWhitespace }.map { "{[".contains($0) } ?? false
+    }
+
     private static func value(_ text: String) throws(CommandError) -> BSONValue {
-        guard let first = text.first(where: { !$0.isWhitespace }), "{[".contains(first) else {
+        guard isLiteral(text) else {
             throw .badValue("Cannot read \(text). Write a document in braces, such as { tenant: 1 }.")
         }
-        if let value = try? ExtendedJSON.parse(text) { return value }
-        var shell = Shell(database: DataFile.database)
-        var sandbox = Sandbox(SandboxConfiguration(shards: 1, replicas: 1), seed: 1)
-        let result = shell.run("const value = \(text)\n;value", on: &sandbox, limits: .literal)
-        guard let value = result.value else {
-            throw .badValue("Cannot read \(text). \(result.error?.text ?? "It is not a document.")")
-        }
-        return value
+        return try WrittenQuery.value(text)
     }
 }

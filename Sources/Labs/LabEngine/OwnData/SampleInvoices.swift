@@ -5,7 +5,10 @@ import SimKernel
 package enum SampleInvoices {
     package static let name: String = "invoices.json"
     package static let question: KeyQuestion = KeyQuestion(
-        queries: [#"{ tenant: "$$doc.tenant", open: true }"#, #"{ number: "$$doc.number" }"#], order: "created",
+        queries: [
+            #"db.invoices.find({ tenant: "$$doc.tenant", open: true }).sort({ created: -1 }).limit(20)"#,
+            #"{ number: "$$doc.number" }"#,
+        ], order: "created",
         size: "500 GB")
 
     /// JSON Lines, with an invoice every four minutes from the start of 2025.

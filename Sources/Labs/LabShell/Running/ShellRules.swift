@@ -40,4 +40,6 @@ package struct ShellRules: Sendable, Hashable {
     var scalesLikeMongosh: Bool { behaviour >= 16 }
     /// Whether `cluster.chunks` and similar methods keep the longs that a number would round.
     var keepsLargeLongs: Bool { behaviour >= 18 }
+    /// Whether `cluster.compareKeys` distrusts imported ObjectIds, has more warnings, and spends steps on indexes.
+    var comparesKeysThoroughly: Bool { behaviour >= 19 }
 }

@@ -49,3 +49,13 @@ extension BSONValue {
         return result + "\""
     }
 }
+
+extension BSONDocument {
+    /// A key for mongosh, whose objects would move a name such as "2024" to the front, and drop `__proto__`.
+    package var orderedLiteral: String {
+        guard keys.dropFirst().contains(where: { UInt32($0) != nil }) || contains("__proto__") else {
+            return BSONValue.document(self).shellLiteral
+        }
+        return "new Map(\(BSONValue.array(map { [.string($0.key), $0.value] }).shellLiteral))"
+    }
+}

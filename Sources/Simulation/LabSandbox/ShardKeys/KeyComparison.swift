@@ -1,5 +1,7 @@
 package import BSON
 package import QueryLanguage
+import ShardCluster
+import SimKernel
 import Wording
 
 /// Shard keys compared on a sample of a collection, without sharding it.
@@ -14,8 +16,23 @@ package struct KeyComparison: Sendable {
         package var unique: [[String]] = []
         package var order: String?
         private(set) var sizeBytes: Int64?
+        package private(set) var shards: Int = 4
+        /// The collection in the printed commands, and its database unless that is the current one.
+        package var collection: String = "sample"
+        package var database: String?
+        /// False to replay 0.9.0, which trusted all ObjectIds, knew fewer weaknesses, and tried no indexes.
+        package var isThorough: Bool = true
 
         package init() {}
+
+        package var uniqueKeys: [BSONDocument] { unique.map { BSONDocument($0.map { ($0, 1) }) } }
+
+        package mutating func setShards(_ count: Int?) throws(CommandError) {
+            guard let count, (1...maxShards).contains(count) else {
+                throw .badValue("The number of shards must be a whole number from 1 to \(maxShards).")
+            }
+            shards = count
+        }
 
         /// Sets the size of the whole collection from a text such as "500GB" or "1.5 TiB".
         package mutating func setSize(_ text: String) throws(CommandError) {
@@ -40,20 +57,37 @@ package struct KeyComparison: Sendable {
     /// The fields of the documents, each with a value as an example.
     package let fields: [(name: String, example: String)]
     /// What was assumed, and what is odd about the data.
-    package let notes: [String]
+    package var notes: [String]
     /// The given keys in their order, then the proposed ones.
     package let keys: [KeyReport]
+    package let advice: IndexAdvice
+    package let options: Options
 
     /// The limit for keys, and for queries.
     package static let maxCount: Int = 32
+    package static let maxShards: Int = 1_000
 
     /// - Parameter hasOwnIDs: False if `_id` was generated while reading a file, and so says nothing about arrival.
     package init(of documents: [BSONDocument], hasOwnIDs: Bool = true, _ options: Options) throws(CommandError) {
+        let limit = min(
+            2_000_000 + 30 * documents.count * options.queries.count, WorkMeter.current?.left ?? 3 * Limits.clientWork)
+        let meter = WorkMeter(limit: limit)
+        let result = meter.measure {
+            Result { () throws(CommandError) in try KeyComparison(unmetered: documents, hasOwnIDs: hasOwnIDs, options) }
+        }
+        WorkMeter.spend(limit - meter.left)
+        guard !meter.isExhausted else {
+            throw .badValue("The queries take too long on this sample. Simplify them, or give fewer.")
+        }
+        self = try result.get()
+    }
+
+    private init(unmetered documents: [BSONDocument], hasOwnIDs: Bool, _ options: Options) throws(CommandError) {
         guard !documents.isEmpty else { throw .badValue("There are no documents to compare keys on.") }
         guard max(options.keys.count, options.queries.count) <= Self.maxCount else {
             throw .badValue("At most \(Self.maxCount) keys and \(Self.maxCount) queries can be compared at once.")
         }
-        let sample = try KeySample(documents, order: options.order, hasOwnIDs: hasOwnIDs)
+        let sample = try KeySample(documents, hasOwnIDs: hasOwnIDs, options)
         if documents.count < SampleChunks.minDocuments {
             let needed = Figure.grouped(Double(SampleChunks.minDocuments))
             sample.note("There are too few documents to measure inserts. That needs at least \(needed).")
@@ -61,23 +95,44 @@ package struct KeyComparison: Sendable {
         for name in options.unique.joined() { _ = try sample.column(name) }
         let queries = try options.queries.map { query throws(CommandError) in try SampleQuery(query, on: sample) }
         func report(_ key: BSONDocument) throws(CommandError) -> KeyReport {
-            try KeyReport(key, on: sample, queries: queries, options)
+            try KeyReport(key, on: sample, queries: queries)
         }
         let proposes = options.keys.isEmpty || options.addsProposals
         let proposed = proposes ? sample.proposals(for: options.unique + queries.map(\.fields)) : []
         let rest = try proposed.filter { !options.keys.contains($0) }.map(report)
-            .sorted { $0.weaknesses.count < $1.weaknesses.count }
-        keys = try options.keys.map(report) + rest.filter { $0.refused == nil } + rest.filter { $0.refused != nil }
+        keys = try options.keys.map(report) + rest.sorted { $0.isPreferred(to: $1) }
+        advice = try IndexAdvice(for: options.isThorough ? queries.map(\.example) : [], on: sample)
+        self.options = options
         self.documents = documents.count
-        order = sample.order
+        order = sample.order?.field
         fields = sample.survey.map { ($0.name, $0.arrays > 0 ? "an array" : $0.examples.first?.excerpt ?? "null") }
         notes = sample.notes
     }
 
+    /// The first of the keys with the fewest objections; nil if MongoDB would refuse them all.
+    package var preferred: KeyReport? { keys.filter { $0.refused == nil }.min { $0.isPreferred(to: $1) } }
+
+    /// Lines for mongosh that create the indexes, confirm the key and shard the collection.
+    package func commands(for key: KeyReport) -> [String] {
+        guard key.refused == nil else { return [] }
+        let database = options.database.map { ".getSiblingDB(\(BSONValue.string($0).shellLiteral))" } ?? ""
+        let collection = "db\(database).getCollection(\(BSONValue.string(options.collection).shellLiteral))"
+        let indexes = (advice.indexes + [key.pattern.document]).distinct.filter { $0 != ["_id": 1] }.map {
+            "\(collection).createIndex(\($0.orderedLiteral)\(options.uniqueKeys.contains($0) ? ", { unique: true }" : ""))"
+        }
+        let pattern = key.pattern.document.orderedLiteral
+        return indexes + [
+            "\(collection).analyzeShardKey(\(pattern), { readWriteDistribution: false })",
+            "sh.shardCollection(\(collection).getFullName(), \(pattern))",
+        ]
+    }
+
     package var document: BSONDocument {
-        [
+        let reports = keys.map { $0.document.setting("commands", .array(commands(for: $0).map(BSONValue.string))) }
+        return [
             "documents": .integer(documents), "order": order.map(BSONValue.string) ?? .null,
-            "notes": .array(notes.map(BSONValue.string)), "keys": .array(keys.map { .document($0.document) }),
+            "notes": .array(notes.map(BSONValue.string)), "keys": .array(reports.map(BSONValue.document)),
+            "shards": .integer(options.shards), "indexes": .array(advice.documents),
         ]
     }
 }

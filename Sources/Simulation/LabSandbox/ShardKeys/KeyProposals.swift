@@ -8,14 +8,16 @@ extension KeySample {
     ///
     /// - Parameter wanted: The fields of each unique index and query.
     func proposals(for wanted: [[String]]) -> [BSONDocument] {
+        let order = order?.field
         let usable = survey.filter {
-            $0.arrays == 0 && $0.ranged.count > 1 && (try? ShardKeyPattern([$0.name: 1])) != nil
+            $0.arrays == 0 && $0.ranged.count > 1 && !$0.isProse && (try? ShardKeyPattern([$0.name: 1])) != nil
         }
         let groups = wanted.map { $0.compactMap { name in usable.first { $0.name == name && $0.type != .bool } } }
         let others = usable.filter { $0.name != order && $0.nulls < $0.values.count / 10 + 1 && $0.type != .double }
-            .sorted { $0.appeal > $1.appeal }
+            .filter { $0.words < 3 || $0.isIdentifier }.sorted { $0.appeal > $1.appeal }
         let fields = groups.compactMap(\.first) + groups.flatMap { $0.dropFirst() }
-        let unique = (fields + others).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
+        let unique =
+            (fields + others.filter(\.isIdentifier)).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
         func keys(startingWith columns: [SampleColumn]) -> [BSONDocument] {
             let lists = columns.map { column -> [BSONDocument] in
                 let name = column.name
@@ -29,16 +31,19 @@ extension KeySample {
         var candidates = Array(keys(startingWith: fields).prefix(Self.maxProposals - 1))
         if let order, usable.contains(where: { $0.name == order }) { candidates.append([order: 1]) }
         candidates += [[unique: "hashed"]] + keys(startingWith: Array(others.prefix(3)))
-        var seen: Set<BSONDocument> = []
-        return Array(candidates.filter { seen.insert($0).inserted }.prefix(Self.maxProposals))
+        return Array(candidates.distinct.prefix(Self.maxProposals))
     }
 }
 
 extension SampleColumn {
-    fileprivate var isNearlyUnique: Bool { 100 * ranged.count >= 99 * values.count }
+    fileprivate var isIdentifier: Bool {
+        let endings = ["_id", ".id", " id", "uid", "key", "code", "number", "_no", "sku", "email", "username"]
+        return type == .objectID || type == .binary || name.hasSuffix("Id") || name.hasSuffix("ID")
+            || endings.contains(where: ("." + name.lowercased()).hasSuffix)
+    }
 
-    /// Fields with many values come first. A number is more often an amount than an identifier.
+    /// Identifiers and fields with many values come first. Other numbers are usually amounts, and dates only grow.
     fileprivate var appeal: Int {
-        examples.first?.isNumber == true && !name.lowercased().hasSuffix("id") ? ranged.count / 50 : ranged.count
+        isIdentifier ? 20 * ranged.count : type == .string && textDateDigits == nil ? ranged.count : ranged.count / 50
     }
 }

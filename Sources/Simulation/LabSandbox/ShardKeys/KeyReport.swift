@@ -27,12 +27,13 @@ package struct KeyReport: Sendable {
     package private(set) var groups: [Group] = []
     package private(set) var queries: [QueryRouting] = []
     package internal(set) var weaknesses: [KeyWeakness] = []
+    package private(set) var unchecked: [UncheckedQuestion] = []
 
     package static let hotShare: Double = 0.25
     /// A value that was seen less often says little about the whole collection.
     static let minOccurrences: Int = 20
 
-    init(_ key: BSONDocument, on sample: KeySample, queries: [SampleQuery], _ options: KeyComparison.Options)
+    init(_ key: BSONDocument, on sample: KeySample, queries: [SampleQuery])
         throws(CommandError)
     {
         guard key.count <= 32, Set(key.keys).count == key.count, let pattern = try? ShardKeyPattern(key) else {
@@ -41,8 +42,9 @@ package struct KeyReport: Sendable {
             )
         }
         self.pattern = pattern
+        let options = sample.options
         let columns = try key.keys.map(sample.column)
-        let chunks = SampleChunks(pattern, columns: columns, isOrdered: sample.order != nil)
+        let chunks = SampleChunks(pattern, columns: columns, of: sample)
         bounds = chunks.bounds
         for query in queries { self.queries.append(try query.routing(by: pattern, bounds: bounds)) }
         if let column = columns.first(where: { $0.arrays > 0 }) {
@@ -54,7 +56,19 @@ package struct KeyReport: Sendable {
             refused = "The unique index on \(listed(index)) does not begin with the whole key."
         }
         measure(chunks, sizeBytes: options.sizeBytes)
-        findWeaknesses(in: chunks, isOrdered: sample.order != nil)
+        findWeaknesses(in: chunks, of: sample)
+        unchecked = openQuestions(in: chunks, of: sample, queries: queries)
+    }
+
+    /// Whether all four questions have a good answer.
+    package var isSound: Bool { refused == nil && weaknesses.isEmpty && unchecked.isEmpty }
+
+    /// A scattered query counts least, because usually no key targets all of them.
+    func isPreferred(to other: KeyReport) -> Bool {
+        func objections(_ key: KeyReport) -> [Int] {
+            [key.refused == nil ? 0 : 1, key.weaknesses.count { $0.kind != .scatterGather }, key.weaknesses.count]
+        }
+        return objections(self).lexicographicallyPrecedes(objections(other))
     }
 
     /// The key as it is typed in the shell.
@@ -95,7 +109,8 @@ package struct KeyReport: Sendable {
         let routings = queries.map { query -> BSONValue in
             [
                 "routing": .string(query.kind.rawValue), "typicalChunks": .double(query.typical),
-                "mostFrequentChunks": .double(query.mostFrequent),
+                "mostFrequentChunks": .double(query.mostFrequent), "shards": .integer(query.shards),
+                "shardsForLargest": .integer(query.shardsForLargest),
             ]
         }
         let warnings = weaknesses.map { weakness -> BSONValue in
@@ -112,6 +127,7 @@ package struct KeyReport: Sendable {
         document.append("hottestChunk", hottestChunk.map(BSONValue.double) ?? .null)
         document.append("queries", .array(routings))
         document.append("warnings", .array(warnings))
+        document.append("unchecked", .array(unchecked.map { .document($0.document) }))
         return document
     }
 }

@@ -7,8 +7,8 @@ final class KeySample {
     private(set) var documents: [BSONDocument]
     /// The columns of a small part of the documents, which are enough to find and propose fields.
     let survey: [SampleColumn]
-    /// The field that gives the order of arrival.
-    private(set) var order: String?
+    let options: KeyComparison.Options
+    private(set) var order: ArrivalOrder?
     private(set) var notes: [String] = []
     private var columns: [String: SampleColumn] = [:]
     private let hasOwnIDs: Bool
@@ -16,21 +16,20 @@ final class KeySample {
     private static let surveyedDocuments: Int = 1_000
     private static let maxFields: Int = 200
 
-    init(_ documents: [BSONDocument], order given: String?, hasOwnIDs: Bool) throws(CommandError) {
+    init(_ documents: [BSONDocument], hasOwnIDs: Bool, _ options: KeyComparison.Options) throws(CommandError) {
         self.documents = documents
+        self.options = options
         self.hasOwnIDs = hasOwnIDs
         let part = documents.indices.spaced(Self.surveyedDocuments).map { documents[$0] }
         var places: [String: Int] = [:]
         for document in part { Self.addFields(of: document, to: &places) }
         survey = places.sorted { $0.value < $1.value }.filter { hasOwnIDs || $0.key != "_id" }
             .map { SampleColumn($0.key, of: part) }
-        order = given ?? detectOrder()
-        do {
-            if let order { try sort(by: column(order)) }
-        } catch {
-            guard given == nil else { throw error }
-            order = nil
-            notes = [error.message]
+        if let given = options.order {
+            try sort(by: column(given))
+            order = ArrivalOrder(field: given, certainty: .given)
+        } else {
+            detectOrder()
         }
     }
 
@@ -66,23 +65,26 @@ final class KeySample {
         }
     }
 
-    private func detectOrder() -> String? {
-        if survey.contains(where: { $0.name == "_id" && $0.type == .objectID }) {
-            note("The order of arrival is taken from the ObjectIds in _id.")
-            return "_id"
+    private func detectOrder() {
+        let trustsIDs = !options.isThorough && survey.contains { $0.name == "_id" && $0.type == .objectID }
+        for guess in trustsIDs ? [.ids] : ArrivalOrder.guesses(from: survey) {
+            do {
+                note(guess.note)
+                try sort(by: column(guess.field))
+                order = guess
+                return
+            } catch {
+                notes = [error.message]
+            }
         }
+        guard notes.isEmpty else { return }
         let dates = survey.filter { $0.type == .date }.map(\.name)
-        if dates.count == 1 {
-            note("The order of arrival is taken from \(dates[0]), the only date field.")
-            return dates[0]
-        }
         let texts = survey.filter { $0.textDateDigits != nil }
         for column in texts { note(column.note) }
         let candidates = dates + texts.map(\.name)
         note(
             "The order of arrival is unknown, so inserts were not measured."
                 + (candidates.isEmpty ? "" : " Possible fields: \(candidates.joined(separator: ", "))."))
-        return nil
     }
 
     private func sort(by column: SampleColumn) throws(CommandError) {

@@ -5,13 +5,13 @@ import Wording
 /// A reason against a shard key.
 package struct KeyWeakness: Sendable {
     package enum Kind: String, Sendable {
-        case missingField, hashedFractions, fewValues, largeValue, monotonic, bursts, hotChunk, scatterGather
+        case missingField, hashedFractions, fewValues, largeValue, monotonic, bursts, hotChunk, scatterGather, freeText
     }
 
     package let kind: Kind
     /// A few words for a table.
-    package let summary: String
-    package let message: String
+    package fileprivate(set) var summary: String
+    package fileprivate(set) var message: String
 
     package static let lab: String = "mongodb/shard-keys"
 
@@ -19,7 +19,7 @@ package struct KeyWeakness: Sendable {
     package var step: Int {
         switch kind {
         case .monotonic: 1
-        case .fewValues, .hashedFractions, .scatterGather: 2
+        case .fewValues, .hashedFractions, .scatterGather, .freeText: 2
         case .largeValue, .hotChunk: 4
         case .missingField, .bursts: 6
         }
@@ -27,21 +27,67 @@ package struct KeyWeakness: Sendable {
 }
 
 extension KeyReport {
-    private static let chunkBytes: Int64 = 128 << 20
+    static let chunkBytes: Int64 = 128 << 20
     /// Without the collection's size, a value is called large above this share.
     private static let largeShare: Double = 0.05
 
-    mutating func findWeaknesses(in chunks: SampleChunks, isOrdered: Bool) {
+    mutating func findWeaknesses(in chunks: SampleChunks, of sample: KeySample) {
         checkFields(chunks)
         checkValues(chunks)
-        if isOrdered { checkInserts(chunks) }
-        let first = chunks.pattern.fields[0]
-        for (index, query) in queries.enumerated() where query.kind == .all {
-            add(
-                .scatterGather, "Query \(index + 1) asks every shard",
-                "Query \(index + 1) asks every shard, because it does not limit \(first.name) to "
-                    + (first.hashed ? "single values." : "a value or a range."))
+        if sample.options.isThorough {
+            if let size = sample.options.sizeBytes, largestBytes == nil {
+                checkRareValues(chunks.ranking, sizeBytes: size)
+            }
+            for column in chunks.columns where column.isProse {
+                add(
+                    .freeText, "\(column.name) is free text",
+                    "\(column.name) is long text, which queries rarely match exactly. Editing it can move the document."
+                )
+            }
         }
+        if chunks.alwaysGrows {
+            add(
+                .monotonic, "The key only grows",
+                "_id only grows, because an ObjectId begins with the time. The last chunk takes all inserts.")
+        } else if let order = sample.order {
+            let index = weaknesses.count
+            checkInserts(chunks)
+            if order.certainty == .doubtful, index < weaknesses.count {
+                weaknesses[index].summary = "Inserts may crowd together"
+                weaknesses[index].message =
+                    "If documents arrive in the order of \(order.field): \(weaknesses[index].message)"
+            }
+        }
+        checkQueries(shards: sample.options.shards)
+    }
+
+    package func has(_ kinds: KeyWeakness.Kind...) -> Bool { weaknesses.contains { kinds.contains($0.kind) } }
+
+    private mutating func checkQueries(shards: Int) {
+        let first = pattern.fields[0]
+        for (index, query) in queries.enumerated() where query.isScattered {
+            let summary =
+                "Query \(index + 1) asks "
+                + (query.shards == shards ? "every shard" : "\(query.shards) of \(shards) shards")
+            let reason =
+                query.kind == .all
+                ? "it does not limit \(first.name) to " + (first.hashed ? "single values" : "a value or a range")
+                : "it typically needs \(Figure.percent(query.typical)) of the chunks"
+            add(.scatterGather, summary, "\(summary), because \(reason).")
+        }
+    }
+
+    /// No value is frequent enough to extrapolate, but the chance that two documents are equal gives their mean share.
+    private mutating func checkRareValues(_ ranking: Ranking, sizeBytes: Int64) {
+        let pairs = ranking.equalPairs
+        guard pairs >= Self.minOccurrences else { return }
+        let total = Double(ranking.ranks.count)
+        let share = Double(2 * pairs) / (total * (total - 1))
+        let bytes = Int64(share * Double(sizeBytes))
+        guard bytes > Self.chunkBytes else { return }
+        add(
+            .largeValue, "Values cannot be split",
+            "An average value has about \(Figure.bytes(bytes)), and can never be split. A chunk should hold 128 MB.")
     }
 
     private mutating func add(_ kind: KeyWeakness.Kind, _ summary: String, _ message: String) {

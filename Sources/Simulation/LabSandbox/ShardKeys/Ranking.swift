@@ -47,6 +47,9 @@ struct Ranking {
 
     var mostFrequent: Int { (0..<count).max { frequency($0) < frequency($1) } ?? 0 }
 
+    /// The number of pairs of documents that have the same value.
+    var equalPairs: Int { (0..<count).reduce(0) { $0 + frequency($1) * (frequency($1) - 1) } / 2 }
+
     func frequency(_ rank: Int) -> Int { starts[rank + 1] - starts[rank] }
 
     /// The position of the first document with a value.

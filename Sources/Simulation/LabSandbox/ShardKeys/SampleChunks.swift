@@ -10,6 +10,8 @@ struct SampleChunks {
     let ranking: Ranking
     /// The positions of the documents that count as inserts; empty if inserts cannot be measured.
     let inserts: Range<Int>
+    /// Whether new keys sort last whatever the sample shows, as ObjectIds do after an import.
+    let alwaysGrows: Bool
     /// For each chunk, the position of a document with its lowest key.
     private(set) var starts: [Int] = []
     private var chunksByRank: [Int] = []
@@ -19,14 +21,15 @@ struct SampleChunks {
     static let windowDocuments: Int = 200
     static let minDocuments: Int = 10 * windowDocuments
 
-    init(_ pattern: ShardKeyPattern, columns: [SampleColumn], isOrdered: Bool) {
+    init(_ pattern: ShardKeyPattern, columns: [SampleColumn], of sample: KeySample) {
+        alwaysGrows = sample.options.isThorough && !pattern.fields[0].hashed && columns[0].isRisingID
         self.pattern = pattern
         self.columns = columns
         let rankings = zip(pattern.fields, columns).map { $0.hashed ? $1.hashed : $1.ranged }
         let ranking = rankings.dropFirst().reduce(rankings[0]) { $0.refined(by: $1) }
         self.ranking = ranking
         let total = ranking.ranks.count
-        let oldCount = isOrdered && total >= Self.minDocuments ? total - total / 10 : total
+        let oldCount = sample.order != nil && total >= Self.minDocuments ? total - total / 10 : total
         inserts = oldCount..<total
         let old = ranking.sorted.filter { $0 < oldCount }
         for index in 0..<Self.maxCount {
@@ -38,7 +41,9 @@ struct SampleChunks {
         }
     }
 
-    func chunk(of position: Int) -> Int { chunksByRank[ranking.ranks[position]] }
+    func chunk(of position: Int) -> Int {
+        alwaysGrows && inserts.contains(position) ? starts.count - 1 : chunksByRank[ranking.ranks[position]]
+    }
 
     /// Each chunk's share of the inserts, for one window after the other. Totals would hide a hot spot that moves.
     var windows: [[Double]] {

@@ -21,12 +21,19 @@ final class SampleColumn {
         return Ranking(ranged.ranks.map { hashes[$0] })
     }()
 
-    init(_ name: String, of documents: [BSONDocument]) {
-        self.name = name
+    convenience init(_ name: String, of documents: [BSONDocument]) {
         let path = FieldPath(name).parts
-        values = documents.map { document in
+        let values = documents.map { document in
             var found: BSONValue? = .document(document)
             for part in path where found?.type != .array { found = found?.document?[part] }
+            return found
+        }
+        self.init(name, values: values)
+    }
+
+    init(_ name: String, values given: [BSONValue?]) {
+        self.name = name
+        values = given.map { found in
             guard let value = found else {
                 nulls += 1
                 return .null
@@ -46,6 +53,19 @@ final class SampleColumn {
 
     /// Nil if the types are mixed.
     var type: BSONType? { examples.count == 1 && arrays == 0 ? examples[0].type : nil }
+
+    var isNearlyUnique: Bool { 100 * ranged.count >= 99 * values.count }
+
+    /// Some of the values that are strings.
+    var texts: [String] { values.indices.spaced(200).compactMap { values[$0].string } }
+
+    /// The mean number of words in a string. Text without spaces counts by its length.
+    private(set) lazy var words: Int = {
+        let counts = texts.map { text in 1 + max(text.utf8.count { $0 == UInt8(ascii: " ") }, text.utf8.count / 40) }
+        return counts.reduce(0, +) / max(counts.count, 1)
+    }()
+
+    var isProse: Bool { words >= 6 }
 
     /// The lengths of the digit groups if the field has text such as "2025-03-01" or "1/3/2025".
     var textDateDigits: [Int]? {

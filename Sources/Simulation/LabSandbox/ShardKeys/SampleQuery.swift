@@ -1,4 +1,4 @@
-package import BSON
+import BSON
 import QueryLanguage
 import ShardCluster
 
@@ -14,14 +14,23 @@ package struct QueryRouting: Sendable {
     package let mostFrequent: Double
     /// Such as `tenant "acme"`; nil if the query takes no values from documents.
     package let frequentValue: String?
-    /// The query's filter with typical values.
-    package let example: BSONDocument
+    /// The number of shards that it asks for those two values.
+    package let shards: Int
+    package let shardsForLargest: Int
+    /// Whether it typically asks most shards.
+    package let isScattered: Bool
 }
 
 /// A filter or a pipeline, whose `$$doc` values come from the sample.
 struct SampleQuery {
+    private typealias Route = (kind: QueryRouting.Kind, chunks: Int)
+
     /// The fields that it filters on.
     private(set) var fields: [String] = []
+    /// The query with typical values.
+    private(set) var example: SampleFind = SampleFind()
+    /// Whether it has only fixed values, and no document has them.
+    private(set) var matchesNothing: Bool = false
     private let template: QueryTemplate
     private let sample: KeySample
     private var sources: [SampleColumn] = []
@@ -29,6 +38,7 @@ struct SampleQuery {
     private var usable: Int = 0
 
     private static let triedValues: Int = 15
+    private static let maxValueBytes: Int = 1_024
 
     init(_ query: BSONValue, on sample: KeySample) throws(CommandError) {
         self.sample = sample
@@ -38,12 +48,19 @@ struct SampleQuery {
         template = QueryTemplate(
             namespace: Namespace("test", "sample"), filter: ["stages": .array(stages)], options: [:], newest: nil)
         if let warning = template.warning { throw .badValue(warning) }
-        for path in template.paths { sources.append(try sample.column(path.joined(separator: "."))) }
-        guard let position = sample.documents.lastIndex(where: template.hasValues) else {
+        for path in template.paths {
+            var column = try sample.column(path.joined(separator: "."))
+            if column.arrays > 0 {
+                column = SampleColumn(
+                    column.name, values: sample.documents.map { BSONValue.document($0).first(at: path[...]) })
+            }
+            sources.append(column)
+        }
+        guard let position = sample.documents.indices.last(where: hasValues) else {
             throw .badValue("No document has all the values that \(query.excerpt) needs.")
         }
         usable = position
-        let conditions = try filter(at: position)
+        let conditions = try find(at: position).filter
         for name in Self.fields(of: conditions) where !fields.contains(name) {
             do {
                 fields.append(try sample.column(name).name)
@@ -54,56 +71,127 @@ struct SampleQuery {
                 sample.note(error.message)
             }
         }
+        if sample.options.isThorough { try chooseExample() }
     }
 
     func routing(by pattern: ShardKeyPattern, bounds: [KeyBound]) throws(CommandError) -> QueryRouting {
         let source = sources.first { $0.name == pattern.fields[0].name } ?? sources.first
-        var positions: [Int] = []
         var frequent = usable
         if let ranking = source?.ranged {
-            func newest(_ rank: Int) -> Int? {
-                ranking.positions(rank).suffix(100).last { template.hasValues(in: sample.documents[$0]) }
-            }
-            positions = (0..<ranking.count).spaced(Self.triedValues).compactMap(newest)
             // Null sorts first, and may stand for documents that lack the field.
-            let ranks = (0..<ranking.count).dropFirst(newest(0) == nil ? 1 : 0)
-            frequent = ranks.max { ranking.frequency($0) < ranking.frequency($1) }.flatMap(newest) ?? usable
+            let ranks = (0..<ranking.count).dropFirst(newest(0, in: ranking) == nil ? 1 : 0)
+            frequent =
+                ranks.max { ranking.frequency($0) < ranking.frequency($1) }.flatMap { newest($0, in: ranking) }
+                ?? usable
         }
-        var routes: [(kind: QueryRouting.Kind, share: Double, filter: BSONDocument)] = []
-        for position in (positions.isEmpty ? [usable] : positions) + [frequent] {
-            let filter = try filter(at: position)
-            let (kind, share) = Self.route(try Matcher(filter), by: pattern, bounds: bounds)
-            routes.append((kind, share, filter))
+        var routes = try (positions(of: source) + [frequent]).map { position throws(CommandError) in
+            route(try Matcher(find(at: position).filter), by: pattern, bounds: bounds)
         }
         let busiest = routes.removeLast()
-        let typical = routes.sorted { $0.share < $1.share }[(routes.count - 1) / 2]
+        let typical = routes.sorted { $0.chunks < $1.chunks }[(routes.count - 1) / 2]
+        let total = Double(bounds.count - 1)
+        let asked = shards(for: typical)
+        let asksMost = sample.options.isThorough && asked > max(sample.options.shards / 2, 1)
         return QueryRouting(
-            kind: typical.kind, typical: typical.share, mostFrequent: busiest.share,
-            frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, example: typical.filter)
+            kind: typical.kind, typical: Double(typical.chunks) / total, mostFrequent: Double(busiest.chunks) / total,
+            frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, shards: asked,
+            shardsForLargest: shards(for: busiest), isScattered: typical.kind == .all || asksMost)
     }
 
-    private func filter(at position: Int) throws(CommandError) -> BSONDocument {
-        let filled = template.filled { sample.documents[position].value(at: $0) ?? .null }
-        return try Pipeline(filled.firstValue?.array ?? []).movingFiltersForward().leadingFilter
+    /// Takes a value of median frequency, if possible from a document that also meets the other conditions.
+    private mutating func chooseExample() throws(CommandError) {
+        var tried = positions(of: sources.first)
+        if let ranking = sources.first?.ranged {
+            tried.sort { ranking.frequency(ranking.ranks[$0]) < ranking.frequency(ranking.ranks[$1]) }
+        }
+        var matching: [Int] = []
+        for position in tried where try Matcher(find(at: position).filter).matches(sample.documents[position]) {
+            matching.append(position)
+        }
+        if !matching.isEmpty { tried = matching }
+        example = try find(at: tried[tried.count / 2])
+        guard sources.isEmpty else { return }
+        let matcher = try Matcher(example.filter)
+        let budget = StepBudget()
+        for document in sample.documents {
+            try budget.take(1 + matcher.root.termCount / 16)
+            if try matcher.matches(document) { return }
+        }
+        matchesNothing = true
+        sample.note(
+            "No document matches \(BSONValue.document(example.filter).excerpt). Check its values and their types.")
     }
 
-    private static func route(_ matcher: Matcher, by pattern: ShardKeyPattern, bounds: [KeyBound])
-        -> (QueryRouting.Kind, Double)
-    {
+    /// Documents with different values, from the lowest to the highest.
+    private func positions(of source: SampleColumn?) -> [Int] {
+        guard let ranking = source?.ranged else { return [usable] }
+        let found = (0..<ranking.count).spaced(Self.triedValues).compactMap { newest($0, in: ranking) }
+        return found.isEmpty ? [usable] : found
+    }
+
+    private func newest(_ rank: Int, in ranking: Ranking) -> Int? {
+        ranking.positions(rank).suffix(100).last(where: hasValues)
+    }
+
+    private func hasValues(at position: Int) -> Bool {
+        var values = BSONDocument()
+        return template.paths.allSatisfy { path in
+            guard let value = BSONValue.document(sample.documents[position]).first(at: path[...]) else { return false }
+            values.append("", value)
+            return values.bytes.count <= Self.maxValueBytes
+        }
+    }
+
+    private func find(at position: Int) throws(CommandError) -> SampleFind {
+        let filled = template.filled { BSONValue.document(sample.documents[position]).first(at: $0[...]) ?? .null }
+        return try SampleFind(startOf: Pipeline(filled.firstValue?.array ?? []))
+    }
+
+    private func route(_ matcher: Matcher, by pattern: ShardKeyPattern, bounds: [KeyBound]) -> Route {
         let ranges = KeyRange.merged(pattern.ranges(targetedBy: matcher) ?? [.all])
-        if let first = ranges.first, first.low < KeyString(.minKey).afterPrefix, first.high > KeyString(.maxKey) {
-            return (.all, 1)
+        func covers(_ low: BSONValue, _ high: BSONValue) -> Bool {
+            ranges.contains { $0.low < KeyString(low).afterPrefix && $0.high > KeyString(high) }
+        }
+        // A regular expression without a fixed prefix is limited only to strings.
+        if covers(.minKey, .maxKey) || sample.options.isThorough && covers("", "\u{10FFFF}") {
+            return (.all, bounds.count - 1)
         }
         let chunks = zip(bounds, bounds.dropFirst()).count { low, high in
             ranges.contains { $0.low < high.key && low.key < $0.high }
         }
         let isPoint = ranges.count == 1 && ranges[0] == .prefix(ranges[0].low)
-        return (isPoint ? .one : .range, Double(max(chunks, 1)) / Double(bounds.count - 1))
+        return (isPoint ? .one : .range, max(chunks, 1))
+    }
+
+    /// The expected number of shards, if each chunk is on a random one.
+    private func shards(for route: Route) -> Int {
+        guard route.kind != .all else { return sample.options.shards }
+        let count = Double(sample.options.shards)
+        let spared = (0..<route.chunks).reduce(count) { left, _ in left - left / count }
+        // A large cluster has more chunks than the sample, and a range takes at least its share of the shards.
+        let share = count * Double(route.chunks - 1) / Double(SampleChunks.maxCount - 1)
+        // A tie is rounded down: two chunks on two shards do not count as scattered.
+        return Int((max(count - spared, share) - 0.5).rounded(.up))
     }
 
     private static func fields(of filter: BSONDocument) -> [String] {
         filter.flatMap { name, value in
             name.hasPrefix("$") ? (value.array ?? []).compactMap(\.document).flatMap(fields) : [name]
         }
+    }
+}
+
+extension BSONValue {
+    /// The value at a path. An array on the way stands for its first element that has one.
+    fileprivate func first(at path: ArraySlice<String>) -> BSONValue? {
+        guard let name = path.first else { return self }
+        guard let elements = array else { return document?[name]?.first(at: path.dropFirst()) }
+        if let index = Int(name), elements.indices.contains(index) {
+            return elements[index].first(at: path.dropFirst())
+        }
+        for element in elements {
+            if let value = element.first(at: path) { return value }
+        }
+        return nil
     }
 }

@@ -11,10 +11,10 @@ extension Benchmark {
         let small = try bench.cost(documents: 10_000)
         let large = try bench.cost(documents: 100_000)
         let real = bench.peer.measured()
-        let work = "8 keys and 4 queries on 100,000 documents, CPU time of the whole process, median of 3"
+        let work = "8 keys and 4 queries with indexes on 100,000 documents, CPU time of the whole process, median of 3"
         return [
             .time(
-                "keys", seconds: large.seconds, wanted: 2,
+                "keys", seconds: large.seconds, wanted: 4,
                 conditions: Conditions.with(work + (real == nil ? "; mongod or pymongo was not found" : "")),
                 peers: real.map { [$0] } ?? []),
             BenchResult(
@@ -35,7 +35,8 @@ private struct KeysBench {
         #"{"number":1}"#, #"{"number":"hashed"}"#, #"{"created":1}"#, #"{"day":"hashed"}"#,
     ]
     private static let queries: [String] =
-        SampleInvoices.question.queries + [
+        [
+            #"{ tenant: "$$doc.tenant", open: true }"#, #"{ number: "$$doc.number" }"#,
             #"{ created: { $gte: "$$doc.created" } }"#, #"[{ $match: { day: "$$doc.day" } }]"#,
         ]
 

@@ -14,6 +14,14 @@ struct KeysForm: Sendable {
 
     static let optionsLabel: String = "How to read the file"
 
+    /// The field that settles each kind of open question.
+    static let labels: [UncheckedQuestion.Remedy: String] = [
+        .size: sizeLabel, .order: orderLabel, .query: queryLabel, .read: optionsLabel,
+    ]
+    private static let sizeLabel: String = "Full collection size"
+    private static let orderLabel: String = "Order of arrival"
+    private static let queryLabel: String = "Add a query"
+
     init(_ fields: FormFields) {
         func texts(_ name: String) -> [String] { fields.all(name).map(FormFields.message).filter { !$0.isEmpty } }
         upload = fields["data"] ?? ""
@@ -22,7 +30,7 @@ struct KeysForm: Sendable {
         pairs = fields.pairs.filter { $0.name != "show" }
         let typed = KeyQuestion(
             keys: texts("key"), queries: texts("query"), unique: texts("unique"), order: texts("order").first,
-            size: texts("size").first)
+            size: texts("size").first, shards: texts("shards").first)
         question = pairs.isEmpty ? SampleInvoices.question : typed
     }
 
@@ -33,29 +41,38 @@ struct KeysForm: Sendable {
 
     /// Each list ends with an empty field, so adding an entry needs no script.
     func markup(for comparison: KeyComparison?) -> Markup {
-        let queries = question.queries.enumerated().map { field("Query \($0 + 1)", "query", $1) }
+        let queries = question.queries.enumerated().map { queryField("Query \($0 + 1)", $1) }
+        let unique = question.unique.enumerated().map { field("Unique index \($0 + 1)", "unique", $1) }
         let keys = question.keys.enumerated().map { field("Your key \($0 + 1)", "key", $1) }
         let names = (comparison?.fields ?? []).map { field -> Markup in "<option value=\"\(field.name)\"></option>" }
         return """
             <form action="\(url: KeysRoutes.path)#comparison" spellcheck="false" autocapitalize="off" autocomplete="off">
               <input type="hidden" name="data" value="\(upload)">
-              <div class="pair">
-                \(field("Full collection size", "size", question.size, hint: "such as 500 GB"))
-                <label>Order of arrival
+              <div class="collection">
+                \(field(Self.sizeLabel, "size", question.size, hint: "e.g. 500 GB"))
+                <label>\(Self.orderLabel)
                   <input name="order" list="fields" value="\(question.order ?? "")" placeholder="\(comparison?.order ?? "a field")">
                 </label>
+                \(field("Shards", "shards", question.shards, hint: "\(KeyComparison.Options().shards)"))
               </div>
               <datalist id="fields">\(names)</datalist>
               \(queries)
-              \(field("Add a query", "query", hint: #"{ field: "$$doc.field" }"#))
+              \(queryField(Self.queryLabel, hint: #"db.orders.find({ field: "$$doc.field" })"#))
               <p class="dim"><code>"$$doc.field"</code> takes its values from the file.</p>
-              \(field("Unique index (optional)", "unique", question.unique.first, hint: "field, other"))
+              \(unique)
+              \(field("Add a unique index", "unique", hint: "field, other"))
               \(keys)
               \(field("Try another key", "key", hint: #"{ field: 1, other: "hashed" }"#))
               \(if: !upload.isEmpty, field(Self.optionsLabel + " (optional)", "read", options, hint: "dates: day-first, missing: [NA]"))
               <button class="main">Compare</button>
             </form>
             """
+    }
+
+    private func queryField(_ label: String, _ value: String = "", hint: String = "") -> Markup {
+        let rows = min(1 + value.utf8.count / 32, 8)
+        return
+            "<label>\(label) <textarea name=\"query\" rows=\"\(rows)\" placeholder=\"\(hint)\">\(value)</textarea></label>"
     }
 
     private func field(_ label: String, _ name: String, _ value: String? = nil, hint: String = "") -> Markup {

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabSandbox
 import LabTerminal
 import LabViews
@@ -12,6 +13,8 @@ struct KeysPage: Sendable {
     var comparison: KeyComparison?
     var warnings: [String] = []
     var problem: String?
+    /// The id of the upload that the server has.
+    var stored: String?
 
     private static let title: String = "Try shard keys"
 
@@ -47,9 +50,8 @@ struct KeysPage: Sendable {
               \(if: !notes.isEmpty, "<ul class=\"keys-notes\" role=\"list\">\(notes)</ul>")
               \(comparison.map(results))
               <details class="dim">
-                <summary>The file must be a fair sample. Confirm your choice with <code>analyzeShardKey</code>.</summary>
+                <summary>The file must be a fair sample</summary>
                 <p>Export a random 1 %: <code>\(DataFile.exportCommand)</code></p>
-                <p>On the cluster, index the key and run <code>db.NAME.analyzeShardKey(KEY)</code>.</p>
               </details>
             </div>
             """)
@@ -60,11 +62,14 @@ struct KeysPage: Sendable {
             let rows = comparison.fields.map { field -> Markup in "<dt>\(field.name)</dt><dd>\(field.example)</dd>" }
             return "<details><summary>\(KeysText(comparison).size)</summary><dl translate=\"no\">\(rows)</dl></details>"
         }
+        let back = stored.map { id -> Markup in
+            "<p><a href=\"\(url: KeysRoutes.path(of: id))\">Continue with \(UploadedSample.name(of: id))</a></p>"
+        }
         let delete: Markup =
             "<form method=\"post\" action=\"\(url: KeysRoutes.deletePath)\"><button class=\"small\">Delete the file</button></form>"
         let upload: Markup = """
             <form method="post" action="\(url: KeysRoutes.uploadPath)" enctype="multipart/form-data" id="upload">
-              <label>Your own export, as CSV or JSON
+              <label>Your own export, as CSV, JSON or BSON
                 <input type="file" name="file" required data-max-bytes="\(AttachedFile.maxBytes)" data-refusal="\(KeysRoutes.tooLarge)">
               </label>
               <button class="small">Upload</button>
@@ -75,6 +80,7 @@ struct KeysPage: Sendable {
             <div class="keys-file">
               <div><b>\(UploadedSample.name(of: form.upload))</b> \(form.upload.isEmpty || !visitor.isOwner ? "<span class=\"tag on\">Sample</span>" : delete)</div>
               \(fields)
+              \(stored == form.upload ? nil : back)
               \(visitor.isOwner ? upload : "<p class=\"dim\">For your own data, run <code>shardlab keys FILE</code> on your computer.</p>")
             </div>
             """
@@ -88,11 +94,11 @@ struct KeysPage: Sendable {
         let shown = comparison.keys.indices.contains(wanted) ? wanted : 0
         let rows = comparison.keys.enumerated().map { row, key -> Markup in
             let cells = text.cells(of: key).map { cell -> Markup in
-                "<td\(class: cell.isWeak ? "weak" : "")>\(cell.text)</td>"
+                "<td\(class: cell.verdict == .good ? "" : cell.verdict.rawValue)>\(cell.text)</td>"
             }
             let summary =
                 key.refused == nil
-                ? key.weaknesses.first?.summary ?? (key.hottestChunk == nil ? "Inserts not measured" : "Nothing found")
+                ? key.weaknesses.first?.summary ?? (key.isSound ? "Nothing found" : "Not fully checked")
                 : "MongoDB would refuse it"
             return """
                 <tr>
@@ -104,17 +110,45 @@ struct KeysPage: Sendable {
         let headings = (["Shard key"] + text.headings + ["Watch out for"]).map { title -> Markup in
             "<th scope=\"col\">\(title)</th>"
         }
-        let legend = KeysText.legend.map { entry -> Markup in "<p><b>\(entry.term):</b> \(entry.meaning)</p>" }
+        let key = comparison.keys[shown]
+        let legend = text.legend.map { entry -> Markup in "<p><b>\(entry.term):</b> \(entry.meaning)</p>" }
         return """
             <div class="card wide"><table><thead><tr>\(headings)</tr></thead><tbody>\(rows)</tbody></table></div>
-            \(details(of: comparison.keys[shown], text))
-            <details class="dim"><summary>What the columns mean</summary>\(legend)</details>
+            \(details(of: key, text))
+            \(if: !text.indexRows.isEmpty, indexes(text))
+            \(if: key.refused == nil, commands(comparison.commands(for: key), notes: text.commandNotes(for: key) + [text.caveat]))
+            <details class="dim" open><summary>What the columns mean</summary>\(legend)</details>
             """
+    }
+
+    private func indexes(_ text: KeysText) -> Markup {
+        let headings = KeysText.indexHeadings.map { title -> Markup in "<th scope=\"col\">\(title)</th>" }
+        let rows = text.indexRows.map { row -> Markup in "<tr>\(row.map { cell -> Markup in "<td>\(cell)</td>" })</tr>"
+        }
+        return """
+            <section class="card" id="indexes">
+              <h2>Indexes <span class="dim">tried on the file with typical values</span></h2>
+              <table><thead><tr>\(headings)</tr></thead><tbody>\(rows)</tbody></table>
+            </section>
+            """
+    }
+
+    private func commands(_ lines: [String], notes: [String]) -> Markup {
+        """
+        <section class="card" id="commands">
+          <h2>Commands <span class="dim">for the selected key</span></h2>
+          <div class="code-block">
+            <pre translate="no"><code>\(Markup.highlighted(lines.joined(separator: "\n")))</code></pre>
+            <button type="button" class="copy-code small" aria-live="polite">Copy</button>
+          </div>
+          \(notes.map { note -> Markup in "<p class=\"dim\">\(note)</p>" })
+        </section>
+        """
     }
 
     private func details(of key: KeyReport, _ text: KeysText) -> Markup {
         let point = ShardedSample.startingPoint(
-            upload: form.upload, options: form.options, key: key.text, queries: form.question.queries)
+            upload: form.upload, options: form.options, key: key.text, question: form.question)
         let open = point.map { point -> Markup in
             "<a class=\"button\" href=\"\(url: LabAddress(lab: point.labID).path())\">Open in the sandbox</a>"
         }
@@ -125,14 +159,18 @@ struct KeysPage: Sendable {
             let label = visitor.isOwner ? "See a demo" : "Step \(weakness.step) of the lab"
             return "<li class=\"weak\">\(weakness.message) <a href=\"\(url: path)\">\(label)</a></li>"
         }
+        let unchecked = key.unchecked.map { question -> Markup in
+            let label = KeysForm.labels[question.remedy].map { "\"\($0)\"" }
+            return "<li class=\"unknown\">\(question.message(setting: label))</li>"
+        }
         return """
             <section class="card" id="key">
               <header><h2><code>\(key.text)</code></h2>\(key.refused == nil ? open : nil)</header>
               <ul role="list">
                 \(key.refused.map { "<li class=\"weak error\">\($0)</li>" })
                 \(weaknesses)
+                \(unchecked)
                 \(text.facts(of: key).map { fact -> Markup in "<li>\(fact)</li>" })
-                \(if: key.queries.isEmpty, "<li>Add your frequent queries, to see which of them would ask every shard.</li>")
               </ul>
               \(InsertMap(key: key).markup())
             </section>

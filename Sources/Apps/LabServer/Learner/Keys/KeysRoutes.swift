@@ -17,6 +17,8 @@ struct KeysRoutes: Sendable {
     static let deletePath: String = "/keys/delete"
     static let tooLarge: String = DataFile.tooLarge.text(file: "Upload refused", optionsPlace: "")
 
+    static func path(of upload: String) -> String { "\(path)?data=\(LabAddress.encoded(upload))" }
+
     /// It parses the file and the queries, so it belongs in a worker.
     func addPage(to router: SiteRouter) {
         router.get(Self.path, for: .signedIn) { [host = services.host] request, context in
@@ -32,16 +34,19 @@ struct KeysRoutes: Sendable {
     /// Only for a personal server, so that private exports are never stored on a class server.
     func addUploads(to router: SiteRouter) {
         let upload = UploadedSample(in: services.host.store)
-        router.post(Self.uploadPath, for: .signedIn) { request, _ in
+        router.post(Self.uploadPath, for: .signedIn) { request, context in
+            let learner = try context.visitor.person.learner
             let form: MultipartForm
             do {
                 form = try await services.forms.upload(of: request, maxBytes: AttachedFile.maxBytes)
             } catch let error as SiteError where error.status == .contentTooLarge {
                 throw SiteError(error.status, Self.tooLarge)
             }
-            guard let file = form.files.first else { throw SiteError(.badRequest, "Choose a CSV or JSON file.") }
-            let id = try await services.host.render(for: "") { try upload.save(file.bytes, name: file.name) }
-            return .seeOther("\(Self.path)?data=\(LabAddress.encoded(id))")
+            guard let file = form.files.first else { throw SiteError(.badRequest, "Choose a CSV, JSON or BSON file.") }
+            let id = try await services.host.render(for: "") {
+                try upload.save(file.bytes, name: file.name, for: learner)
+            }
+            return .seeOther(Self.path(of: id))
         }
         router.post(Self.deletePath, for: .signedIn) { _, _ in
             try await services.host.render(for: "") { try upload.delete() }
@@ -51,12 +56,13 @@ struct KeysRoutes: Sendable {
 
     private static func page(_ form: KeysForm, _ visitor: Visitor, on host: LabHost) -> KeysPage {
         var page = KeysPage(form: form, visitor: visitor)
+        if visitor.isOwner { page.stored = UploadedSample(in: host.store).id }
         func text(_ problem: DataProblem) -> String {
             problem.text(file: UploadedSample.name(of: form.upload), optionsPlace: "\"\(KeysForm.optionsLabel)\"")
         }
         do throws(DataProblem) {
             let file = try UploadedSample.file(form.upload, options: form.options, on: host)
-            page.warnings = file.data.warnings.map(text)
+            page.warnings = (file.data.warnings + [file.data.guessedTypes].compactMap(\.self)).map(text)
             do { page.comparison = try form.question.answer(on: file, addsProposals: true) } catch {
                 page.problem = error.message
             }

@@ -2,18 +2,23 @@ import BSON
 import LabSandbox
 import QueryLanguage
 import ShardCluster
+import ShellSyntax
 import Signatures
 
 private let keyOptions: [MethodOption] = [
     MethodOption("keys", .other("an array of shard keys"), "Without it, keys are proposed."),
-    MethodOption("queries", .other("an array of filters or pipelines"), "A value can be \"$$doc.field\"."),
+    MethodOption(
+        "queries", .other("an array of filters, pipelines, or queries as cursors or strings"),
+        "A value can be \"$$doc.field\"."),
     MethodOption("order", .text, "The field that gives the order of arrival."),
     MethodOption("size", .text, "The size of the real collection, such as \"500GB\"."),
+    MethodOption(
+        "shards", .integer(1...Int64(KeyComparison.maxShards)), "The number of shards to plan for; 4 by default."),
 ]
 
 let compareKeysMethod: Method = Method(
     "compareKeys", [.string("namespace"), .options(keyOptions).optional], .reads,
-    "How shard keys would divide a collection, its inserts and its queries. It shards nothing.",
+    "How shard keys would divide a collection, its inserts and its queries, and which indexes help. It changes nothing.",
     example: "cluster.compareKeys(\"shop.orders\", { keys: [{ _id: 1 }, { _id: \"hashed\" }] })", since: 18
 ) { machine, call in try machine.compareKeys(call) }
 
@@ -23,7 +28,7 @@ extension Machine {
 
     fileprivate mutating func compareKeys(_ call: Call) throws(Interruption) -> Value {
         let name = try namespace(call[0], at: call.span)
-        let given = try options(call[1], at: call.span)
+        let given = try optionsWithPipelines(call)
         // This only measures, so a scene must not show it as the learner's query.
         let sandbox = world.simulation
         let requests = sandbox?.shellRequests
@@ -43,10 +48,29 @@ extension Machine {
         do throws(CommandError) {
             var options = try KeyComparison.Options(given)
             options.unique = indexes.filter { $0["unique"]?.truthy == true }.compactMap { $0["key"]?.document?.keys }
+            options.collection = name.collection
+            options.database = name.database == state.client.database ? nil : name.database
+            options.isThorough = rules.comparesKeysThoroughly
             return value(of: .document(try KeyComparison(of: sample, options).document), plain: true)
         } catch {
             throw .error(ShellError("", error.message, at: call.span))
         }
+    }
+
+    /// The options, in which a pipeline stands for each cursor among the queries.
+    private mutating func optionsWithPipelines(_ call: Call) throws(Interruption) -> BSONDocument {
+        guard let reference = call[1].reference, case .document(var fields) = state.heap[reference],
+            let queries = fields["queries"], isArray(queries)
+        else { return try options(call[1], at: call.span) }
+        var converted = try elements(of: queries, at: call.span)
+        for (index, query) in converted.enumerated() {
+            guard let reference = query.reference, case .cursor(let cursor) = state.heap[reference] else { continue }
+            do { converted[index] = value(of: try WrittenQuery(command: cursor.command).pipeline()) } catch {
+                throw .error(ShellError("", error.message, at: call.span))
+            }
+        }
+        fields["queries"] = try array(converted)
+        return try options(object(.document(fields)), at: call.span)
     }
 }
 
@@ -57,7 +81,12 @@ extension KeyComparison.Options {
             switch (name, value) {
             case ("keys", .array(let list)) where list.allSatisfy({ $0.document != nil }):
                 keys = list.compactMap(\.document)
-            case ("queries", .array(let list)): queries = list
+            case ("queries", .array(let list)):
+                for query in list.prefix(KeyComparison.maxCount + 1) {
+                    let written = try query.string.map(WrittenQuery.init(_:))
+                    queries.append(try written?.pipeline() ?? query)
+                }
+            case ("shards", _): try setShards(value.double.flatMap { Int(exactly: $0) })
             case ("order", .string(let field)): order = field
             case ("size", .string(let text)): try setSize(text)
             default:

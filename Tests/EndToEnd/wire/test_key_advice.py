@@ -1,0 +1,118 @@
+"""The verdicts, indexes and commands of `shardlab keys`."""
+
+import json
+
+import pytest
+from bson import json_util
+from support.orders import orders
+
+TENANT = 'db.orders.find({ tenant: "$$doc.tenant" }).limit(20).sort({ created: -1 })'
+SOUND = '{ tenant: 1, number: "hashed" }'
+
+
+@pytest.fixture
+def export(tmp_path):
+    def export(documents=None):
+        (tmp_path / "orders.json").write_text(json_util.dumps(documents or orders()))
+        return "orders.json"
+
+    return export
+
+
+def ids(findings):
+    return [finding["id"] for finding in findings]
+
+
+def test_imported_ids_do_not_hide_a_rising_key(program, export):
+    file = export(orders(imported=True))
+    options = ["--key", "created", "--key", "_id", "--key", SOUND, "--query", TENANT]
+    date, own, spread = program.json("keys", file, *options)["keys"]
+    assert (date["hottestChunk"], own["hottestChunk"]) == (1, 1)
+    assert date["warnings"][0]["message"].startswith("If documents arrive in the order of created")
+    assert (ids(spread["warnings"]), ids(spread["unchecked"])) == ([], ["inserts"])
+    assert "No weakness" not in program.output("keys", file, *options)
+    assert program.output("keys", file, *options, "--order", "created").count("No weakness") == 1
+
+
+def test_open_questions_name_their_options(program, export):
+    file = export([{"city": order["to"]["city"]} for order in orders()])
+    (key,) = program.json("keys", file, "--key", "city")["keys"]
+    assert [question["option"] for question in key["unchecked"]] == ["--size", "--order", "--query"]
+
+
+def test_proposals_have_no_prose_or_arrays(program, export):
+    keys = program.json("keys", export(), "--query", '{ note: "$$doc.note", tags: "a", tenant: 7 }')["keys"]
+    assert next(iter(keys[0]["key"])) == "tenant"
+    assert not {"note", "tags"} & {field for key in keys for field in key["key"]}
+
+
+@pytest.mark.parametrize(
+    ("key", "query", "shards", "asked", "is_weak"),
+    [
+        ("to.city", '{ "to.city": /^city7$/i }', 4, (4, 4), True),
+        ("to.city", '{ "to.city": /^City77/ }', 4, (1, 1), False),
+        ('{ status: 1, number: "hashed" }', '{ tenant: 7, status: "open" }', 4, (4, 4), True),
+        (SOUND, TENANT, 8, (1, 8), False),
+    ],
+)
+def test_shards_asked(program, export, key, query, shards, asked, is_weak):
+    (report,) = program.json("keys", export(), "--key", key, "--query", query, "--shards", shards)["keys"]
+    assert (report["queries"][0]["shards"], report["queries"][0]["shardsForLargest"]) == asked
+    assert ("scatterGather" in ids(report["warnings"])) == is_weak
+
+
+@pytest.mark.parametrize(
+    ("queries", "indexes"),
+    [
+        (["db.orders.find({ number: { $gt: 9 }, tenant: 7 }).sort({ created: -1 })"], ["tenant -created number"]),
+        (["{ tenant: 7 }", TENANT, '{ tenant: 7, created: { $lt: "$$doc.created" } }'], ["tenant -created"]),
+        (['{ status: "open", tenant: 7 }', "db.orders.countDocuments({ tenant: 7 })"], ["tenant status"]),
+        (["db.orders.aggregate([{ $sort: { number: -1 } }, { $limit: 3 }])"], ["-number"]),
+        (['{ "items.sku": "$$doc.items.sku", tags: "a" }'], ["items.sku"]),
+        (["{ $or: [{ tenant: 7 }, { number: 7 }] }"], ["tenant", "number"]),
+        (['db.orders.findOne({ _id: "$$doc._id" })', "{ number: { $gte: 0 } }", "{}"], []),
+    ],
+)
+def test_indexes(program, export, queries, indexes):
+    found = program.json("keys", export(), "--key", "tenant", *(f"--query={query}" for query in queries))["indexes"]
+    assert [" ".join("-" * (sign < 0) + name for name, sign in index["key"].items()) for index in found] == indexes
+
+
+def test_the_shell_agrees(program, export):
+    expected = program.json("keys", export(), "--query", TENANT, "--query", TENANT, "--size", "9GB", "--shards", 6)
+    options = f"{{ queries: [{TENANT}, '{TENANT}'], size: '9GB', shards: 6 }}"
+    script = f"print(EJSON.stringify(cluster.compareKeys('test.orders', {options})))"
+    output = program.output("shell", "--load", "orders.json", "--script", "-", input=script)
+    assert [json.loads(line) for line in output.splitlines() if line.startswith("{")] == [expected]
+
+
+@pytest.mark.parametrize(
+    ("query", "message"),
+    [
+        ("db.c.deleteMany({})", "must only read"),
+        ('db.c.aggregate([{ $out: "d" }])', "$out writes"),
+        ('[{ $merge: "d" }]', "$merge writes"),
+        ("db.c.find({ a: db.c.drop() })", "must be values"),
+        ("{ a: db.c.insertOne({}) }", "must not run commands"),
+        ("db.c.find(); db.c.drop()", "Cannot read"),
+        ("while (true) {}", "Cannot read"),
+        ("{ a: (() => { while (true) {} })() }", "steps"),
+        ("db.c.find().tailable()", "with tailable"),
+        ('{ $expr: { $in: [-1, { $range: ["$a", 900000] }] } }', "take too long"),
+    ],
+)
+def test_a_query_that_writes_or_never_ends_is_refused(program, query, message):
+    result = program.run("keys", "-", "--query", query, input='{"a": 1}\n' * 2000)
+    assert (result.returncode, result.stdout) == (2, "")
+    assert message in result.stderr
+
+
+def test_odd_names_stay_text_in_commands(program, export):
+    name = 'a": 1 }); quit(3) // `\n\x1b'
+    file = export([{name: n, "2024": n} for n in range(50)])
+    pattern = {name: 1, "2024": 1}
+    (key,) = program.json("keys", file, "--key", json.dumps(pattern), "--query", json.dumps({name: 3}))["keys"]
+    check = f"print('first:', db.orders.getIndexes().at(-1).name == {json.dumps(name + '_1_2024_1')})"
+    output = program.output("shell", "--load", file, "--script", "-", input="\n".join([*key["commands"], check]))
+    assert "collectionsharded" in output
+    assert "first: true" in output
