@@ -344,58 +344,62 @@ static const unsigned char file_84[] = {
 };
 
 static const unsigned char file_85[] = {
-#embed "styles/preview.css"
+#embed "styles/pipeline.css"
 };
 
 static const unsigned char file_86[] = {
-#embed "styles/prose.css"
+#embed "styles/preview.css"
 };
 
 static const unsigned char file_87[] = {
-#embed "styles/questions.css"
+#embed "styles/prose.css"
 };
 
 static const unsigned char file_88[] = {
-#embed "styles/results.css"
+#embed "styles/questions.css"
 };
 
 static const unsigned char file_89[] = {
-#embed "styles/review.css"
+#embed "styles/results.css"
 };
 
 static const unsigned char file_90[] = {
-#embed "styles/sandbox.css"
+#embed "styles/review.css"
 };
 
 static const unsigned char file_91[] = {
-#embed "styles/shell.css"
+#embed "styles/sandbox.css"
 };
 
 static const unsigned char file_92[] = {
-#embed "styles/stage.css"
+#embed "styles/shell.css"
 };
 
 static const unsigned char file_93[] = {
-#embed "styles/step.css"
+#embed "styles/stage.css"
 };
 
 static const unsigned char file_94[] = {
-#embed "styles/summary.css"
+#embed "styles/step.css"
 };
 
 static const unsigned char file_95[] = {
-#embed "styles/tasks.css"
+#embed "styles/summary.css"
 };
 
 static const unsigned char file_96[] = {
-#embed "styles/tiles.css"
+#embed "styles/tasks.css"
 };
 
 static const unsigned char file_97[] = {
-#embed "styles/tries.css"
+#embed "styles/tiles.css"
 };
 
 static const unsigned char file_98[] = {
+#embed "styles/tries.css"
+};
+
+static const unsigned char file_99[] = {
 #embed "styles/written.css"
 };
 
@@ -485,20 +489,21 @@ static const struct page_file files[] = {
     {"styles/manual.css", file_82, sizeof file_82},
     {"styles/packs.css", file_83, sizeof file_83},
     {"styles/phone.css", file_84, sizeof file_84},
-    {"styles/preview.css", file_85, sizeof file_85},
-    {"styles/prose.css", file_86, sizeof file_86},
-    {"styles/questions.css", file_87, sizeof file_87},
-    {"styles/results.css", file_88, sizeof file_88},
-    {"styles/review.css", file_89, sizeof file_89},
-    {"styles/sandbox.css", file_90, sizeof file_90},
-    {"styles/shell.css", file_91, sizeof file_91},
-    {"styles/stage.css", file_92, sizeof file_92},
-    {"styles/step.css", file_93, sizeof file_93},
-    {"styles/summary.css", file_94, sizeof file_94},
-    {"styles/tasks.css", file_95, sizeof file_95},
-    {"styles/tiles.css", file_96, sizeof file_96},
-    {"styles/tries.css", file_97, sizeof file_97},
-    {"styles/written.css", file_98, sizeof file_98},
+    {"styles/pipeline.css", file_85, sizeof file_85},
+    {"styles/preview.css", file_86, sizeof file_86},
+    {"styles/prose.css", file_87, sizeof file_87},
+    {"styles/questions.css", file_88, sizeof file_88},
+    {"styles/results.css", file_89, sizeof file_89},
+    {"styles/review.css", file_90, sizeof file_90},
+    {"styles/sandbox.css", file_91, sizeof file_91},
+    {"styles/shell.css", file_92, sizeof file_92},
+    {"styles/stage.css", file_93, sizeof file_93},
+    {"styles/step.css", file_94, sizeof file_94},
+    {"styles/summary.css", file_95, sizeof file_95},
+    {"styles/tasks.css", file_96, sizeof file_96},
+    {"styles/tiles.css", file_97, sizeof file_97},
+    {"styles/tries.css", file_98, sizeof file_98},
+    {"styles/written.css", file_99, sizeof file_99},
 };
 
 size_t page_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -14,7 +14,7 @@ package struct PageFile: Sendable {
         "site.css": [
             "base", "header", "layout", "prose", "images", "step", "cards", "tasks", "tries", "written", "shell",
             "charts", "stage", "exercises", "sandbox", "catalogue", "account", "grade", "help", "phone", "board",
-            "review", "tiles", "growing", "editor", "results",
+            "review", "tiles", "growing", "editor", "results", "pipeline",
         ],
         "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions", "guide"],
         "handout.css": ["base", "prose", "images", "charts", "results", "handout", "summary", "handout-print"],

@@ -136,6 +136,8 @@ package struct ShellResult: Sendable {
     /// The input's value, if it can be converted to BSON.
     package var value: BSONValue?
     package var error: ShellError?
+    /// The last pipeline of `Shell.query`.
+    package var pipeline: SentPipeline?
 
     package var text: String { outputs.map(\.text).joined(separator: "\n") }
 

@@ -2,11 +2,16 @@ package import LabEngine
 package import LabViews
 
 extension ResultTable {
-    package func markup(title: String, hasMarks: Bool = true) -> Markup {
+    package func markup(title: String, hasMarks: Bool = true, newFields: [String] = []) -> Markup {
         let hasMarks = hasMarks && rows.contains { $0.mark != nil }
-        let head: [Markup] = columns.map { "<th scope=\"col\">\($0.markup)</th>" }
+        let styles = columns.map { newFields.contains($0.text) ? "new-field" : "" }
+        let head: [Markup] = zip(columns, styles).map {
+            "<th scope=\"col\"\(class: $1)>\($0.markup)\(if: !$1.isEmpty, " (new)")</th>"
+        }
         let body = rows.map { row -> Markup in
-            let cells: [Markup] = row.cells.map { "<td>\($0.markup)</td>" }
+            let cells: [Markup] = zip(row.cells, styles).map {
+                "<td\(class: $1)>\(hasMarks ? $0.markup : Markup.text($0.text))</td>"
+            }
             guard hasMarks, let mark = row.mark?.rawValue else { return "<tr>\(cells)</tr>" }
             return "<tr data-mark=\"\(mark)\"><th scope=\"row\"><span>\(mark)</span></th>\(cells)</tr>"
         }

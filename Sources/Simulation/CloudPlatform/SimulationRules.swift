@@ -43,6 +43,8 @@ package struct SimulationRules: Sendable, Hashable {
     package var routesReadsByKey: Bool { behaviour >= 16 }
     /// Whether the learner's random numbers and ids differ from those of the lab's own code.
     package var separatesRandomSequences: Bool { behaviour >= 17 }
+    /// Whether `testRace` reports a bug or an endless wait in any request, and a write outside its transaction.
+    package var examinesAllRaceRequests: Bool { behaviour >= 19 }
 }
 
 extension Platform {

@@ -83,6 +83,7 @@ def test_keyboard(learner, assert_accessible):
     person.field("Code: Sell the mug").focus()
     press("Control+Enter")
     assert "Request B" in page.locator("#scene").text_content()
+    assert "insertOne" in shown(person, ".error-line").text_content()
     assert not out_of_view(person)
     assert page.locator("#side").inner_text().count("sold twice") == 1, "The caption repeats the verdict."
     assert_accessible(person, "A failed race", widths=[1280])
@@ -134,6 +135,39 @@ def test_feedback(learner, assert_accessible):
     assert not person.page.locator("main img, .error-line").count()
     assert not out_of_view(person)
     assert_accessible(person, "A wrong result")
+    assert not person.faults
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_stages(learner, assert_accessible, has_scripts):
+    """Each stage can be opened, and a run opens the one that fails or loses the last document."""
+    person = learner(java_script_enabled=has_scripts)
+    person.open(PATH)
+    follow(person, "Cheap items")
+    table = shown(person, ".stages .result-table:visible")
+    tab = person.page.get_by_role("radio", name="Stages")
+    assert not tab.count()
+
+    def run_with(last: str) -> str:
+        return run(person, f'db.items.aggregate([\n{{ $limit: 2 }},\n{{ $set: {{ "<img>": [] }} }},\n{last}\n])')
+
+    run_with("")
+    assert not shown(person, "[data-mark]").count(), "An unfinished result is marked as wrong."
+    assert not table.count()
+    tab.check()
+    assert "<img> (new)" in table.inner_text()
+    person.page.get_by_role("radio", name="items 3 documents").check()
+    assert "Mug" in table.inner_text()
+    person.page.get_by_role("radio", name="Result").check()
+    run_with('{ $unwind: "$<img>" }')
+    assert "Stage 3 leaves no documents" in table.inner_text()
+    assert run_with("{ $having: {} }").startswith("Line 4")
+    assert "Stage 3 fails" in table.inner_text()
+    assert "$match" in shown(person, ".result-hint").inner_text()
+    if has_scripts:
+        assert_accessible(person, "A failed stage")
+    run(person, CHEAP)
+    assert person.page.get_by_role("group", name="Your result").is_visible()
     assert not person.faults
 
 

@@ -69,6 +69,18 @@ def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
     assert secrets(page) == {"row"}
 
 
+def test_an_exam_shows_stages_and_says_that_the_shell_is_not_graded(server, learner):
+    Exam(server)
+    learner.post(PATH, {"do": "start"})
+    learner.type(RIGHT)
+    learner.type(":check")
+    assert "The shell does not grade exercises" in learner.page()
+    assert "Not run in the editor yet" in learner.page()
+    page = run(learner, "db.items.aggregate({ $match: { price: 1 } })")
+    assert "Output of stage 1" in page
+    assert [words for words in ("Expected", "secret-advice", "does not grade") if words in page] == []
+
+
 def test_the_lab_on_queries_is_recommended_but_no_course_requires_it(program, learner):
     for path in ("/", "/courses/sharding", "/courses/scale-out", "/courses/mongodb-at-scale"):
         assert re.search(r'([Ss]tart with|do) <a [^>]*href="/labs/mongodb/documents"', learner.get(path)), path

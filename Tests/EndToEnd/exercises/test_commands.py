@@ -32,6 +32,33 @@ def test_edit_runs_nothing_without_a_working_editor(program, editor, message):
         assert "Your result" not in terminal.read_until(message) + terminal.read_until(PROMPT)
 
 
+def test_edit_keeps_what_a_failing_editor_has_saved(program):
+    with Terminal.running(program, *RUN, VISUAL=EDITOR.replace("' editor", "; exit 1' editor")) as terminal:
+        for shown in (STARTER, RIGHT):
+            terminal.read_until(PROMPT)
+            terminal.type(":edit\r")
+            terminal.read_until(re.escape(f"Editing {shown}"))
+            terminal.type(RIGHT + "\r")
+            assert "Correct" not in terminal.read_until(r"it\s+saved")
+
+
+def test_edit_waits_for_an_editor_that_survives_ctrl_c(program):
+    with Terminal.running(program, *RUN, VISUAL=EDITOR.replace("echo", 'trap "" INT; echo')) as terminal:
+        terminal.read_until(PROMPT)
+        terminal.type(":edit\r")
+        terminal.read_until("Editing")
+        terminal.type(f"\x03{RIGHT}\r")
+        terminal.read_until("Correct")
+
+
+@pytest.mark.parametrize(("line", "notice"), [(":edit", "--wait"), (RIGHT, "The shell does not grade")])
+def test_a_notice_explains_why_an_answer_was_not_graded(program, line, notice):
+    with Terminal.running(program, *RUN, VISUAL="true") as terminal:
+        terminal.read_until(PROMPT)
+        terminal.type(line + "\r")
+        terminal.read_until(notice)
+
+
 def test_a_script_is_graded_submitted_and_verified(program):
     script = f"""
 :code db.items.find({{

@@ -1,3 +1,6 @@
+import CloudPlatform
+import LabSandbox
+import LabShell
 import Testing
 
 @Suite struct RaceTests {
@@ -87,6 +90,31 @@ import Testing
         #expect(text == "Alone: failed. Crash: not tested. A users.insertOne inserted 1; C users.insertOne inserted 1")
     }
 
+    @Test(arguments: ["while (balance() == 1) sleep(100)", "if (balance() == 1) while (true) sleep(1)"])
+    mutating func namesTheRequestThatKeepsWaiting(wait: String) {
+        let text = bench.run(
+            """
+            const a = () => { \(wait); for (const n of [1, 0]) db.accounts.updateOne({}, { $set: { n } }) }
+            const { concurrent, crash } = testRace({ a, b: a, always: once })
+            print(concurrent.problem, crash.problem, steps(concurrent))
+            """)
+        #expect(text.hasPrefix("Request B kept waiting while A was paused, and never finished. Request A kept waiting"))
+        #expect(text.hasSuffix("changed 1; B accounts.findOne found 1; B keeps waiting"))
+    }
+
+    @Test mutating func namesAWriteOutsideItsTransaction() {
+        let hint = { (request: String) in "print(testRace({ a: () => \(request), atEnd: () => balance() == 1 }).hint)" }
+        #expect(bench.run(hint("atomically(() => pay(db))")).hasPrefix("The write to accounts in line 5 is outside"))
+        #expect(bench.run(hint("{ atomically(add); add(db) }")) == "undefined")
+        let result = bench.shell.run("atomically(() => { add(db); throw 1 })", on: &bench.sandbox)
+        #expect(result.error?.hint?.hasPrefix("The write to accounts is outside") == true)
+    }
+
+    @Test mutating func aBugInRequestBStillPassesInReleasedWork() {
+        bench.sandbox.rules = SimulationRules(behaviour: 18)
+        #expect(bench.run("testRace({ a: balance, b: () => nobody, always: once })") == Self.passed)
+    }
+
     @Test(arguments: [
         ("{ always: once }", "a must be a function"), ("{ a: balance }", "needs always or atEnd"),
         ("{ a: balance, allways: once }", "no option allways"), ("{ a: balance, kinds: ['x'] }", "kinds must be"),
@@ -94,6 +122,8 @@ import Testing
         ("{ a: () => { try { add(db) } catch (e) {} }, always: () => nobody }", "not defined"),
         ("{ a: () => { while (true) try { balance() } catch (e) {} }, always: once }", "at most 50 commands"),
         ("{ a: () => testRace({ a: balance, always: once }), always: once }", "not available here"),
+        ("{ a: () => { try { add(db) } catch (e) {} }, b: () => nobody(), always: once }", "not defined"),
+        ("{ a: balance, always: function f() { return testRace({ a: balance, always: f }) } }", "infinite recursion"),
     ])
     mutating func errorsAreReported(arguments: String, message: String) {
         let text = bench.run("testRace(\(arguments))")

@@ -57,6 +57,20 @@ struct TilesTests {
         #expect(scene(playground).tiles?.request == nil)
     }
 
+    @Test func aRefusedInsertReplacesTheLastRequest() throws {
+        var playground = try shop()
+        try playground.run("db.orders.findOne(); try { db.orders.insertOne({ _id: 1 }) } catch (error) {}")
+        #expect(scene(playground).tiles?.request == nil)
+        #expect(scene(playground).caption.hasPrefix("A shard refused the new document"))
+        try playground.run("db.orders.findOne()")
+        #expect(!scene(playground).caption.contains("refused"))
+    }
+
+    @Test func duplicatesAreNamedOnRequest() throws {
+        let drawn = try shop().scene(ShardsScene.self, parts: ["shop.orders", "tiles", "duplicates"])
+        #expect(drawn.caption.hasSuffix("Stored more than once: Ben and Ivy."))
+    }
+
     @Test func aMoveCarriesTheTilesAndLeavesNoOrphansInThePicture() throws {
         var playground = try shop()
         let before = try #require(scene(playground).tiles).groups.flatMap(\.tiles)

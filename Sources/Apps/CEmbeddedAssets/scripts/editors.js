@@ -11,6 +11,8 @@ const shownEditor = () => document.querySelector('.editor[data-view]')
 const continueButton = () => document.querySelector('.card-actions [data-card=continue]')
 
 const fields = new WeakMap()
+// The stages of each editor's last run. Each run has a new element.
+const knownStages = new WeakMap()
 // What the shown editor was chosen for: the current card, or without cards the editor that the server suggests.
 let subject = null
 // The editor whose code is running, and whether its card was already done.
@@ -25,9 +27,19 @@ function show(editor) {
   markRepeatedCaption()
 }
 
-function openTab(name) {
-  const tab = shownEditor()?.querySelector(`.result-tabs [value=${name}]`)
+function openTab(name, editor = shownEditor()) {
+  const tab = editor?.querySelector(`.result-tabs [value=${name}]`)
   if (tab) tab.checked = true
+}
+
+// A run opens the stage that has a problem. Otherwise that tab stays open only if the learner has chosen it.
+function followStages(editor) {
+  const [earlier, stages] = [knownStages.get(editor), editor.querySelector('.stages')]
+  if (stages === earlier) return
+  knownStages.set(editor, stages)
+  const closes = !stages || earlier?.matches('[data-opens]')
+  if (stages?.matches('[data-opens]')) openTab('stages', editor)
+  else if (closes && editor.querySelector('[value=stages]:checked')) openTab('result', editor)
 }
 
 // A prediction is about the next action. Other cards are about their own, or the last one before them.
@@ -72,6 +84,8 @@ function showVerdict({ editor, wasDone }) {
   showLastEntry({ isInUse: false })
   field.revealError()
   for (const table of editor.querySelectorAll('.result-table')) revealDifference(table)
+  // A failed race ends with the command that lost it.
+  if (editor.matches('[data-kind=function][data-state=wrong]')) byId('scene').scrollTop = byId('scene').scrollHeight
   editor.querySelector('.result-bar').scrollIntoView({ block: 'nearest' })
   if (wasDone || editor.dataset.state !== 'correct' || !editor.contains(document.activeElement)) return
   if (editorOf(subject) !== editor) return
@@ -94,6 +108,7 @@ function update() {
   for (const editor of editors()) {
     if (!fields.has(editor)) fields.set(editor, new CodeField(editor))
     if (fields.get(editor).update({ keepsText }) && 'current' in editor.dataset) show(editor)
+    followStages(editor)
   }
 }
 

@@ -3,8 +3,8 @@ import SystemIO
 
 /// The editor that `$VISUAL` or `$EDITOR` names.
 enum ExternalEditor {
-    /// Opens a temporary file with the text, and returns what the file contains when the editor exits.
-    static func edit(_ text: String) throws(PlainError) -> String {
+    /// Opens a temporary file with the text, and returns what the file contains when the editor exits, even with an error.
+    static func edit(_ text: String) throws(PlainError) -> (code: String, failure: String?) {
         let editor = ["VISUAL", "EDITOR"].compactMap { ProcessInfo.processInfo.environment[$0] }.first { !$0.isEmpty }
         guard let editor else {
             throw PlainError("Set VISUAL or EDITOR to your editor, such as nano, or use :code CODE.")
@@ -16,12 +16,13 @@ enum ExternalEditor {
         else { throw PlainError("Cannot create \(path).") }
         defer { unlink(path) }
         // As in git, the variable is a shell command, which may have arguments.
-        guard TerminalModes.suspended({ run(["sh", "-c", editor + " \"$1\"", "sh", path]) }),
-            let data = FileManager.default.contents(atPath: path)
-        else { throw PlainError("The editor \"\(editor)\" failed, so nothing was run.") }
+        // Without the trap, Ctrl-C would end the shell even if the editor handles it.
+        let succeeded = TerminalModes.suspended { run(["sh", "-c", "trap : INT; \(editor) \"$1\"", "sh", path]) }
+        let failure = "The editor \"\(editor)\" failed, so nothing was run."
+        guard let data = FileManager.default.contents(atPath: path) else { throw PlainError(failure) }
         var code = String(decoding: data, as: UTF8.self).replacing("\r\n", with: "\n").trimmingPrefix("\u{FEFF}")
         while code.last?.isNewline == true { code.removeLast() }
-        return String(code)
+        return (String(code), succeeded ? nil : failure)
     }
 
     /// Foundation's `Process` starts a new process group, which cannot use the terminal.

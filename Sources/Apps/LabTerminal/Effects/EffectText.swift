@@ -67,7 +67,9 @@ struct EffectText {
         case .settled(let result): settled(result)
         case .tried(let result, _):
             TryText(plan: plan, surface: surface).results(session.state.tries.results, latest: result)
-        case .exercised(let result): ExerciseText(prose: prose).lines(result)
+        case .exercised(let result):
+            ExerciseText(prose: prose).lines(
+                result, stages: StagesPage(session: session, surface: surface).lines(after: result))
         case .broken(let title, let reasons): broken(title, reasons)
         case .scenarioChanged(let warning):
             TextWrapping.wrap(TerminalText.clean(warning.terminalText), width: surface.width)

@@ -18,20 +18,25 @@ struct ExerciseText {
     }
 
     /// The verdict comes last, so that long tables do not push it out of the window.
-    func lines(_ result: ExerciseResult) -> [String] {
-        guard !result.hasError else { return [] }
-        let paint: Paint = result.isCorrect ? .boldGreen : .boldRed
-        return lines(result.actual, title: "Your result", hasMarks: !result.isCorrect)
-            + lines(result.isCorrect ? nil : result.expected, title: "Expected", hasMarks: true)
+    func lines(_ result: ExerciseResult, stages: [String]) -> [String] {
+        guard !result.hasError else { return stages }
+        let paint: Paint = result.isCorrect ? .boldGreen : result.isUnfinished ? .bold : .boldRed
+        let hasMarks = !result.isCorrect && !result.isUnfinished
+        let hint = result.hint.map { surface.sentence("Hint: " + TerminalText.cleanLine($0)) }
+        return lines(result.actual, title: "Your result", hasMarks: hasMarks)
+            + lines(result.isCorrect ? nil : result.expected, title: "Expected", hasMarks: hasMarks) + stages
             + result.notes.flatMap { surface.sentence(TerminalText.cleanLine($0)) }
             + surface.sentence(surface.paintWords(TerminalText.cleanLine(result.summary), paint))
-            + (result.advice.map { prose.wrapped($0) } ?? [])
+            + (result.advice.map { prose.wrapped($0) } ?? hint ?? [])
     }
 
-    private func lines(_ result: ResultTable?, title: String, hasMarks: Bool) -> [String] {
+    func lines(_ result: ResultTable?, title: String, hasMarks: Bool, newFields: [String] = []) -> [String] {
         guard let result else { return [] }
         let hasMarks = hasMarks && result.rows.contains { $0.mark != nil }
-        let names = (hasMarks ? ["row"] : []) + result.columns.map { TerminalText.cleanLine($0.text) }
+        let fields = result.columns.map {
+            TerminalText.cleanLine($0.text) + (newFields.contains($0.text) ? " (new)" : "")
+        }
+        let names = (hasMarks ? ["row"] : []) + fields
         var table = TextTable(names.map { TextTable.Column($0) })
         for row in result.rows {
             table.append(

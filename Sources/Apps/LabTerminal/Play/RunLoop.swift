@@ -35,6 +35,8 @@ struct RunLoop {
     private var held: Set<String>
     private var cards: CardPager?
     private var demo: Demo?
+    /// What a failed editor has saved, by the number of its exercise in this step.
+    private var drafts: [Int: String] = [:]
     private var outcome = ScriptOutcome()
 
     init(
@@ -178,13 +180,23 @@ struct RunLoop {
                     ? "This step has no exercises." : "Usage: :edit [N], where N is the number of an exercise.")
         }
         guard !isScript else { return try refuse(":edit needs a terminal. In a script, use :code CODE.") }
+        let last = session.code(of: exercise, inStep: session.stepNumber)
         let code: String
-        do { code = try ExternalEditor.edit(session.code(of: exercise, inStep: session.stepNumber)) } catch {
+        let failure: String?
+        do { (code, failure) = try ExternalEditor.edit(drafts[exercise.number] ?? last) } catch {
             return try refuse(error.message)
         }
         // Ctrl-C in the editor also reaches this process.
         StopRequest.process.reset()
+        if let failure {
+            drafts[exercise.number] = code
+            return try refuse(
+                failure + (code == last ? "" : " Type :edit \(exercise.number) to continue with what it saved."))
+        }
         try perform(.exercise(exercise.number, code), promptWidth: nil)
+        guard code == last else { return }
+        let notice = "The code is unchanged. If your editor is still open, make it wait, as in VISUAL=\"code --wait\"."
+        try display.showLines(surface().sentence(notice), word: "notice")
     }
 
     private mutating func refuse(_ message: String) throws {
@@ -283,6 +295,11 @@ struct RunLoop {
         driverPort?.refresh()
         outcome.note(effects, step: step)
         try display.show(effects, in: persisted.session, promptWidth: promptWidth)
+        if case .exercise(let number, _) = input { drafts[number] = nil }
+        if !isScript, !before.hasUngradedQuery, persisted.session.hasUngradedQuery {
+            let notice = "The shell does not grade exercises. Run your answer with :code or :edit."
+            try display.showLines(surface().sentence(notice), word: "notice")
+        }
         if limits.allowsModelAnswers,
             let model = WrittenText.model(after: input, effects, in: persisted.session, on: surface())
         {
@@ -303,6 +320,7 @@ struct RunLoop {
         }
         if persisted.session.stepNumber != step {
             held = []
+            drafts = [:]
             try display.showLines([""], word: "blank")
             try showStep()
             try showDriverPort()

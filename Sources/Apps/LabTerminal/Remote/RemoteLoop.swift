@@ -110,7 +110,9 @@ struct RemoteLoop {
         // Ends the line on which the terminal has echoed ^C.
         if StopRequest.process.isRequested, !isScript { try Console.print("") }
         let secrets = Secrets(in: source)
-        let error: ShellError? = result.error.map { Self.shown($0, without: secrets) }
+        let error: ShellError? = result.error.map {
+            Self.shown(secrets.isEmpty ? $0.withHint(for: source) : $0, without: secrets)
+        }
         if error != nil { outcome.noteProblem() }
         if isJSON {
             let output: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text)]

@@ -26,6 +26,7 @@ package struct SessionHelp {
         (":try NAME=VALUE", "run the step's controls with these settings"),
         (":edit [N]", "write the code of exercise N in $VISUAL or $EDITOR, and run it"),
         (":code [N] CODE", "run this code as exercise N"),
+        (":stages [N]", "show the stages of the exercise's pipeline, and the output of stage N"),
         (":restart", "go back to the start of the step; answers and points stay"),
         (":undo [N]", "undo the last N changes to data and time; points are not restored"),
         (":text [NAME]", "show this step again, or step 1, intro or the further reading NAME"),
@@ -59,7 +60,7 @@ package struct SessionHelp {
         let hasLab = session.hasLab
         var omitted = hasLab ? omitted : omitted.union(ClusterShell.labWords)
         if session.plan.lab.writtenQuestions.isEmpty { omitted.insert("write") }
-        if session.step.exercises.isEmpty { omitted.formUnion(["edit", "code"]) }
+        if session.step.exercises.isEmpty { omitted.formUnion(["edit", "code", "stages"]) }
         if session.step.dashboard == nil { omitted.insert("dashboard") }
         let words = Self.words
             .filter { !omitted.contains($0.call.prefix { $0 != " " }.dropFirst()) }

@@ -31,6 +31,7 @@ package struct SessionView {
         case "replication": .success(ReplicationPage(session: session, surface: surface).lines())
         case "timeline": TimelinePage(session: session, surface: surface).lines(argument)
         case "explain": ExplainPage(session: session, surface: surface).lines(argument)
+        case "stages": StagesPage(session: session, surface: surface).lines(argument)
         case "svg": PictureFile(session: session, surface: surface).lines(argument)
         case "submit": .success(submitting)
         case "help": help(argument)

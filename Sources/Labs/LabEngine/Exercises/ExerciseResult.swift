@@ -9,8 +9,12 @@ package struct ExerciseResult: Sendable, Hashable {
     package internal(set) var summary: String = ""
     /// The title of the wrong answer that gives the same result, as Markdown.
     package internal(set) var advice: String?
+    /// Names a typical mistake in the code, as plain text. The author's advice takes its place.
+    package internal(set) var hint: String?
+    /// Whether the result has another shape than expected. It is then shown without marks.
+    package internal(set) var isUnfinished: Bool = false
     package internal(set) var hasError: Bool = false
-    /// The line of the learner's code at which the error occurred, from 1.
+    /// The line of the learner's code at which the error occurred or the race was lost, from 1.
     package internal(set) var errorLine: Int?
     /// What the code and its test printed.
     package internal(set) var output: String = ""
@@ -38,6 +42,7 @@ package struct ExerciseResult: Sendable, Hashable {
             errorLine = SourceText(code).line(of: span.start)
         }
         hasError = true
+        hint = error.hint
         summary = (errorLine.map { "Line \($0): " } ?? "") + error.text.abridged(maxBytes: 1_000)
     }
 }

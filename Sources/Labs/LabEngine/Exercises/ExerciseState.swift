@@ -8,6 +8,7 @@ struct ExerciseState: Sendable {
     /// Only for the exercises that use the lab's data.
     private(set) var graders: [Int: QueryGrader] = [:]
     var results: [Int: ExerciseResult] = [:]
+    var pipelines: [Int: PipelineRun] = [:]
     /// The copy on which the last query ran, and the position of its input in the journal.
     var lastRun: (input: Int, sandbox: CopyOnWrite<Sandbox>)?
     /// What the setups and shown commands of the lab's first steps make, without any input of the learner.

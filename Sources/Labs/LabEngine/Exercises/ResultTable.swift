@@ -27,11 +27,15 @@ package struct ResultTable: Sendable, Hashable, Encodable {
     /// Such as "3 documents" or "50 of 120 documents".
     package let size: String
 
-    init(_ side: ResultComparison.Side) {
+    /// - Parameters:
+    ///   - count: The size of the whole result, if `side` has only its first rows.
+    ///   - kept: Fields to show even if there are too many.
+    init(_ side: ResultComparison.Side, of count: Int? = nil, keeping kept: [String] = []) {
+        let count = count ?? side.rows.count
         let shown = Self.indices(side.rows.indices, limit: Self.maxRows) { side.marks[$0] != .same }
         let hasValues = shown.contains { side.rows[$0].document == nil } && !side.fields.contains("value")
         let fields = side.fields + (hasValues ? ["value"] : [])
-        let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] })
+        let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] } + kept)
         let names = Self.indices(fields.indices, limit: Self.maxColumns) { wrong.contains(fields[$0]) }.map {
             fields[$0]
         }
@@ -45,9 +49,9 @@ package struct ResultTable: Sendable, Hashable, Encodable {
             }
             return Row(mark: side.marks[index], cells: cells)
         }
-        let total = counted(side.rows.count, hasValues ? "value" : "document")
+        let total = counted(count, hasValues ? "value" : "document")
         size =
-            (shown.count < side.rows.count ? "\(shown.count) of \(total)" : total)
+            (shown.count < count ? "\(shown.count) of \(total)" : total)
             + (names.count < fields.count ? ", \(names.count) of \(fields.count) fields" : "")
     }
 

@@ -88,7 +88,7 @@ extension Session {
         let run = grader.state.shell.query(code, on: &sandbox)
         var result = ExerciseResult(number: exercise.number, output: run.text)
         var effects: [Effect] = run.outputs.isEmpty ? [] : [.output(run.text)]
-        if let error = run.error {
+        if let error = keepStages(of: run, code: code, exercise: exercise.number) {
             result.fail(with: error, in: code)
             effects.append(.error(error, source: code))
         } else if let value = run.value {
@@ -117,6 +117,8 @@ extension Session {
             result.advice =
                 grader.exercise.wrongs.first { grader.areEqual(value, grader.run($0.code, isAuthors: true).value) }?
                 .title
+            result.isUnfinished = comparison.differsInShape
+            result.hint = QueryHints(code).silentMistake
         }
         if comparison.isEqual, !result.isCorrect {
             result.notes.append(
@@ -164,6 +166,7 @@ extension Session {
         result.verdicts = verdicts
         result.isCorrect = problem == nil
         result.summary = problem ?? "Your code passes the test."
+        result.explainRace(in: state.sandbox, since: stepStart.sandbox)
         return effects + [.exercised(result)]
     }
 }

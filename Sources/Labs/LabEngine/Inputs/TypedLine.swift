@@ -16,8 +16,7 @@ package enum TypedLine: Sendable, Hashable {
     /// Colon commands that the front end handles. `:wrong`, for authors, is one too but is not listed.
     package static let viewWords = [
         "text", "status", "scene", "dashboard", "chart", "topology", "replication", "timeline", "explain", "svg",
-        "submit", "help", "edit",
-        "quit",
+        "submit", "help", "edit", "stages", "quit",
     ]
     /// The view commands that take no argument.
     private static let wordsWithoutArguments = ["status", "topology", "replication", "submit", "quit"]

@@ -18,7 +18,10 @@ struct BlockRun {
                 effect
             }
         }
-        return expected.map { $0.matches(rendered.printedText) || $0.matches(printed) } ?? true
+        let withoutHints = rendered.printedText.split(separator: "\n", omittingEmptySubsequences: false)
+            .filter { !$0.hasPrefix("Hint: ") }.joined(separator: "\n")
+        return expected.map { $0.matches(rendered.printedText) || $0.matches(withoutHints) || $0.matches(printed) }
+            ?? true
     }
 
     var unexpectedError: (command: RouteCommand, text: String)? {

@@ -28,7 +28,7 @@ extension SessionState {
 
     /// Suggests the colon command if a line such as `undo 2` only lacks its colon.
     private static func effect(of error: ShellError, in text: String) -> Effect {
-        var error = error
+        var error = error.withHint(for: text)
         let words = text.split(whereSeparator: \.isWhitespace)
         if let first = words.first, (TypedLine.inputWords + TypedLine.viewWords).contains(String(first)),
             !text.contains(where: { "=({".contains($0) })
@@ -39,6 +39,7 @@ extension SessionState {
             ["$oid", "$date"].contains(where: { error.message.split(separator: " ").contains($0) })
         {
             error.remedy = "Wrap pasted Extended JSON in EJSON.deserialize(...), or see help(\"import\")."
+            error.hint = nil
         }
         return .error(error, source: text)
     }

@@ -16,12 +16,15 @@ extension Shell {
         }
         var shell = self
         var value: BSONValue?
+        var pipeline: SentPipeline?
         var result = shell.evaluate(on: &sandbox, start: nil, limits: .check) { (machine) throws(Interruption) in
+            machine.onAggregate = { pipeline = $0 }
             _ = try machine.run(program.statements)
             value = try machine.lastValue(at: last.span)
             return .undefined
         }
         result.value = value
+        result.pipeline = pipeline
         return result
     }
 }

@@ -69,6 +69,14 @@ struct Machine {
     var writesUntilCrash: Int?
     /// Set while a request of `testRace` runs.
     var race: RaceRun?
+    /// The number of running `testRace` calls.
+    var raceDepth: Int = 0
+    /// The session in which this input, or this request of a race, last started a transaction.
+    var transactionSession: Int?
+    /// The first write that bypassed that transaction.
+    var strayWrite: StrayWrite?
+    /// Set in an exercise. It gets each pipeline of the learner's own code.
+    var onAggregate: ((SentPipeline) -> Void)?
     /// A listener is being called.
     var isNotifying = false
     /// Session and node of the method that is running.

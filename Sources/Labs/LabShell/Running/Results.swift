@@ -1,3 +1,4 @@
+import LabSandbox
 import ShellSyntax
 import SimKernel
 
@@ -33,7 +34,8 @@ extension Machine {
     /// The error that ends an input. At the step limit it replaces whatever error the interrupted work has caused.
     mutating func finalError(_ interruption: Interruption) -> ShellError {
         let isAtStepLimit = steps > limits.steps || meter.isExhausted
-        let error = shellError(interruption).abridged
+        var error = shellError(interruption).abridged
+        error.hint = strayWrite?.hint
         guard isAtStepLimit, rules.undoesAtStepLimit, world.remote == nil, !isCheck, !stop.isRequested else {
             return error
         }

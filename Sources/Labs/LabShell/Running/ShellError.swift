@@ -20,6 +20,8 @@ package struct ShellError: Error, Sendable, Hashable {
     package var properties = BSONDocument()
     /// Printed below the message; may be several lines.
     package var details = ""
+    /// Names the likely mistake. Unlike the remedy, it has its own line, and code that catches the error does not see it.
+    package var hint: String?
     /// False for exceeded limits, which end the input even inside `try`.
     var isCatchable = true
     /// Set by `quit`, which unwinds an input like an error but is not reported as one.
@@ -109,7 +111,7 @@ package struct ShellError: Error, Sendable, Hashable {
     /// The source line, and under it a caret at the column and the message. If the line is on the screen already, after a
     /// prompt of `promptWidth` columns, it is left out.
     package func rendered(source: String, promptWidth: Int? = nil) -> String {
-        let text = details.isEmpty ? self.text : self.text + "\n" + details
+        let text = self.text + (details.isEmpty ? "" : "\n" + details) + (hint.map { "\nHint: " + $0 } ?? "")
         guard let span else { return text }
         let sourceText = SourceText(source)
         let position = sourceText.position(of: span.start)

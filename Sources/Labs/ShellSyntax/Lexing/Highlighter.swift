@@ -21,9 +21,20 @@ package struct Highlight: Sendable, Hashable {
     }
 }
 
+extension Token {
+    /// The tokens of a text that need not parse. A regular expression appears as a string.
+    package static func all(in text: String) -> [Token] {
+        var highlighter = Highlighter(lexer: Lexer(text), tokens: [])
+        _ = highlighter.run()
+        return highlighter.tokens ?? []
+    }
+}
+
 private struct Highlighter {
     var lexer: Lexer
     var highlights: [Highlight] = []
+    /// Nil unless they are collected.
+    var tokens: [Token]?
     var previous: Token?
     /// For each open brace, whether it is the `${` of a template.
     var braces: [Bool] = []
@@ -64,6 +75,7 @@ private struct Highlighter {
         if let kind = Self.kind(of: token.kind) {
             highlights.append(Highlight(kind: kind, span: SourceSpan(start: start, end: lexer.position)))
         }
+        tokens?.append(token)
         previous = token
     }
 

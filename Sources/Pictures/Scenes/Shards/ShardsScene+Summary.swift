@@ -10,11 +10,13 @@ extension ShardsScene {
             return atlas == nil
                 ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
         }
-        if let news = trouble ?? request ?? work?.overload { return news }
-        return workload ?? movement ?? tileText?.distribution ?? rest
+        let duplicates = tileText?.duplicates ?? ""
+        if let news = trouble ?? request ?? work?.overload { return news + duplicates }
+        let state = workload ?? movement ?? tileText?.distribution ?? rest
+        return state + duplicates
     }
 
-    package var captionIsFailure: Bool { work?.overload.map { $0 == caption } ?? false }
+    package var captionIsFailure: Bool { work?.overload.map { caption.hasPrefix($0) } ?? false }
 
     private var tileText: TileText? { tiles.map { TileText(scene: self, tiles: $0) } }
 
@@ -41,6 +43,11 @@ extension ShardsScene {
 
     /// Describes the shell's latest insert or query.
     var request: String? {
+        if let code = data.axis?.insertError {
+            return code == 11000
+                ? "A shard refused the new document, because a unique index there already has its key."
+                : "The insert failed with error \(code)."
+        }
         if let tileText { return tileText.request }
         var sentences: [String] = []
         if let inserted = data.axis?.inserted, let hottest {

@@ -65,6 +65,28 @@ package struct RaceHistory: Sendable, Equatable {
     /// The documents that show the problem.
     package var evidence: [BSONDocument] = []
     package var evidenceCollection: String?
+    package var strayWrite: StrayWrite?
 
     package init() {}
+
+    /// The line of the learner's code to look at first.
+    package var decidingLine: Int? {
+        strayWrite?.line ?? steps.last { $0.kind == .command || $0.kind == .failedCommand }?.line
+    }
+}
+
+/// A write that was sent without its session while the same code had a transaction open.
+package struct StrayWrite: Sendable, Equatable {
+    private let collection: String
+    let line: Int?
+
+    package init(to collection: String, line: Int?) {
+        self.collection = collection
+        self.line = line
+    }
+
+    package var hint: String {
+        "The write to \(collection)\(line.map { " in line \($0)" } ?? "") is outside the transaction, so it is never rolled back. "
+            + "Take the collection from session.getDatabase(...) instead of db."
+    }
 }

@@ -40,6 +40,8 @@ package struct ShellRequests: Sendable {
     var find: Find?
     var insert: Insert?
     var query: Query?
+    /// Set if the last of these requests was an insert that failed.
+    var refusal: (namespace: Namespace, time: Micros, code: Int64?)?
 
     static let sampleSize = 60
     /// Larger keys and filters are not recorded.
@@ -48,8 +50,13 @@ package struct ShellRequests: Sendable {
 
 extension Cluster {
     mutating func noteInsert(_ documents: [BSONDocument], _ route: WriteRoute, _ batch: WriteBatch) {
+        shellRequests.refusal = nil
         guard case .sharded(let table) = route, batch.errors.isEmpty else {
             shellRequests.insert = nil
+            if case .sharded(let table) = route {
+                shellRequests.query = nil
+                shellRequests.refusal = (table.namespace, now, batch.errors[0].document?["code"]?.int64)
+            }
             return
         }
         let count = min(documents.count, ShellRequests.sampleSize)
@@ -69,6 +76,7 @@ extension Cluster {
     mutating func noteQuery(_ request: CommandRequest) {
         noteFind(request)
         if request.definition?.traits.contains(.changesDocuments) == true, request.name != "insert" {
+            shellRequests.refusal = nil
             // The documents that the last insert or query used may be gone.
             let name = request.target.string.map { Namespace(request.database, $0) }
             if name == nil || shellRequests.insert?.table.namespace == name { shellRequests.insert = nil }
@@ -98,6 +106,7 @@ extension Cluster {
         guard let definition = read.definition, !definition.isWrite, let collection = read.target.string else { return }
         let name = Namespace(read.database, collection)
         guard definition.target != nil, catalog.collections.contains(name) else { return }
+        shellRequests.refusal = nil
         shellRequests.query = ShellRequests.Query(
             namespace: name, time: now, definition: definition, command: read.document)
     }

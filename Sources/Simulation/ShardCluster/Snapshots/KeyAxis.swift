@@ -56,6 +56,8 @@ package struct KeyAxis: Sendable, Equatable {
     package var arrivals: [Place] = []
     /// The documents of the shell's last insert, for each of `ShardingSnapshot.shards`.
     package var inserted: [Int]?
+    /// The error code, if that insert has failed.
+    package var insertError: Int64?
     package var query: Query?
 
     package var key: BSONDocument { pattern.document }
@@ -95,6 +97,11 @@ extension Cluster {
         {
             keys = insert.sample
             axis.inserted = ids.map { insert.written.indices.contains($0.slot) ? insert.written[$0.slot] : 0 }
+        }
+        if let refusal = shellRequests.refusal, refusal.namespace == entry.namespace, refusal.time >= since,
+            now - refusal.time <= KeyAxis.requestSpan
+        {
+            axis.insertError = refusal.code
         }
         axis.arrivals = places(of: keys, on: ruler)
         if let last = shellRequests.query, last.namespace == entry.namespace, last.time >= since,

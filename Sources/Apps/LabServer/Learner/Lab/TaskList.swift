@@ -130,6 +130,8 @@ struct TaskList {
     private func note(on verdict: Verdict) -> Markup? {
         switch (verdict.part, verdict.state) {
         case (_, .holds), (.check, _), (.keep, _), (.quiz, _): return nil
+        case (.exercise, _) where verdict.reasons.isEmpty && page.live.exchanges.last?.isCheck == true:
+            return "<p>Not run in the editor yet</p>"
         case (.fill, _), (.goal, _), (.exercise, _):
             guard let note = verdict.reasons.first?.details.first else { return nil }
             return "<p>\(verdict.part == .goal ? "Optional: " + note : capitalised(note))</p>"

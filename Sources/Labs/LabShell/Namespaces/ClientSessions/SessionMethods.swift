@@ -45,6 +45,7 @@ extension Machine {
         state.client.sessions[place].options = all
         state.client.sessions[place].number += 1
         state.client.sessions[place].transaction = .starting
+        transactionSession = place
         if let name = variable(holdingSession: place) { world.simulation?.nameSession(session.id, name) }
     }
 

@@ -1,5 +1,6 @@
 import BSON
 import Signatures
+import SimKernel
 
 extension Machine {
     /// Builds the `find` command from filter, projection and options.
@@ -50,6 +51,12 @@ extension Machine {
                     database: collection.database, collection: collection.name, command: command, connection: connection
                 ))
         )
+        if let onAggregate, !runsLabCode, !isInTransaction, let name = target.string, let sandbox = world.simulation {
+            onAggregate(
+                SentPipeline(
+                    collection: name, stages: stages, command: command, database: collection.database,
+                    node: connection.node, sandbox: CopyOnWrite(sandbox.copy)))
+        }
         // Runs the pipeline immediately, so that $out and $merge take effect even if the cursor is not read.
         try open(cursor, at: call.span)
         return .object(cursor)

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import LabSandbox
 import ShardCluster
 import ShellSyntax
@@ -60,11 +61,13 @@ extension Machine {
         throws(Interruption)
     {
         guard let request, !run.isOver else { return }
-        let outer = (scope, depth, connection, race, run.lane, run.method)
-        defer { (scope, depth, connection, race, run.lane, run.method) = outer }
+        let outer = (scope, depth, connection, race, run.lane, run.method, run.actions, transactionSession)
+        defer { (scope, depth, connection, race, run.lane, run.method, run.actions, transactionSession) = outer }
         connection = state.client.connection
         race = run
         run.lane = lane
+        run.actions = 0
+        transactionSession = nil
         run.history.titles[lane] = request.title
         run.oplogEnds = world.simulation?.cluster.oplogEnds ?? []
         let start = run.history.steps.count
@@ -77,6 +80,11 @@ extension Machine {
             let thrown = shellError(error)
             let isBug = thrown.code == nil && ["", "ReferenceError", "TypeError"].contains(thrown.name)
             guard thrown.isCatchable, !(isBug && lane == .a && run.order == .alone) else { throw error }
+            // A race can cause a TypeError, as when a document is gone, but not before the request's first command.
+            let dependsOnData =
+                thrown.name == "TypeError" && run.history.steps.count > start
+                && !thrown.message.hasSuffix("not a function.")
+            if isBug, !dependsOnData, world.rules.examinesAllRaceRequests { run.error = error }
             failure = thrown
             let isShown = thrown.code == 11000 && run.history.steps.last?.kind == .failedCommand
             run.note(isShown ? "stops with that error" : "throws: \(thrown.message)")
@@ -110,6 +118,8 @@ extension Machine {
     mutating func send(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
         -> BSONDocument
     {
+        let bypassing = collection(writtenOutsideTransactionBy: command)
+        if let bypassing, !isOnCopy, strayWrite == nil { strayWrite = StrayWrite(to: bypassing, line: nil) }
         guard let run = race, !hasCrashed, let name = command.firstKey else { return send(command, on: database) }
         let traits = CommandTable.definition(of: command)?.traits ?? []
         let isWrite = traits.contains(.changesDocuments)
@@ -123,11 +133,16 @@ extension Machine {
         if run.order == .alone, position == RaceRun.maxCommands {
             run.error = raceError("a request may send at most \(RaceRun.maxCommands) commands", run.call)
         }
+        try countRaceAction()
         if case .pause(let before, let isLong) = run.order, before == position { try pause(run, isLong: isLong) }
         if run.isOver { throw kill() }
         let start = world.now
         let reply = send(command, on: database)
-        let brief = RaceReply(reply, to: name, isUncommitted: isWrite && isInTransaction)
+        let remark = bypassing != nil ? "outside the transaction" : isWrite && isInTransaction ? "pending" : nil
+        let brief = RaceReply(reply, to: name, remark: remark)
+        if let bypassing, run.history.strayWrite == nil {
+            run.history.strayWrite = StrayWrite(to: bypassing, line: run.line(at: span))
+        }
         run.record(command, brief, at: span, during: start..<world.now)
         // The shards may apply a commit after its reply.
         if isCommit { try pass(.milliseconds(100), run.call) }
@@ -135,6 +150,23 @@ extension Machine {
         if case .crash(let after, _) = run.order, after == position { throw kill() }
         if run.isOver { throw kill() }
         return reply
+    }
+
+    private func collection(writtenOutsideTransactionBy command: BSONDocument) -> String? {
+        guard let place = transactionSession, !isInTransaction, !runsLabCode, world.rules.examinesAllRaceRequests,
+            state.client.sessions.dropFirst(place).first?.isInTransaction == true,
+            CommandTable.definition(of: command)?.traits.contains(.changesDocuments) == true
+        else { return nil }
+        return command.first?.value.string?.abridged(maxBytes: RaceRun.maxTextBytes)
+    }
+
+    /// Call this before a request sends a command or waits.
+    mutating func countRaceAction() throws(Interruption) {
+        guard let run = race, world.rules.examinesAllRaceRequests else { return }
+        run.actions += 1
+        guard run.actions > RaceRun.maxActions else { return }
+        if !run.isOver { run.failAsStuck() }
+        throw kill()
     }
 
     private mutating func pause(_ run: RaceRun, isLong: Bool) throws(Interruption) {

@@ -9,7 +9,8 @@ struct RaceReply {
 
     private static let errors: [Int64: String] = [11000: "duplicate key", 112: "write conflict", 251: "was aborted"]
 
-    init(_ reply: BSONDocument, to name: String, isUncommitted: Bool) {
+    /// - Parameter remark: Follows the outcome of a successful command.
+    init(_ reply: BSONDocument, to name: String, remark: String?) {
         let writeError = reply["writeErrors"]?.array?.first ?? reply["writeConcernError"]
         let error = reply["ok"]?.truthy == true ? writeError?.document : reply
         isError = error != nil
@@ -18,7 +19,7 @@ struct RaceReply {
             let code = error["code"]?.int64 ?? 0
             text = Self.errors[code] ?? "error \(code)"
         } else {
-            text = Self.outcome(reply, of: name) + (isUncommitted ? ", pending" : "")
+            text = Self.outcome(reply, of: name) + (remark.map { ", " + $0 } ?? "")
         }
     }
 

@@ -8,6 +8,8 @@ import Wording
 /// The state of one order while it runs, and the history that it records.
 final class RaceRun {
     static let maxCommands: Int = 50
+    /// The commands and waits after which a request counts as stuck. Polling for a few minutes fits.
+    static let maxActions: Int = 4_000
     static let maxTextBytes: Int = 400
     private static let maxSteps: Int = 200
     private static let maxChanges: Int = 20
@@ -27,6 +29,9 @@ final class RaceRun {
     private(set) var hasLostTransaction: Bool = false
 
     var lane: RaceHistory.Lane = .a
+    /// The commands and waits of the running request.
+    var actions: Int = 0
+    private(set) var isStuck: Bool = false
     /// The input that declared the running function; nil in the lab's own code.
     var source: [UInt8]?
     /// The method that was called last.
@@ -46,6 +51,24 @@ final class RaceRun {
         lastFailure = nil
     }
 
+    /// Fails this order, and keeps only the first round of the request's loop.
+    func failAsStuck() {
+        let start = history.steps.lastIndex { $0.lane != lane || $0.kind == .note }.map { $0 + 1 } ?? 0
+        var seen: Set<String> = []
+        let round = history.steps[start...].filter { seen.insert("\($0.action) \($0.line ?? 0)").inserted }
+        history.steps.replaceSubrange(start..., with: round)
+        note("keeps waiting")
+        let reason = lane == .b && results[.a] == nil ? " while A was paused" : ""
+        history.problem = "Request \(lane.rawValue) kept waiting\(reason), and never finished."
+        isStuck = true
+    }
+
+    /// Nil in the lab's own code.
+    func line(at span: SourceSpan?) -> Int? {
+        guard let source, let span = span ?? method?.span else { return nil }
+        return source.prefix(span.start).count { $0 == 10 } + 1
+    }
+
     private func append(_ step: RaceHistory.Step) {
         if history.steps.count == Self.maxSteps { history.steps.removeLast() }
         history.steps.append(step)
@@ -56,7 +79,9 @@ final class RaceRun {
         let called = method.flatMap { collectionTable.method($0.name)?.name } ?? name
         let action = command[name]?.string.map { "\($0.abridged(maxBytes: Self.maxTextBytes)).\(called)" } ?? name
         var step = RaceHistory.Step(lane, reply.isError ? .failedCommand : .command, action)
-        if let source, let span = span ?? method?.span { step.line = source.prefix(span.start).count { $0 == 10 } + 1 }
+        step.line = line(at: span)
+        // Retries of a transaction end when the other one times out.
+        if reply.isTransient { actions = 0 }
         step.reply = reply.text
         if lane == .a, reply.isTransient || name == "commitTransaction" { hasLostTransaction = reply.isTransient }
         if lastFailure?.step.lane != lane { lastFailure = nil }

@@ -42,6 +42,10 @@ extension Machine {
     fileprivate mutating func testRace(_ call: Call) throws(Interruption) -> Value {
         let sandbox = try simulation(for: "testRace", at: call.span)
         guard allowsForks, writesUntilCrash == nil else { throw raceError("it is not available here", call) }
+        // Each level takes far more stack than the limit on calls allows for.
+        guard raceDepth < 2 else { throw .error(Self.tooDeep(at: call.span)) }
+        raceDepth += 1
+        defer { raceDepth -= 1 }
         sandbox.setLastRace(nil)
         var cases: [RaceCase] = []
         for argument in call.arguments { cases.append(try raceCase(argument, call)) }
@@ -60,12 +64,14 @@ extension Machine {
                     show = { _ in }
                     if order == .alone { writes[index] = run.writes }
                     outcome.add(run.history)
+                    if run.isStuck { break }
                 }
             }
             report.outcomes.append(outcome)
         }
         sandbox.setLastRace(report)
-        return captioned(value(of: .document(report.document), plain: true), report.summary)
+        let caption = report.summary + (report.hint.map { "\nHint: " + $0 } ?? "")
+        return captioned(value(of: .document(report.document), plain: true), caption)
     }
 }
 
@@ -87,9 +93,12 @@ extension RaceReport.Outcome {
 }
 
 extension RaceReport {
+    fileprivate var hint: String? { failure?.history?.strayWrite?.hint }
+
     fileprivate var document: BSONDocument {
         var document: BSONDocument = ["passed": .bool(failure == nil), "summary": .string(summary)]
         document.append("problem", failure?.history?.problem.map(BSONValue.string) ?? .null)
+        if let hint { document.append("hint", .string(hint)) }
         for outcome in outcomes { document.append(outcome.kind.rawValue, .document(outcome.document)) }
         return document
     }

@@ -32,6 +32,7 @@ let shellFunctions: [Method] = [
                     "", "\(machine.describe(call[0])) is not a valid number of milliseconds.", at: call.span,
                     remedy: "For example: sleep(500)."))
         }
+        try machine.countRaceAction()
         try machine.pass(span, call)
         return .undefined
     },

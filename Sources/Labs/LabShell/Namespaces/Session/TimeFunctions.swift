@@ -63,6 +63,7 @@ private let waitMethod = Method(
 ) { machine, call in
     let span = try machine.span(call[0], named: "wait", call)
     machine.beginWaiting()
+    try machine.countRaceAction()
     try machine.pass(span, call)
     return .string(machine.world.remote == nil ? machine.waitSummary() : "\(Unit.span(span)) passed.")
 }

@@ -51,6 +51,13 @@ struct TileText {
         group.tiles.isEmpty ? "empty" : group.tiles.map { "[\($0.label)\($0.isLit ? "*" : "")]" }.joined(separator: " ")
     }
 
+    /// Explains the marks on tiles. It begins with a space, or is empty.
+    var duplicates: String {
+        guard scene.options.contains(.duplicates) else { return "" }
+        let labels = Set(tiles.groups.flatMap(\.tiles).filter(tiles.isDuplicate).map(\.label)).sorted()
+        return labels.isEmpty ? "" : " Stored more than once: \(listed(labels))."
+    }
+
     func lines(on surface: Surface) -> [String] {
         let width = tiles.groups.map { TextWidth.of($0.keys) }.max() ?? 0
         var lines: [String] = []

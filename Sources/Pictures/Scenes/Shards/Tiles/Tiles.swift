@@ -97,6 +97,9 @@ struct Tiles: Equatable {
         index > 0 && values[index - 1].group == values[index].group && groups[values[index].group].segment?.move == nil
     }
 
+    /// Whether another tile has the same label.
+    func isDuplicate(_ tile: Tile) -> Bool { groups.lazy.flatMap(\.tiles).count { $0.label == tile.label } > 1 }
+
     func isLit(shard: Int) -> Bool { groups.contains { $0.shard == shard && $0.isLit } }
 
     /// The spotlight names of what the last request has used.

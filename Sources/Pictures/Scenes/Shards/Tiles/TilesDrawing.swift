@@ -128,6 +128,9 @@ struct TilesDrawing {
                 canvas.text(
                     tile.label, at: box.centre, layout.tileStyle, tile.isLit ? .card : ink, anchor: .middle,
                     maxWidth: box.width - 2)
+                if scene.options.contains(.duplicates), tiles.isDuplicate(tile) {
+                    canvas.failureMark(at: Point(box.maxX - 4, box.y + 2), radius: 7)
+                }
             }
         }
     }

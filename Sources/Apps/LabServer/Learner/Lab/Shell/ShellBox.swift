@@ -109,6 +109,9 @@ struct ShellBox {
 
     private var note: String? {
         if page.isOnCopy { return "You are on a copy. Nothing here affects your sandbox or your points." }
+        if page.live.session.hasUngradedQuery {
+            return "The shell does not grade exercises. Run your answer in the editor."
+        }
         return page.live.session.predictionToMake == nil
             ? nil : "Make your prediction first. Until then, only read-only commands will run."
     }

@@ -45,16 +45,22 @@ struct EditorView {
 
     private func markup() -> Markup {
         let result = session.lastResult(of: exercise).map(page.limits.visible)
-        let state = result.map { $0.isCorrect ? "correct" : $0.hasError ? "error" : "wrong" } ?? "new"
+        let state =
+            result.map { $0.isCorrect ? "correct" : $0.hasError ? "error" : $0.isUnfinished ? "unfinished" : "wrong" }
+            ?? "new"
+        let pipeline = result.flatMap { PipelineView($0, in: session) }
+        let hint: Markup? = (result?.advice == nil ? result?.hint : nil).map {
+            "<p class=\"result-hint\"><b>Hint:</b> \($0)</p>"
+        }
         let notes: [Markup] = (result?.notes ?? []).map { "<p class=\"result-note\">\($0)</p>" }
         return """
             <section class="editor" id="editor-\(number)" aria-labelledby="code-label-\(number)" data-state="\(state)"
               data-kind="\(exercise.isQuery ? "query" : "function")"\(if: number == current, " data-current")>
             \(form(errorLine: result?.errorLine))
-            <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs)
+            <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs(opensStages: pipeline?.opens == true))
             \(if: !page.isReadOnly, #"<button type="button" class="main onward">Continue</button>"#)</div>
-            <div class="result-notes">\(notes)</div>
-            <div class="result-body">\(output(result?.output ?? ""))\(tables(result))</div>
+            <div class="result-notes">\(hint)\(notes)</div>
+            <div class="result-body">\(output(result?.output ?? ""))\(tables(result))\(pipeline?.markup())</div>
             </section>
             """
     }
@@ -93,10 +99,11 @@ struct EditorView {
         return "Run your code as often as you like. It costs no points."
     }
 
-    private var tabs: Markup {
+    private func tabs(opensStages: Bool) -> Markup {
         """
         <div class="result-tabs" role="radiogroup" aria-label="View" data-keep>
-        <label><input type="radio" name="view-\(number)" value="result" checked>Result</label>
+        <label><input type="radio" name="view-\(number)" value="result"\(if: !opensStages, " checked")>Result</label>
+        <label><input type="radio" name="view-\(number)" value="stages"\(if: opensStages, " checked")>Stages</label>
         <label><input type="radio" name="view-\(number)" value="cluster">Cluster</label>
         </div>
         """
@@ -114,6 +121,8 @@ struct EditorView {
 
     private func tables(_ result: ExerciseResult?) -> Markup {
         let expected = result?.expected ?? (page.limits.allowsExpectedRows ? session.expectedTable(of: exercise) : nil)
-        return "\(result?.actual?.markup(title: "Your result"))\(expected?.markup(title: "Expected"))"
+        let hasMarks = result?.isUnfinished != true
+        return
+            "\(result?.actual?.markup(title: "Your result", hasMarks: hasMarks))\(expected?.markup(title: "Expected", hasMarks: hasMarks))"
     }
 }

@@ -1,0 +1,84 @@
+import ShellSyntax
+
+extension ShellError {
+    /// The error with a hint, if its source has a typical mistake. The hint replaces the more general remedy.
+    package func withHint(for source: String) -> ShellError {
+        guard isCatchable, let hint = QueryHints(source).hint(for: self) else { return self }
+        var error = self
+        error.hint = hint
+        error.remedy = ""
+        return error
+    }
+}
+
+extension QueryHints {
+    fileprivate func hint(for error: ShellError) -> String? {
+        if let code = error.code { return hint(forCode: code, message: error.message) }
+        if error.name == "SyntaxError", let statement { return statement }
+        // Other JavaScript uses the same words and operators.
+        guard words.contains("db"), let index = tokens.firstIndex(where: { $0.span.start == error.span?.start })
+        else { return nil }
+        let word = self[index]
+        switch error.name {
+        case "SyntaxError": return comparison(at: index) ?? SQLHints.equivalent(of: word)
+        case "ReferenceError" where word.hasPrefix("$") && self[index - 1] == ":":
+            return "To read a field, put its name and the dollar sign in quotes: \"\(word)\"."
+        case "ReferenceError": return comparison(at: index + 1) ?? SQLHints.equivalent(of: word)
+        default: return comparison(at: index + 3) ?? SQLHints.equivalent(of: word)
+        }
+    }
+
+    /// For a line that begins an SQL statement.
+    private var statement: String? {
+        let upper = words.map { $0.uppercased() }
+        let table = upper.indices.first { ["FROM", "INTO", "UPDATE", "TABLE", "ON"].contains(upper[$0]) }
+        guard let table, isName(table + 1) else { return nil }
+        let clauses = Set(upper)
+        return (0...table).lazy.filter {
+            ($0 == 0 || tokens[$0].newlineBefore) && (isName($0 + 1) || self[$0 + 1] == "*")
+        }
+        .compactMap { SQLHints.statement(upper[$0], on: self[table + 1], clauses: clauses) }.first
+    }
+
+    /// For `{ total >= 60 }`, `{ total: >= 60 }` and `find(total >= 60)`, given the position of the operator.
+    private func comparison(at index: Int) -> String? {
+        let field = self[index - 1] == ":" ? index - 2 : index - 1
+        let isFilter = [
+            "find", "findOne", "countDocuments", "deleteOne", "deleteMany", "updateOne", "updateMany", "$match",
+        ]
+        .contains(self[field - 2])
+        guard isName(field), isFilter || ["{", ","].contains(self[field - 1]) else { return nil }
+        return SQLHints.comparison(self[index] + (self[index + 1] == ">" ? ">" : ""), of: self[field])
+    }
+
+    private func hint(forCode code: Int32, message: String) -> String? {
+        // The operator or stage that the server has rejected.
+        let name = String(message.drop { $0 != "$" }.prefix { !" ':,".contains($0) }.trimmingPrefix("$"))
+            .split(separator: ".").joined(separator: ".").abridged(maxBytes: 100)
+        switch code {
+        case 2 where message.hasPrefix("unknown top level operator") && name != "not":
+            if SQLHints.operators.values.contains("$" + name) || ["in", "nin", "eq", "regex", "exists"].contains(name) {
+                return "The field comes first, and then the operator: { FIELD: { $\(name): VALUE } }."
+            }
+            if ["match", "group", "sort", "limit", "project", "lookup", "unwind"].contains(name) {
+                return "$\(name) is a stage, not a condition. List stages as in aggregate([{ $\(name): ... }])."
+            }
+            return "A filter names a field without a dollar sign: \"\(name)\"."
+        case 2 where message.hasPrefix("unknown operator"), 40324: return SQLHints.equivalent(of: name)
+        case 16410:
+            let key = keys.first {
+                ["localField", "foreignField", "as"].contains(self[$0]) && self[$0 + 2].hasPrefix("$")
+            }
+            return key.map {
+                "\(self[$0]) takes a field's name without a dollar sign: \"\(self[$0 + 2].dropFirst())\"."
+            }
+                ?? "Write a field's name without a dollar sign. Only a value that reads the field has one, as in { a: \"$b\" }."
+        case 15955, 40234, 40236:
+            return "Put what you group by into _id. Any other field needs a name and an accumulator: "
+                + "{ _id: \"$FIELD\", count: { $sum: 1 } }."
+        case 15974, 15975: return SQLHints.equivalent(of: "desc")
+        case 40323: return "Each stage needs its own braces: [{ $match: ... }, { $group: ... }]."
+        default: return message.hasPrefix("$count takes no") ? "To count a group's documents, write { $sum: 1 }." : nil
+        }
+    }
+}
