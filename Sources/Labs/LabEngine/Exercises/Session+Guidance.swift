@@ -19,7 +19,7 @@ extension Session {
         else { return false }
         for line in recentLines {
             if case .exercise = line.input { break }
-            guard case .command(let text) = line.input, text.hasPrefix("db.") else { continue }
+            guard case .command(let text) = line.input, text.contains("db.") || text.contains("db[") else { continue }
             if !step.commands.contains(where: CommandSpelling(text).matches) { return true }
         }
         return false

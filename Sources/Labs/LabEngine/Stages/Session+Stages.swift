@@ -37,8 +37,7 @@ extension Session {
 
     /// Keeps a run's pipeline, and returns its error with a hint and the place of the stage that caused it.
     mutating func keepStages(of run: ShellResult, code: String, exercise number: Int) -> ShellError? {
-        guard fillsExplanations else { return run.error }
-        exercises.pipelines[number] = PipelineRun(run)
+        exercises.pipelines[number] = fillsExplanations ? PipelineRun(run) : nil
         var error = run.error?.withHint(for: code)
         if let span = exercises.pipelines[number]?.spanOfFailedStage(in: code) { error?.span = span }
         return error

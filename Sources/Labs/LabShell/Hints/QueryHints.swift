@@ -30,14 +30,18 @@ package struct QueryHints {
 
     private func silentMistake(atKey index: Int) -> String? {
         let (key, value) = (self[index], self[index + 2])
-        if ["gt", "gte", "lt", "lte", "ne", "eq", "in", "nin", "or", "and"].contains(key) {
+        // `$map` and `$let` have an argument `in`, but rarely as their first.
+        let isIn = key == "in" && self[index - 1] == "{"
+        if ["gt", "gte", "lt", "lte", "ne", "eq", "nin", "or", "and"].contains(key) || isIn {
             return "An operator begins with a dollar sign: $\(key)."
         }
         if self[index + 3] == "||" { return SQLHints.alternatives }
         guard isString(index + 2) else { return nil }
         let readsField = ["$sum", "$avg", "$push"].contains(key) || key == "_id" && self[index - 3] == "$group"
         if readsField, isName(index + 2) { return "\"\(value)\" is just text. To read the field, write \"$\(value)\"." }
-        if value.hasPrefix("%") || value.hasSuffix("%"), key != "format" { return SQLHints.patterns }
+        if value.hasPrefix("%") || value.hasSuffix("%") && isName(index + 2), key != "format" {
+            return SQLHints.patterns
+        }
         return SQLHints.comparison(String(value.prefix { "<>!=".contains($0) }), of: key)
     }
 
