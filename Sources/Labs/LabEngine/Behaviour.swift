@@ -39,6 +39,10 @@ struct InputRules: Sendable {
     var refusesFractions: Bool { behaviour >= 15 }
     /// Whether a number is refused instead of wrong if it is right with a decimal comma, or as a fraction of 100.
     var refusesOtherNotations: Bool { behaviour >= 16 }
+    /// Whether an exercise that writes is graded by its change, instead of only by its last value.
+    var gradesChanges: Bool { behaviour >= 19 }
+    /// Whether an exercise accepts 0 for a rounding error such as 2.8e-17.
+    var hasAbsoluteTolerance: Bool { behaviour >= 19 }
 
     var shell: ShellRules { ShellRules(behaviour: behaviour) }
 
@@ -49,6 +53,9 @@ struct InputRules: Sendable {
 }
 
 extension Lab {
+    /// Whether an answer's change counts even if the answer ends with a read.
+    var gradesAllWrites: Bool { isWritten(for: [0, 10, 0]) }
+
     /// Whether this is scale-up/overview as released in 0.1.0, under any name. Its checks contain the cache sizes of that
     /// release, so it cannot be solved with others.
     fileprivate var checksSelfManagedTiers: Bool {

@@ -123,6 +123,7 @@ package struct Shell: Sendable {
         }
         outer?.spend(machine.work)
         result.outputs = machine.outputs
+        result.trace = machine.queryTrace
         state = machine.finish()
         state.reclaim()
         return result
@@ -138,6 +139,8 @@ package struct ShellResult: Sendable {
     package var error: ShellError?
     /// The last pipeline of `Shell.query`.
     package var pipeline: SentPipeline?
+    /// Only `query` records it.
+    package var trace: QueryTrace?
 
     package var text: String { outputs.map(\.text).joined(separator: "\n") }
 

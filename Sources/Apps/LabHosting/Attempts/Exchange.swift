@@ -90,7 +90,7 @@ extension Effect {
         case .failed(let text), .echo(let text): text.utf8.count
         case .error(let error, _): error.message.utf8.count + error.details.utf8.count
         case .exercised(let result):
-            [result.actual, result.expected].flatMap { $0?.rows ?? [] }.flatMap(\.cells).reduce(200) {
+            result.tables.flatMap(\.rows).flatMap(\.cells).reduce(200) {
                 $0 + 32 + $1.text.utf8.count
             }
         default: 200

@@ -9,7 +9,7 @@ struct EffectRecord: Encodable {
 
     enum Key: String, CodingKey {
         case type, text, cost, number, of, step, points, verdicts, solutions, blank, file, quiz, right, why, title
-        case reasons, inputs, predicted, risks, result, expected
+        case reasons, inputs, predicted, risks, result, expected, changes
     }
 
     private struct ReasonRecord: Encodable {
@@ -118,6 +118,7 @@ struct EffectRecord: Encodable {
             try fields.encode([result.advice ?? result.hint].compactMap(\.self) + result.notes, forKey: .why)
             try fields.encodeIfPresent(result.actual, forKey: .result)
             try fields.encodeIfPresent(result.expected, forKey: .expected)
+            if !result.changes.isEmpty { try fields.encode(result.changes, forKey: .changes) }
         case .broken(let title, let reasons):
             try fields.encode("broken", forKey: .type)
             try fields.encode(title, forKey: .title)

@@ -23,7 +23,13 @@ struct ExerciseText {
         let paint: Paint = result.isCorrect ? .boldGreen : result.isUnfinished ? .bold : .boldRed
         let hasMarks = !result.isCorrect && !result.isUnfinished
         let hint = result.hint.map { surface.sentence("Hint: " + TerminalText.cleanLine($0)) }
-        return lines(result.actual, title: "Your result", hasMarks: hasMarks)
+        let changes = result.changes.flatMap { change in
+            lines(change.actual, title: TerminalText.cleanLine(change.title), hasMarks: hasMarks)
+                + lines(
+                    result.isCorrect ? nil : change.expected, title: TerminalText.cleanLine(change.expectedTitle),
+                    hasMarks: hasMarks)
+        }
+        return changes + lines(result.actual, title: "Your result", hasMarks: hasMarks)
             + lines(result.isCorrect ? nil : result.expected, title: "Expected", hasMarks: hasMarks) + stages
             + result.notes.flatMap { surface.sentence(TerminalText.cleanLine($0)) }
             + surface.sentence(surface.paintWords(TerminalText.cleanLine(result.summary), paint))

@@ -90,6 +90,9 @@ extension LabDigest {
             digest.add("exercise", String(block.points), block.test?.text ?? "", "\(block.usesSandbox)")
             digest.add("order", block.order)
             digest.add("unordered", block.unordered)
+            if !block.ignored.isEmpty { digest.add("ignore", block.ignored) }
+            if !block.renamable.isEmpty { digest.add("anyname", block.renamable) }
+            if block.keepsChange { digest.add("keep change") }
             digest.add(
                 "answer and variants",
                 (block.answers.prefix(1) + block.variants).map { CodeText.significant($0.fragment.filled) })

@@ -30,6 +30,9 @@ package enum LabDigest {
         if !lab.cases.isEmpty { digest.add("cases", lab.cases.map(\.id)) }
         add(lab.setup, lab.data, to: &digest)
         for step in lab.steps.prefix(count) { add(step, to: &digest) }
+        if lab.gradesAllWrites, lab.steps.prefix(count).flatMap(\.exercises).contains(where: { $0.test == nil }) {
+            digest.add("grades all writes")
+        }
         return digest.hash
     }
 

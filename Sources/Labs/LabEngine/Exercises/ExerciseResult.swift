@@ -24,8 +24,16 @@ package struct ExerciseResult: Sendable, Hashable {
     package internal(set) var expected: ResultTable?
     /// `actual` without anything that the comparison added.
     var unmarked: ResultTable?
+    /// Empty unless the exercise writes.
+    package internal(set) var changes: [ChangeTable] = []
+    /// The learner's side of `changes`, without anything that the comparison added.
+    var ownChanges: [ChangeTable] = []
     /// What a check would find after a function's test.
     var verdicts: [Verdict]?
+
+    package var tables: [ResultTable] {
+        ([actual, expected] + changes.flatMap { [$0.actual, $0.expected] }).compactMap(\.self)
+    }
 
     /// The result for exams and expert mode.
     package var withoutExpected: ExerciseResult {
@@ -33,6 +41,7 @@ package struct ExerciseResult: Sendable, Hashable {
         result.advice = nil
         result.actual = unmarked
         result.expected = nil
+        result.changes = ownChanges
         return result
     }
 

@@ -11,7 +11,7 @@ struct ExerciseState: Sendable {
     var pipelines: [Int: PipelineRun] = [:]
     /// The copy on which the last query ran, and the position of its input in the journal.
     var lastRun: (input: Int, sandbox: CopyOnWrite<Sandbox>)?
-    /// What the setups and shown commands of the lab's first steps make, without any input of the learner.
+    /// What the setups, shown commands and kept answers of the lab's first steps make, without the learner's inputs.
     private var labData: (steps: Int, state: SessionState)?
 
     /// The state for the step with this index, which the session is about to enter.
@@ -36,8 +36,12 @@ struct ExerciseState: Sendable {
                     state.shell.runsLabCode = true
                     for command in shell.solution { _ = state.run(command, stepStart: start) }
                     state.shell.runsLabCode = false
-                } else if case .exercise(let exercise) = node, exercise.usesLabData, step.number == index + 1 {
-                    next.graders[exercise.number] = QueryGrader(exercise, on: state)
+                } else if case .exercise(let exercise) = node, exercise.usesLabData {
+                    let isCurrent = step.number == index + 1
+                    guard isCurrent || exercise.block.keepsChange else { continue }
+                    let grader = QueryGrader(exercise, of: plan.lab, on: state)
+                    if isCurrent { next.graders[exercise.number] = grader }
+                    if exercise.block.keepsChange { state.sandbox = grader.sandboxAfterAnswer }
                 }
             }
         }

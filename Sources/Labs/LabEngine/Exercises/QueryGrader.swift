@@ -4,33 +4,97 @@ import LabSandbox
 import LabShell
 import SimKernel
 
-/// Runs the queries of an exercise, each on its own copy of one state.
+/// Runs the code of an exercise, each time on a new copy of one state, and compares it with the first answer.
 struct QueryGrader: Sendable {
     let exercise: ExercisePlan
-    let state: SessionState
-    /// The result of the first answer.
-    private(set) var expected: ShellResult?
+    private(set) var state: SessionState
+    private(set) var expected: QueryRun
+    /// Whether the change to the data is compared.
+    private(set) var writes: Bool = false
+    /// False if the answer ends with the acknowledgement of a write, or has no last value.
+    private(set) var comparesValue: Bool = true
+    private var options: ComparisonOptions
+    /// The state before a write's `startNewSecond()`.
+    private let original: SessionState
 
-    init(_ exercise: ExercisePlan, on state: SessionState) {
+    init(_ exercise: ExercisePlan, of lab: Lab, on state: SessionState) {
+        let block = exercise.block
         self.exercise = exercise
         self.state = state
-        expected = run(exercise.answer, isAuthors: true)
-    }
-
-    func run(_ code: String, isAuthors: Bool = false) -> ShellResult {
+        original = state
+        options = ComparisonOptions(
+            order: block.sortedFields, unordered: block.unordered, ignored: block.ignored, renamable: block.renamable)
         var sandbox = state.sandbox
-        // In their own shell, a learner could have redefined what an answer uses.
-        return (isAuthors && !exercise.usesLabData ? state.checker : state.shell).query(code, on: &sandbox)
+        expected = QueryRun(result: state.authorsShell(for: exercise).query(exercise.answer, on: &sandbox))
+        guard let trace = expected.result.trace, trace.mayHaveWritten else { return }
+        let endsWithRead = trace.finalWrite == nil && expected.value != nil
+        if endsWithRead, !lab.gradesAllWrites, !block.keepsChange { return }
+        var writing = self
+        writing.writes = true
+        writing.comparesValue = false
+        writing.state.sandbox.startNewSecond()
+        writing.runAnswer()
+        writing.comparesValue = writing.expected.returnsData
+        if writing.expected.change?.edits.isEmpty == false { self = writing }
     }
 
-    func compare(_ value: BSONValue, with other: BSONValue) -> ResultComparison {
-        ResultComparison(value, expected: other, order: exercise.block.order, unordered: exercise.block.unordered)
+    /// The grader for an input that may have been recorded by an earlier release.
+    func following(_ rules: InputRules) -> QueryGrader {
+        var grader = self
+        if !rules.hasAbsoluteTolerance { grader.options.absoluteTolerance = 0 }
+        guard writes, !rules.gradesChanges else { return grader }
+        grader.writes = false
+        grader.comparesValue = true
+        grader.state = original
+        grader.runAnswer()
+        return grader
+    }
+
+    func run(_ code: String, isAuthors: Bool = false, rewrite: QueryTrace.Rewrite? = nil) -> QueryRun {
+        var sandbox = state.sandbox
+        return run(code, on: &sandbox, isAuthors: isAuthors, rewrite: rewrite)
+    }
+
+    /// - Parameter sandbox: A copy of the state's sandbox.
+    func run(_ code: String, on sandbox: inout Sandbox, isAuthors: Bool = false, rewrite: QueryTrace.Rewrite? = nil)
+        -> QueryRun
+    {
+        let shell = isAuthors ? state.authorsShell(for: exercise) : state.shell
+        var result = shell.query(code, on: &sandbox, needsValue: comparesValue, rewrite: rewrite)
+        guard writes, result.error == nil else { return QueryRun(result: result) }
+        // The shards may apply a commit after its reply.
+        if result.trace?.hasTransaction == true { try? sandbox.wait(.milliseconds(100)) }
+        result.value = result.value.map(GeneratedValues(from: state.sandbox, to: sandbox).masked)
+        return QueryRun(result: result, change: DataChange(from: state.sandbox, to: sandbox))
+    }
+
+    /// Nil if the last value does not count.
+    func compareValue(of run: QueryRun) -> ResultComparison? {
+        guard comparesValue, let value = run.value, let answer = expected.value else { return nil }
+        return ResultComparison(value, expected: answer, options: options)
+    }
+
+    /// Nil if either change is too large.
+    func compare(_ change: DataChange?, with answer: DataChange?) -> ChangeComparison? {
+        guard let change, let answer else { return nil }
+        return ChangeComparison(
+            actual: change, expected: answer, options: options, indexNames: expected.indexNames,
+            database: state.database)
+    }
+
+    /// Whether a run has the same outcome as another, by default the answer's. False if either has failed.
+    func matches(_ run: QueryRun, _ other: QueryRun? = nil) -> Bool {
+        let other = other ?? expected
+        guard run.error == nil, other.error == nil, let changes = compare(run.change, with: other.change) else {
+            return false
+        }
+        return (!comparesValue || areEqual(run.value, other.value)) && changes.isEqual
     }
 
     /// False if either has no value.
     func areEqual(_ value: BSONValue?, _ other: BSONValue?) -> Bool {
         guard let value, let other else { return false }
-        return value.rows.count == other.rows.count && compare(value, with: other).isEqual
+        return ResultComparison.areEqual(value, other, options: options)
     }
 
     /// The grader for the data after a change. The change runs like a setup, so the learner's shell does not see it.
@@ -38,35 +102,63 @@ struct QueryGrader: Sendable {
         var changed = state
         changed.checker.runsLabCode = true
         if let error = changed.checkerBox.value.run(change, on: &changed.sandboxBox.value).error { throw error }
-        return QueryGrader(exercise, on: changed)
+        return replacingState(with: changed)
     }
 
-    /// Why code that gives the expected result is still wrong, as Markdown; nil if it is right.
-    func problemOnOtherData(_ code: String) -> String? {
-        if let empty = try? after(Self.forEachCollection("c.drop()")),
-            !areEqual(empty.expected?.value, expected?.value),
-            areEqual(empty.run(code).value, expected?.value)
-        {
-            return "Your code does not read the data. Compute the result with a query."
-        }
+    func replacingState(with changed: SessionState) -> QueryGrader {
+        var grader = self
+        grader.state = changed
+        if writes { grader.state.sandbox.startNewSecond() }
+        grader.runAnswer()
+        return grader
+    }
+
+    func delayed(by span: Micros) -> QueryGrader {
+        var grader = self
+        try? grader.state.sandbox.wait(span)
+        grader.runAnswer()
+        return grader
+    }
+
+    var withoutData: QueryGrader? { try? after(Self.dropCollections) }
+
+    /// The data for the exercises below one with `keep`.
+    var sandboxAfterAnswer: Sandbox {
+        var sandbox = state.sandbox
+        _ = state.shell.query(exercise.answer, on: &sandbox, needsValue: false)
+        // The answer ran on a copy of the shell, which would repeat its ObjectIds within this second.
+        sandbox.startNewSecond()
+        return sandbox
+    }
+
+    /// Whether code that gives the expected value also gives it without any data, unlike the answer.
+    func ignoresData(_ code: String) -> Bool {
+        guard comparesValue, let empty = withoutData else { return false }
+        return !areEqual(empty.expected.value, expected.value) && areEqual(empty.run(code).value, expected.value)
+    }
+
+    /// The first variant on which the code fails, as a sentence in Markdown.
+    func problemOnVariants(_ code: String) -> String? {
+        let noun = writes ? "code" : "query"
         for variant in exercise.variants {
-            guard let other = try? after(variant.code), let answer = other.expected?.value else {
-                return "The lab cannot test your query on other data: \(variant.title)."
+            guard let other = try? after(variant.code), other.expected.error == nil else {
+                return "The lab cannot test your \(noun) on other data: \(variant.title)."
             }
-            if !areEqual(other.run(code).value, answer) {
-                return "Your query works on this data, but not \(variant.title)."
-            }
+            if !other.matches(other.run(code)) { return "Your \(noun) works on this data, but not \(variant.title)." }
         }
         return nil
     }
 
-    /// Code that runs a statement for each collection `c`, and skips those that refuse it, such as views.
-    static func forEachCollection(_ statement: String) -> String {
-        """
+    private mutating func runAnswer() { expected = run(exercise.answer, isAuthors: true) }
+
+    private static let dropCollections: String = """
         for (const x of \(Shortcut.collections)) {
-          const c = db.getSiblingDB(x.db).getCollection(x.name)
-          try { \(statement) } catch (error) {}
+          try { db.getSiblingDB(x.db).getCollection(x.name).drop() } catch (error) {}
         }
         """
-    }
+}
+
+extension SessionState {
+    /// In their own shell, a learner could have redefined what an answer uses.
+    fileprivate func authorsShell(for exercise: ExercisePlan) -> Shell { exercise.usesLabData ? shell : checker }
 }

@@ -13,6 +13,8 @@ struct ResultComparison {
         fileprivate(set) var marks: [ResultTable.Mark?]
         /// For each row that differs or is out of order, the fields that are the reason.
         fileprivate(set) var wrongFields: [Int: [String]] = [:]
+        /// For rows that a write has changed, what each was before.
+        var previous: [BSONDocument] = []
 
         init(_ value: BSONValue) {
             rows = value.rows
@@ -21,7 +23,18 @@ struct ResultComparison {
             marks = rows.map { _ in nil }
         }
 
+        /// The fields in which a row differs from its previous version.
+        func editedFields(ofRow index: Int) -> [String] {
+            guard !previous.isEmpty else { return [] }
+            let (old, new) = (BSONValue.document(previous[index]).cells, rows[index].cells)
+            return Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
+        }
+
         fileprivate func count(_ mark: ResultTable.Mark) -> Int { marks.count { $0 == mark } }
+
+        fileprivate func fields(missingIn other: Side, keys: ResultKeys) -> Set<String> {
+            Set(fields).subtracting(other.fields).filter { !keys.ignores($0, in: rows) }
+        }
 
         /// A missing field is reported once, so it must not make every row differ.
         fileprivate func sharedPart(ofRow index: Int) -> BSONValue {
@@ -35,17 +48,24 @@ struct ResultComparison {
     private let keys: ResultKeys
     private let order: [String]
 
-    init(_ result: BSONValue, expected answer: BSONValue, order: [String] = [], unordered: [String] = []) {
+    init(_ result: BSONValue, expected answer: BSONValue, options: ComparisonOptions = ComparisonOptions()) {
+        var options = options
         actual = Side(result)
-        expected = Side(answer)
-        keys = ResultKeys(expected: answer, unordered: unordered)
-        self.order = order
+        expected = Side(options.adoptNames(of: result, in: answer))
+        keys = ResultKeys(expected: answer, options: options)
+        order = options.order
         if !actual.fields.isEmpty, !expected.fields.isEmpty {
-            actual.ownFields = Set(actual.fields).subtracting(expected.fields)
-            expected.ownFields = Set(expected.fields).subtracting(actual.fields)
+            actual.ownFields = actual.fields(missingIn: expected, keys: keys)
+            expected.ownFields = expected.fields(missingIn: actual, keys: keys)
         }
         matchRows()
         if isEqual { compareOrder() }
+    }
+
+    /// Faster than `isEqual` for results that are identical or differ in length.
+    static func areEqual(_ result: BSONValue, _ answer: BSONValue, options: ComparisonOptions) -> Bool {
+        result.rows.count == answer.rows.count
+            && (result == answer || ResultComparison(result, expected: answer, options: options).isEqual)
     }
 
     var isEqual: Bool { [actual, expected].allSatisfy { $0.ownFields.isEmpty && $0.count(.same) == $0.rows.count } }
@@ -83,7 +103,8 @@ struct ResultComparison {
             pair(as: .same) { keys.key(of: $0.sharedPart(ofRow: $1)) }
         }
         // The rest are paired by their first field, which is usually `_id`.
-        let name = expected.fields.first { !expected.ownFields.contains($0) } ?? ""
+        let name =
+            expected.fields.first { !expected.ownFields.contains($0) && !keys.ignores($0, in: expected.rows) } ?? ""
         let isSingle = actual.rows.count == 1 && expected.rows.count == 1
         let changed = pair(as: .differs) { side, index in
             isSingle ? .lowest : side.rows[index].document?[name].map { keys.key(of: $0, at: name) }
@@ -91,7 +112,8 @@ struct ResultComparison {
         for (own, other) in changed.prefix(ResultTable.maxRows) {
             let (first, second) = (actual.rows[own].cells, expected.rows[other].cells)
             let fields = Set(first.keys).union(second.keys).filter { name in
-                first[name].map { keys.key(of: $0, at: name) } != second[name].map { keys.key(of: $0, at: name) }
+                keys.significant(first[name], at: name).map { KeyString($0) }
+                    != keys.significant(second[name], at: name).map { KeyString($0) }
             }
             actual.wrongFields[own] = Array(fields)
             expected.wrongFields[other] = Array(fields)

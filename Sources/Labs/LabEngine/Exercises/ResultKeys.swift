@@ -17,18 +17,22 @@ struct ResultKeys {
             isInteger = value.int64 != nil && (value.type != .double || double.magnitude <= 0x1p53)
         }
 
-        func isClose(to other: Number) -> Bool {
-            !(isInteger && other.isInteger) && abs(double - other.double) <= 1e-9 * max(abs(double), abs(other.double))
+        func isClose(to other: Number, absoluteTolerance: Double) -> Bool {
+            let tolerance = max(absoluteTolerance, 1e-9 * max(abs(double), abs(other.double)))
+            return !(isInteger && other.isInteger) && abs(double - other.double) <= tolerance
         }
     }
 
     /// The expected numbers in ascending order, without those that are close to another.
     private var numbers: [Number] = []
     private let unordered: Set<String>
+    private let ignored: [String]
+    private let tolerance: Double
 
-    /// - Parameter unordered: The dotted paths of the arrays whose order does not count.
-    init(expected: BSONValue, unordered: [String]) {
-        self.unordered = Set(unordered)
+    init(expected: BSONValue, options: ComparisonOptions) {
+        unordered = Set(options.unordered)
+        ignored = options.ignored
+        tolerance = options.absoluteTolerance
         var all: [Number] = []
         var pending = [expected]
         while let value = pending.popLast() {
@@ -36,7 +40,9 @@ struct ResultKeys {
             pending += value.array ?? value.document?.values ?? []
         }
         for number in all.sorted(by: { $0.double < $1.double }) {
-            if let last = numbers.last, last.double == number.double || last.isClose(to: number) {
+            if let last = numbers.last,
+                last.double == number.double || last.isClose(to: number, absoluteTolerance: tolerance)
+            {
                 if number.isInteger { numbers[numbers.count - 1] = number }
             } else {
                 numbers.append(number)
@@ -47,11 +53,25 @@ struct ResultKeys {
     /// - Parameter path: Where the value is in its row; empty for the row itself.
     func key(of value: BSONValue, at path: String = "") -> KeyString { KeyString(canonical(value, at: path)) }
 
+    /// The value of a field as it is compared; nil if it is ignored, or has nothing but ignored fields.
+    func significant(_ value: BSONValue?, at path: String) -> BSONValue? {
+        guard let value, !ignored.contains(path) else { return .none }
+        let rest = canonical(value, at: path)
+        let isParent = ignored.contains { $0.hasPrefix(path + ".") }
+        return isParent && rest.rows.allSatisfy { $0.document?.isEmpty == true } ? .none : .some(rest)
+    }
+
+    /// Whether nothing of a top-level field counts in any of the rows.
+    func ignores(_ field: String, in rows: [BSONValue]) -> Bool {
+        ignored.contains { $0.hasPrefix(field) }
+            && rows.allSatisfy { significant($0.document?[field], at: field) == nil }
+    }
+
     private func canonical(_ value: BSONValue, at path: String) -> BSONValue {
         switch value {
         case .document(let document):
-            let prefix = path.isEmpty || unordered.isEmpty ? "" : path + "."
-            let fields = document.map { ($0.key, canonical($0.value, at: prefix + $0.key)) }
+            let prefix = path.isEmpty || (unordered.isEmpty && ignored.isEmpty) ? "" : path + "."
+            let fields = document.compactMap { key, value in significant(value, at: prefix + key).map { (key, $0) } }
             return .document(BSONDocument(fields.sorted { $0.0.utf8.lexicographicallyPrecedes($1.0.utf8) }))
         case .array(let values):
             let elements = values.map { canonical($0, at: path) }
@@ -68,6 +88,6 @@ struct ResultKeys {
             if numbers[middle].double < number.double { low = middle } else { high = middle }
         }
         let nearest = numbers[number.double - numbers[low].double < numbers[high].double - number.double ? low : high]
-        return nearest.isClose(to: number) ? nearest.value : .none
+        return nearest.isClose(to: number, absoluteTolerance: tolerance) ? nearest.value : .none
     }
 }

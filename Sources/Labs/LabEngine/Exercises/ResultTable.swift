@@ -30,12 +30,16 @@ package struct ResultTable: Sendable, Hashable, Encodable {
     /// - Parameters:
     ///   - count: The size of the whole result, if `side` has only its first rows.
     ///   - kept: Fields to show even if there are too many.
-    init(_ side: ResultComparison.Side, of count: Int? = nil, keeping kept: [String] = []) {
+    init(
+        _ side: ResultComparison.Side, of count: Int? = nil, keeping kept: [String] = [],
+        subject: DataChange.Subject = .document
+    ) {
         let count = count ?? side.rows.count
         let shown = Self.indices(side.rows.indices, limit: Self.maxRows) { side.marks[$0] != .same }
         let hasValues = shown.contains { side.rows[$0].document == nil } && !side.fields.contains("value")
-        let fields = side.fields + (hasValues ? ["value"] : [])
-        let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] } + kept)
+        let edited = Set(shown.flatMap(side.editedFields))
+        let fields = side.fields + edited.subtracting(side.fields).sorted() + (hasValues ? ["value"] : [])
+        let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] } + kept).union(edited)
         let names = Self.indices(fields.indices, limit: Self.maxColumns) { wrong.contains(fields[$0]) }.map {
             fields[$0]
         }
@@ -44,12 +48,12 @@ package struct ResultTable: Sendable, Hashable, Encodable {
             let row = side.rows[index].asRow
             let cells = names.map { name in
                 Cell(
-                    text: row[name].map(Self.cell) ?? "",
+                    text: Self.cell(name, of: row, previous: side.previous.isEmpty ? row : side.previous[index]),
                     isWrong: side.ownFields.contains(name) || side.wrongFields[index]?.contains(name) == true)
             }
             return Row(mark: side.marks[index], cells: cells)
         }
-        let total = counted(count, hasValues ? "value" : "document")
+        let total = hasValues ? counted(count, "value") : counted(count, subject.rawValue, plural: subject.plural)
         size =
             (shown.count < count ? "\(shown.count) of \(total)" : total)
             + (names.count < fields.count ? ", \(names.count) of \(fields.count) fields" : "")
@@ -62,6 +66,12 @@ package struct ResultTable: Sendable, Hashable, Encodable {
     static func shortened(_ text: String) -> String {
         let start = String(text.unicodeScalars.prefix(maxCellLength))
         return start.utf8.count < text.utf8.count ? start + "…" : start
+    }
+
+    /// A field that a write has changed shows both values: "open → paid".
+    private static func cell(_ name: String, of row: BSONDocument, previous: BSONDocument) -> String {
+        guard row[name] != previous[name] else { return row[name].map(cell) ?? "" }
+        return [previous, row].map { $0[name].map(cell) ?? "(none)" }.joined(separator: " → ")
     }
 
     /// A string has quotes only if it could be mistaken for another value.
@@ -79,6 +89,7 @@ package struct ResultTable: Sendable, Hashable, Encodable {
             return "{ " + fields.prefix(maxCellLength).map { "\($0.key): \(text($0.value))" }.joined(separator: ", ")
                 + " }"
         case .objectID(let id): return "ObjectId(\(id.hex))"
+        case .javascript(let code): return code
         case .date:
             let json = ExtendedJSON.relaxed(value)
             let parts = json.split(separator: "\"")

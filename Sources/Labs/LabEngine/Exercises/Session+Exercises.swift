@@ -17,8 +17,18 @@ extension Session {
 
     /// The expected rows, to show before the first run. An exam must not show them.
     package func expectedTable(of exercise: ExercisePlan) -> ResultTable? {
-        guard plan.mode != .expert, openPrediction == nil else { return nil }
-        return exercises.graders[exercise.number]?.expected?.value.map { ResultTable(.init($0)) }
+        guard let grader = revealedGrader(of: exercise), grader.comparesValue else { return nil }
+        return grader.expected.value.map { ResultTable(.init($0)) }
+    }
+
+    /// Like `expectedTable`, for what the answer changes.
+    package func expectedChanges(of exercise: ExercisePlan) -> [ChangeTable] {
+        guard let grader = revealedGrader(of: exercise) else { return [] }
+        return grader.compare(DataChange(), with: grader.expected.change)?.tables(isCompared: false) ?? []
+    }
+
+    private func revealedGrader(of exercise: ExercisePlan) -> QueryGrader? {
+        plan.mode == .expert || openPrediction != nil ? nil : exercises.graders[exercise.number]
     }
 
     /// The number of the first exercise that is not solved, or else of the last one.
@@ -64,7 +74,7 @@ extension Session {
     }
 
     func grader(of exercise: ExercisePlan) -> QueryGrader {
-        exercises.graders[exercise.number] ?? QueryGrader(exercise, on: state)
+        (exercises.graders[exercise.number] ?? QueryGrader(exercise, of: plan.lab, on: state)).following(rules)
     }
 
     /// A function's result describes the sandbox, so it is outdated once that changes.
@@ -76,59 +86,85 @@ extension Session {
         let grader = grader(of: exercise)
         if !exercise.usesLabData {
             if let warning = scenarioWarning { return [.refused(warning)] }
+            if rules.gradesChanges, !grader.writes, grader.expected.endsWithRepeatableWrite {
+                return [
+                    .refused(
+                        "This exercise has nothing to change in your sandbox. If you made its change in the shell, undo that.",
+                        nil
+                    )
+                ]
+            }
             // Otherwise deleting the data would make any query right.
-            guard grader.expected?.value?.rows.contains(where: \.truthy) == true else {
+            guard grader.writes || grader.expected.value?.rows.contains(where: \.truthy) == true else {
                 return [.refused("Your sandbox does not have the data for this exercise yet.", .rereadStep)]
             }
         }
-        guard let expected = grader.expected?.value else {
+        guard grader.expected.error == nil else {
             return [.failed("The lab's answer to this exercise fails.")]
         }
         var sandbox = grader.state.sandbox
-        let run = grader.state.shell.query(code, on: &sandbox)
-        var result = ExerciseResult(number: exercise.number, output: run.text)
-        var effects: [Effect] = run.outputs.isEmpty ? [] : [.output(run.text)]
-        if let error = keepStages(of: run, code: code, exercise: exercise.number) {
+        let run = grader.run(code, on: &sandbox)
+        var result = ExerciseResult(number: exercise.number, output: run.result.text)
+        var effects: [Effect] = run.result.outputs.isEmpty ? [] : [.output(result.output)]
+        if let error = keepStages(of: run.result, code: code, exercise: exercise.number) {
             result.fail(with: error, in: code)
             effects.append(.error(error, source: code))
-        } else if let value = run.value {
-            let comparison = grader.compare(value, with: expected)
-            let problem = comparison.problem ?? grader.problemOnOtherData(code).map(plan.values.plain)
-            result.isCorrect = problem == nil
-            result.summary = problem ?? "Correct."
+        } else {
+            judge(run, of: code, by: grader, into: &result)
             if result.isCorrect { records[current].solvedExercises.insert(exercise.number) }
             if fillsExplanations {
                 exercises.lastRun = (journal.lines.count + 1, CopyOnWrite(sandbox))
-                result.notes = routingNote(of: sandbox, since: grader.state.sandbox)
-                explain(&result, of: code, comparison, by: grader)
+                result.notes += routingNote(of: sandbox, since: grader.state.sandbox)
+                result.notes += dataNote(on: run, of: code, by: grader)
             }
         }
         return effects + [.exercised(plan.mode == .expert ? result.withoutExpected : result)]
     }
 
-    private func explain(
-        _ result: inout ExerciseResult, of code: String, _ comparison: ResultComparison, by grader: QueryGrader
-    ) {
-        let value = BSONValue.array(comparison.actual.rows)
-        result.actual = ResultTable(comparison.actual)
-        result.expected = ResultTable(comparison.expected)
-        result.unmarked = ResultTable(.init(value))
-        if !comparison.isEqual {
+    private func judge(_ run: QueryRun, of code: String, by grader: QueryGrader, into result: inout ExerciseResult) {
+        guard let changes = grader.compare(run.change, with: grader.expected.change) else {
+            result.summary =
+                "Your code changes a collection of more than \(Shell.maxResultRows) documents, which is too large to compare."
+            return
+        }
+        let values = grader.compareValue(of: run)
+        let difference = changes.problem ?? values?.problem
+        if let difference {
+            result.summary = difference
+        } else if grader.ignoresData(code) {
+            result.summary = "Your code does not read the data. Compute the result with a query."
+        } else if let problem = grader.problemOnVariants(code) {
+            result.summary = plan.values.plain(problem)
+            let boundary =
+                code.contains("$gt") || code.contains("$lt") ? ", including values exactly at a boundary" : ""
+            result.notes = ["Your code is also tested on other data. Compare its conditions with the task\(boundary)."]
+        } else {
+            result.isCorrect = true
+            result.summary = "Correct."
+        }
+        guard fillsExplanations else { return }
+        if let values {
+            result.actual = ResultTable(values.actual)
+            result.expected = ResultTable(values.expected)
+            result.unmarked = ResultTable(.init(.array(values.actual.rows)))
+        }
+        result.changes = changes.tables(isCompared: true)
+        result.ownChanges = grader.compare(run.change, with: DataChange())?.tables(isCompared: false) ?? []
+        if difference != nil {
             result.advice =
-                grader.exercise.wrongs.first { grader.areEqual(value, grader.run($0.code, isAuthors: true).value) }?
-                .title
-            result.isUnfinished = comparison.differsInShape
+                grader.exercise.wrongs.first { grader.matches(run, grader.run($0.code, isAuthors: true)) }?.title
+            result.isUnfinished = !grader.writes && values?.differsInShape == true
             result.hint = QueryHints(code).silentMistake
         }
-        if comparison.isEqual, !result.isCorrect {
-            result.notes.append(
-                "These tables match, but your code also runs on other data. It must not depend on particular documents."
-            )
-        }
+    }
+
+    /// Explains why the learner's shell may show other data than the exercise.
+    private func dataNote(on run: QueryRun, of code: String, by grader: QueryGrader) -> [String] {
+        if grader.writes { return ["Each run starts from a fresh copy of the data."] }
         var own = state.sandbox
-        if grader.exercise.usesLabData, !grader.areEqual(grader.state.shell.query(code, on: &own).value, value) {
-            result.notes.append("The exercise uses the lab's data. On your own data, this code gives another result.")
-        }
+        guard grader.exercise.usesLabData, !grader.areEqual(grader.state.shell.query(code, on: &own).value, run.value)
+        else { return [] }
+        return ["The exercise uses the lab's data. On your own data, this code gives another result."]
     }
 
     /// Which shards the last query on a sharded collection asked; empty if there was none.

@@ -1,61 +1,67 @@
-import BSON
 import LabFormat
 import LabShell
 
 extension StepProof {
-    /// How many orders of the stored documents an answer is tested with.
-    private static let storageOrders: Int = 3
-
     /// All answers pass, the starter code and the wrong answers fail, and no answer depends on the storage order.
     ///
     /// - Parameter end: The state after the first solution, for exercises on the learner's sandbox.
     func exercises(solvedAt end: Session, isStrict: Bool) -> [ProofResult] {
         step.exercises.flatMap { exercise -> [ProofResult] in
-            func run(_ code: String) -> ExerciseResult? {
-                var session = end
-                return session.perform(.exercise(exercise.number, code)).last?.exerciseResult
-            }
-            func found(_ failure: String?, line: Int = exercise.block.line) -> ProofResult {
-                result(.exercise, exercise.title, line: line, failure: failure)
-            }
-            var results = [found(run(exercise.starter)?.isCorrect == true ? "The starter code already passes." : nil)]
-            guard exercise.isQuery else {
-                let outcome = step.solutions.first.flatMap { run(exercise.code(of: $0) ?? $0.text) }
-                let failure = "The first solution fails in the editor. \(outcome?.summary ?? "")"
-                return results + [found(outcome?.isCorrect == true ? nil : failure)]
-            }
-            for answer in exercise.answers.dropFirst() {
-                let outcome = run(answer.code)
-                let failure = "This answer disagrees with the first one. \(outcome?.summary ?? "")"
-                results.append(found(outcome?.isCorrect == true ? nil : failure, line: answer.line))
-            }
-            results += exercise.wrongs.map { wrong in
-                found(run(wrong.code).flatMap { Self.problem(with: wrong, $0) }, line: wrong.line)
-            }
-            let grader = end.grader(of: exercise)
-            results.append(found(Self.missingField(grader) ?? Self.orderDependence(grader)))
-            for variant in exercise.variants {
-                let other = try? grader.after(variant.code)
-                results.append(found(other.flatMap(Self.orderDependence), line: variant.line))
-            }
-            if isStrict, exercise.block.order.isEmpty, grader.expected?.value?.rows.count ?? 0 > 1,
-                exercise.answer.contains(/\.sort\(|\$sort\b/), !exercise.answer.contains(/(?s)sort.*(?:limit|\$group)/)
-            {
-                results.append(
-                    found("The answer sorts, but any order passes. Add `order=` with the sorted fields.").asWarning)
-            }
-            if isStrict, grader.expected?.value?.rows.allSatisfy(\.isNull) == true {
-                results.append(found("The answer finds nothing, so most wrong queries pass too.").asWarning)
-            }
-            return results
+            let results = test(exercise, solvedAt: end, isStrict: isStrict)
+            guard !results.allSatisfy(\.passed), !end.plan.lab.gradesAllWrites, exercise.isQuery else { return results }
+            // An older lab fails only if it also fails as 0.9.0 graded it.
+            var released = end
+            released.rules = InputRules(behaviour: 18)
+            let passed = test(exercise, solvedAt: released, isStrict: false).allSatisfy(\.passed)
+            return results.map { passed && !$0.passed ? $0.asWarning : $0 }
         }
+    }
+
+    private func test(_ exercise: ExercisePlan, solvedAt end: Session, isStrict: Bool) -> [ProofResult] {
+        func run(_ code: String) -> ExerciseResult? {
+            var session = end
+            return session.perform(.exercise(exercise.number, code)).last?.exerciseResult
+        }
+        func found(_ failure: String?, line: Int = exercise.block.line) -> ProofResult {
+            result(.exercise, exercise.title, line: line, failure: failure)
+        }
+        var results = [found(run(exercise.starter)?.isCorrect == true ? "The starter code already passes." : nil)]
+        guard exercise.isQuery else {
+            let outcome = step.solutions.first.flatMap { run(exercise.code(of: $0) ?? $0.text) }
+            let failure = "The first solution fails in the editor. \(outcome?.summary ?? "")"
+            return results + [found(outcome?.isCorrect == true ? nil : failure)]
+        }
+        for answer in exercise.answers.dropFirst() {
+            let outcome = run(answer.code)
+            let failure = "This answer disagrees with the first one. \(outcome?.summary ?? "")"
+            results.append(found(outcome?.isCorrect == true ? nil : failure, line: answer.line))
+        }
+        results += exercise.wrongs.map { wrong in
+            found(run(wrong.code).flatMap { Self.problem(with: wrong, $0) }, line: wrong.line)
+        }
+        let test = AnswerTest(grader: end.grader(of: exercise))
+        results.append(found(test.unknownField ?? test.orderDependence))
+        var variants: [QueryGrader] = []
+        for variant in exercise.variants {
+            guard let other = try? test.grader.after(variant.code) else { continue }
+            variants.append(other)
+            results.append(found(AnswerTest(grader: other).orderDependence, line: variant.line))
+            if isStrict, let warning = test.problem(withVariant: other) {
+                results.append(found(warning, line: variant.line).asWarning)
+            }
+        }
+        let prose = step.nodes.compactMap { if case .prose(let prose) = $0 { prose.markdown } else { nil } }
+        let text = (prose + [exercise.title]).joined(separator: "\n")
+        var warnings = [test.unreliableWrite, test.unmentionedID(in: text)].compactMap(\.self)
+        if isStrict { warnings += test.weaknesses(variants: variants) }
+        return results + warnings.map { found($0).asWarning }
     }
 
     /// The errors of first answers and of variants, which a session hides from learners.
     func exerciseErrors() -> [ProofResult] {
         step.queryExercises.flatMap { exercise -> [ProofResult] in
             let grader = (exercise.usesLabData ? entry : entry.afterSolution(from: entry.state)).grader(of: exercise)
-            if let error = grader.expected?.error, let answer = exercise.answers.first {
+            if let error = grader.expected.error, let answer = exercise.answers.first {
                 return [
                     result(.exercise, exercise.title, line: answer.line, failure: "The answer fails: \(error.text)")
                 ]
@@ -63,7 +69,7 @@ extension StepProof {
             return exercise.variants.compactMap { variant in
                 let failure: String?
                 do throws(ShellError) {
-                    failure = try grader.after(variant.code).expected?.error.map {
+                    failure = try grader.after(variant.code).expected.error.map {
                         "The answer fails on this variant: \($0.text)"
                     }
                 } catch {
@@ -81,36 +87,5 @@ extension StepProof {
         }
         guard let advice = outcome.advice, advice != wrong.title else { return nil }
         return "This wrong answer has the same result as \"\(advice)\", so its title is never shown."
-    }
-
-    private static func missingField(_ grader: QueryGrader) -> String? {
-        guard let rows = grader.expected?.value?.rows, !rows.isEmpty else { return nil }
-        let field = grader.exercise.block.order.first { field in
-            rows.allSatisfy { $0.asRow.value(at: field.split(separator: ".").map(String.init)) == nil }
-        }
-        return field.map { "The answer's result has no field `\($0)`. Name fields of the result in `order=`." }
-    }
-
-    private static func orderDependence(_ grader: QueryGrader) -> String? {
-        let reordered = (0..<storageOrders).compactMap { round -> BSONValue? in
-            let shuffle = ".map(d => [Math.random(), d]).sort((a, b) => a[0] - b[0]).map(pair => pair[1])"
-            let change = """
-                const all = c.estimatedDocumentCount() > 10000 ? [] : c.find().toArray().reverse()\(String(repeating: shuffle, count: round))
-                if (all.length > 1) { c.deleteMany({}); c.insertMany(all, { bypassDocumentValidation: true }) }
-                """
-            return try? grader.after(QueryGrader.forEachCollection(change)).expected?.value
-        }
-        // Ties between groups or shards survive any storage order, so each sort also gets a tie-breaker.
-        let tieBroken = [1, -1].compactMap { direction in
-            let code = grader.exercise.answer.replacing(/(sort["']?\s*[:(]\s*\{[^{}]*?)[\s,]*\}/) { match in
-                match.1.contains(/[{,\s"']_id["']?\s*:/) ? String(match.0) : "\(match.1), _id: \(direction) }"
-            }
-            return grader.run(code, isAuthors: true).value
-        }
-        guard (reordered + tieBroken).contains(where: { !grader.areEqual($0, grader.expected?.value) }) else {
-            return nil
-        }
-        return "The answer depends on the order in which the documents are stored, so a correct query could fail. "
-            + "Sort before a limit, remove ties at the limit, or name collected arrays in `unordered=`."
     }
 }

@@ -13,16 +13,29 @@ package struct ExerciseBlock: Sendable, Hashable {
     package let declaredPoints: Int?
     /// The command that tests a function. The step's checks then give the points. Nil for a query.
     package let test: Excerpt?
-    /// The fields whose values must be in the answer's sequence.
+    /// The entries of `order=`: the `sortedFields`, and possibly `$natural`.
     package let order: [String]
     /// The arrays whose elements may be in any order.
     package let unordered: [String]
+    /// The fields that may be present or not, with any value.
+    package let ignored: [String]
+    /// The fields of the result that may have another name.
+    package let renamable: [String]
+    /// The names of the near misses that may pass.
+    package let equivalents: [String]
+    /// Whether the answer's change becomes part of the data of the exercises below.
+    package let keepsChange: Bool
     /// Whether the query runs on the learner's sandbox instead of the lab's data.
     package let usesSandbox: Bool
     package let line: Int
     package internal(set) var answers: [Part] = []
     package internal(set) var wrongs: [Part] = []
     package internal(set) var variants: [Part] = []
+
+    /// The fields whose values must be in the answer's sequence.
+    package var sortedFields: [String] { order.filter { $0 != "$natural" } }
+    /// Whether the answer may depend on the order in which documents are stored.
+    package var usesStorageOrder: Bool { order != sortedFields }
 
     var parts: [Part] { answers + wrongs + variants }
 }

@@ -36,7 +36,14 @@ enum BlockKind: String, CaseIterable, Sendable {
     }
 
     /// The words that may follow the block's own.
-    var flags: [String] { self == .check ? ["each", "keep"] : self == .setup ? ["before-data"] : [] }
+    var flags: [String] {
+        switch self {
+        case .check: ["each", "keep"]
+        case .setup: ["before-data"]
+        case .exercise: ["keep"]
+        default: []
+        }
+    }
 
     /// The words that make it another kind, such as `setup` after `shell`.
     var variants: [String] {
@@ -49,7 +56,7 @@ enum BlockKind: String, CaseIterable, Sendable {
         switch self {
         case .check, .goal, .fill: ["points"]
         case .quiz: ["points", "case"]
-        case .exercise: ["points", "order", "unordered", "data", "test"]
+        case .exercise: ["points", "order", "unordered", "ignore", "anyname", "equivalent", "data", "test"]
         case .wrong: ["fails", "says", "case"]
         case .setup: ["file", "case"]
         case .given: ["file"]

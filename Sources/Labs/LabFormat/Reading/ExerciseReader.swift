@@ -16,7 +16,8 @@ extension BlockReader {
         let (starter, _) = FragmentReader.read(fence.content, blanks: false, notes: false, findings: findings)
         return ExerciseBlock(
             title: info.title?.text ?? "", starter: starter, points: info.points ?? 0, declaredPoints: info.points,
-            test: test, order: fields("order"), unordered: fields("unordered"),
+            test: test, order: fields("order"), unordered: fields("unordered"), ignored: fields("ignore"),
+            renamable: fields("anyname"), equivalents: fields("equivalent"), keepsChange: info.flags.contains("keep"),
             usesSandbox: attribute("data")?.text == "sandbox", line: fence.firstLine)
     }
 

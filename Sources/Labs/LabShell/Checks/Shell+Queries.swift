@@ -7,8 +7,10 @@ extension Shell {
 
     /// Runs code on a copy of this shell for its last value, which is not printed. A cursor is read to its end.
     ///
-    /// The result has either a value or an error.
-    package func query(_ source: String, on sandbox: inout Sandbox) -> ShellResult {
+    /// With `needsValue`, the result has either a value or an error.
+    package func query(
+        _ source: String, on sandbox: inout Sandbox, needsValue: Bool = true, rewrite: QueryTrace.Rewrite? = nil
+    ) -> ShellResult {
         let program: Program
         do { program = try Parser.parse(source).get() } catch { return ShellResult(error: ShellError(error)) }
         guard let last = program.statements.last else {
@@ -19,7 +21,9 @@ extension Shell {
         var pipeline: SentPipeline?
         var result = shell.evaluate(on: &sandbox, start: nil, limits: .check) { (machine) throws(Interruption) in
             machine.onAggregate = { pipeline = $0 }
+            machine.queryTrace = QueryTrace(rewrite: rewrite)
             _ = try machine.run(program.statements)
+            if !needsValue, case .undefined = machine.completion { return .undefined }
             value = try machine.lastValue(at: last.span)
             return .undefined
         }

@@ -19,6 +19,8 @@ struct Machine {
     var allowsForks = true
     /// Nil unless the lab test is examining a condition of advice.
     var fieldReads: FieldReads?
+    /// Nil unless the code of an exercise is running.
+    var queryTrace: QueryTrace?
 
     var scope: Reference
     var steps = 0

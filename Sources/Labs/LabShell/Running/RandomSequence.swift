@@ -8,6 +8,9 @@ package struct RandomSequence: Sendable {
     var objectIDMaker: UInt64?
     private var isSeparate = false
 
+    /// What `Math.random()` returns.
+    package mutating func nextFraction() -> Double { generator.unit() }
+
     /// Leaves the sequence that all shells start with, and that a lab's own code uses. Further calls do nothing.
     package mutating func separate() {
         guard !isSeparate else { return }

@@ -50,7 +50,8 @@ struct JSONOutput: Sendable {
             the `number` of the exercise, whether it is `right`, the verdict as `text`, and advice and notes in `why`. \
             A query has the tables `result` and, except in exams and expert mode, `expected`, each with `size`, \
             `columns` and `rows`. A row has `cells`, and may have a `mark`: `same`, `differs`, `extra`, `missing` or \
-            `misplaced`. Columns and cells have `text` and `isWrong`
+            `misplaced`. Columns and cells have `text` and `isWrong`. A write has `changes`, each with `collection`, \
+            `subject` (`document`, `index` or `collection`), `kind` (`inserted`, `changed` or `deleted`) and such tables
             """,
             "undone": "the number of `inputs` that were undone, and their `text`",
             "driverPort": "a `text` with the connection string of `--driver-port`",

@@ -130,6 +130,29 @@ import Testing
         #expect(try run(Self.answer, in: &session).expected?.size == "1 document")
     }
 
+    @Test(
+        "Work recorded by 0.9.0 keeps its verdict",
+        arguments: [
+            ("db.orders.deleteOne({ _id: 2 })", "db.orders.deleteOne({})", true),
+            ("db.orders.deleteOne({ _id: 2 })", "db.orders.findOneAndDelete({ _id: 2 })", false),
+            ("0.1 + 0.2 - 0.3", "0", false),
+        ])
+    func releasedVerdicts(answer: String, code: String, wasCorrect: Bool) throws {
+        var session = try session(Self.query(answer))
+        #expect(try run(code, in: &session).isCorrect != wasCorrect)
+        session.rules = InputRules(behaviour: 18)
+        #expect(try run(code, in: &session).isCorrect == wasCorrect)
+    }
+
+    @Test("Only attributes that affect verdicts change the edition")
+    func editions() throws {
+        func logic(_ attributes: String) throws -> String {
+            LabDigest.logic(try Sample.lab(Self.text(Self.query(attributes: attributes))))
+        }
+        #expect(try Set(["", "keep", "ignore=total", "anyname=total"].map(logic)).count == 4)
+        #expect(try logic("equivalent=one") == logic(""))
+    }
+
     @Test("Expert mode gives only names and counts")
     func expertMode() throws {
         var session = try session(mode: .expert)
@@ -209,7 +232,7 @@ import Testing
 
     static let plantedFaults: [(String, String?)] = [
         (query() + parts, nil), (function, nil),
-        (query("db.orders.find().sort({ total: -1 }).limit(2)", attributes: "order=total"), nil),
+        (query("db.orders.find().sort({ total: -1 }).limit(2)", attributes: "order=total"), "without its sort"),
         (query(starter: answer), "already passes"), (query("db.orders.find({ $x: 1 })"), "The answer fails"),
         (query() + "```exercise answer\ndb.orders.find()\n```", "disagrees"),
         (query() + "```exercise wrong \"Ids\"\ndb.orders.find({ _id: { $ne: 2 } })\n```", "wrong answer passes"),
@@ -239,6 +262,9 @@ import Testing
             ("```exercise \"Paid\"\n```", "has no answer"), (parts + query(), "no exercise above"),
             (function + parts, "cannot have answers"), (query(attributes: "data=mine"), "not a valid value"),
             ("```exercise\nold\n```\n\n" + query(), "has no title"), (query("db.orders.fnd()"), "fnd"),
+            (query(attributes: "keep data=sandbox"), "cannot be combined"),
+            (query(attributes: "anyname=a.b"), "nested"),
+            (query(attributes: "ignore=total order=total"), "is ignored"),
         ])
     func lint(blocks: String, words: String) {
         #expect(ScenarioLab.lint(Self.text(blocks)).map(\.message).joined().contains(words))

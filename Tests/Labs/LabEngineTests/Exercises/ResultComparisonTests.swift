@@ -74,7 +74,7 @@ import Testing
             let reversed = BSONValue.array(tied.rows.reversed())
             let changed = rows.changed(tied)
             let verdicts = [(tied, ["rank"]), (reversed, []), (reversed, ["rank"]), (changed, [])].map {
-                ResultComparison(rows.equivalent($0), expected: expected, order: $1).isEqual
+                ResultComparison(rows.equivalent($0), expected: expected, options: .init(order: $1)).isEqual
             }
             #expect(verdicts == [true, true, false, false], "seed \(seed)")
         }
@@ -85,21 +85,23 @@ import Testing
         #expect(!ResultComparison(.double(1_700_000_000_001), expected: .int64(1_700_000_000_000)).isEqual)
         #expect(!ResultComparison(.int64(1 << 60 + 1), expected: .int64(1 << 60)).isEqual)
         #expect(ResultComparison(.double(0.1 + 0.2), expected: .double(0.3)).isEqual)
+        #expect(ResultComparison(0, expected: .double(0.1 + 0.2 - 0.3)).isEqual)
+        #expect(!ResultComparison(0, expected: .double(1e-10)).isEqual)
         #expect(ResultComparison(.double(.nan), expected: .double(.nan)).isEqual)
     }
 
     @Test("A nested array keeps its order unless it is named")
     func nestedArrays() {
         let (first, second): (BSONValue, BSONValue) = (["a": [["b": [1, 2]]]], ["a": [["b": [2, 1]]]])
-        #expect(!ResultComparison(first, expected: second, unordered: ["a"]).isEqual)
-        #expect(ResultComparison(first, expected: second, unordered: ["a.b"]).isEqual)
+        #expect(!ResultComparison(first, expected: second, options: .init(unordered: ["a"])).isEqual)
+        #expect(ResultComparison(first, expected: second, options: .init(unordered: ["a.b"])).isEqual)
     }
 
     @Test("Feedback names fields, then documents, then the order")
     func feedback() {
         let expected: BSONValue = [["_id": 1, "n": 5], ["_id": 2, "n": 6]]
         func problem(_ value: BSONValue) -> String? {
-            ResultComparison(value, expected: expected, order: ["n"]).problem
+            ResultComparison(value, expected: expected, options: .init(order: ["n"])).problem
         }
         #expect(problem([["_id": 1, "m": 5]]) == "Missing field: n. Extra field: m.")
         #expect(

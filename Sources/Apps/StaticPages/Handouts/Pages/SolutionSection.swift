@@ -56,7 +56,11 @@ struct SolutionSection {
             case .output(let text, let briefs):
                 OutputMarkup(maxLines: Self.maxOutputLines).markup(text, briefs: briefs)
             case .error(let error, let source): "<pre class=\"error\">\(error.rendered(source: source))</pre>"
-            case .exercised(let result): result.actual?.markup(title: "Result", hasMarks: false) ?? ""
+            case .exercised(let result):
+                """
+                \(result.changes.compactMap { $0.actual?.markup(title: $0.title) })\
+                \(result.actual?.markup(title: "Result", hasMarks: false))
+                """
             default: ""
             }
         }

@@ -6,7 +6,26 @@ enum ExerciseParts: LabRule {
         }
     }
 
+    private static func checkAttributes(of exercise: ExerciseBlock, _ findings: Findings) {
+        if exercise.keepsChange, exercise.usesSandbox || exercise.test != nil {
+            findings.report(
+                .unknownAttribute, atLine: exercise.line, "`keep` cannot be combined with `data=sandbox` or `test=`",
+                "Remove `keep`: it changes only the lab's data")
+        }
+        for field in exercise.renamable where field.contains(".") {
+            findings.report(
+                .value, atLine: exercise.line, "`anyname=` cannot name the nested field `\(field)`",
+                "Use a top-level field of the result")
+        }
+        for field in exercise.ignored where (exercise.order + exercise.renamable).contains(field) {
+            findings.report(
+                .value, atLine: exercise.line, "`\(field)` is ignored, so it cannot be in `order=` or `anyname=`",
+                "Remove it from one of the attributes")
+        }
+    }
+
     private static func check(_ exercise: ExerciseBlock, in step: Step, _ findings: Findings) {
+        checkAttributes(of: exercise, findings)
         guard exercise.test != nil else {
             guard exercise.answers.isEmpty else { return }
             return findings.report(

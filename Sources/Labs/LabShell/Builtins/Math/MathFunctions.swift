@@ -92,7 +92,7 @@ let mathNamespace = MemberTable(
         Method(
             "random", [], .computes,
             "A number from 0 up to 1, from a seeded generator, so a replay gets the same numbers."
-        ) { machine, _ in .number(machine.state.random.generator.unit())
+        ) { machine, _ in .number(machine.state.random.nextFraction())
         },
         constant("PI", .pi), constant("E", PortableMath.exp(1)),
         constant("LN2", PortableMath.ln2.high), constant("LN10", PortableMath.ln10.high),

@@ -8,6 +8,7 @@ import SimKernel
 extension Machine {
     /// Sends a command and returns its reply, which may be an error.
     mutating func send(_ command: BSONDocument, on database: String) -> BSONDocument {
+        let command = queryTrace?.record(command) ?? command
         let traits = CommandTable.definition(of: command)?.traits ?? []
         let wrapped = withSession(withDefaults(command, traits), traits, on: database)
         state.heap.measureIfUncertain()
@@ -170,7 +171,7 @@ extension Machine {
     }
 
     /// Whether a command is an aggregation with `$out` or `$merge`, which must not be retried.
-    private static func writesResults(_ command: BSONDocument) -> Bool {
+    static func writesResults(_ command: BSONDocument) -> Bool {
         let last = command["pipeline"]?.array?.last?.document
         return last?["$out"] != nil || last?["$merge"] != nil
     }

@@ -60,7 +60,7 @@ struct EditorView {
             <div class="result-bar"><p class="verdict" id="verdict-\(number)">\(verdict(result))</p>\(if: exercise.isQuery, tabs(opensStages: pipeline?.opens == true))
             \(if: !page.isReadOnly, #"<button type="button" class="main onward">Continue</button>"#)</div>
             <div class="result-notes">\(hint)\(notes)</div>
-            <div class="result-body">\(output(result?.output ?? ""))\(tables(result))\(pipeline?.markup())</div>
+            <div class="result-body">\(output(result?.output ?? ""))\(ChangeTable.markup(changes(result), followedBy: tables(result)))\(pipeline?.markup())</div>
             </section>
             """
     }
@@ -117,6 +117,11 @@ struct EditorView {
         return """
             <pre class="result-output" role="group" aria-label="Output" tabindex="0" translate="no">\(text.abridged(maxBytes: 8_000))</pre>
             """
+    }
+
+    private func changes(_ result: ExerciseResult?) -> [ChangeTable] {
+        if let result, !result.changes.isEmpty { return result.changes }
+        return page.limits.allowsExpectedRows ? session.expectedChanges(of: exercise) : []
     }
 
     private func tables(_ result: ExerciseResult?) -> Markup {
