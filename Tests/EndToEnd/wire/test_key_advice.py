@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from bson import json_util
+from bson import ObjectId, json_util
 from support.orders import orders
 
 TENANT = 'db.orders.find({ tenant: "$$doc.tenant" }).limit(20).sort({ created: -1 })'
@@ -38,6 +38,24 @@ def test_open_questions_name_their_options(program, export):
     file = export([{"city": order["to"]["city"]} for order in orders()])
     (key,) = program.json("keys", file, "--key", "city")["keys"]
     assert [question["option"] for question in key["unchecked"]] == ["--size", "--order", "--query"]
+
+
+@pytest.mark.parametrize(
+    ("change", "options", "question"),
+    [
+        (lambda n: {"a": f"c{n * 7 % 2990}"}, ["--size=90TB"], "splitting"),
+        (lambda n: {"_id": ObjectId(f"{1_700_000_000 + n:08x}{n:016x}")}, [], "inserts"),
+        (lambda n: {"_id": n, "a": n * 1237 % 3000}, [], "inserts"),
+        (lambda n: {}, ['--query=[{ $match: { a: "c7" } }, { $unionWith: "orders" }]'], "queries"),
+        (lambda n: {}, ["--query={ a: { $gt: 0 } }"], "queries"),
+        (lambda n: {"a": f"['{n * 1237 % 3000}']"}, [], "acceptance"),
+    ],
+    ids=["rare repeats", "slow import", "counter", "union", "wrong type", "array as text"],
+)
+def test_a_doubt_is_reported(program, export, change, options, question):
+    file = export([order | {"a": f"c{n * 1237 % 3000}"} | change(n) for n, order in enumerate(orders())])
+    (key,) = program.json("keys", file, "--key=a", '--query={ a: "$$doc.a" }', *options)["keys"]
+    assert ids(key["unchecked"]) == [question]
 
 
 def test_proposals_have_no_prose_or_arrays(program, export):

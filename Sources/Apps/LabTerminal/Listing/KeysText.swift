@@ -15,7 +15,7 @@ package struct KeysText {
 
     private let comparison: KeyComparison
 
-    package static let indexHeadings: [String] = ["Query", "Index", "Documents examined", "Without it"]
+    package static let indexHeadings: [String] = ["Query", "Index", "Documents examined", "Without index"]
 
     package init(_ comparison: KeyComparison) { self.comparison = comparison }
 
@@ -25,7 +25,7 @@ package struct KeysText {
             ("Hottest chunk", "its share of the inserts at one time. Above 25 %, its shard is hot."),
             (
                 "Query",
-                "how many of \(counted(comparison.options.shards, "shard")) it asks for a typical value, and in brackets for the most frequent one. This assumes up to 90 chunks, spread at random."
+                "how many of \(counted(comparison.options.shards, "shard")) it asks for a typical value, and in parentheses for the most frequent one. This assumes up to 90 chunks, spread at random."
             ),
         ]
     }
@@ -48,7 +48,7 @@ package struct KeysText {
         comparison.advice.trials.enumerated().map { query, trial in
             let keys = trial.indexes.map { BSONValue.document($0).shellLiteral }
             return [
-                "\(query + 1)", keys.isEmpty ? "no new index helps" : listed(keys),
+                "\(query + 1)", keys.isEmpty ? "none proposed" : listed(keys),
                 Figure.grouped(Double(trial.examined)),
                 keys.isEmpty ? "" : Figure.grouped(Double(trial.examinedWithout)),
             ]
@@ -90,7 +90,7 @@ package struct KeysText {
         let pattern = key.pattern.document
         let covered = comparison.advice.indexes.filter { $0.count < pattern.count && pattern.starts(with: $0, by: ==) }
         return [
-            "Run the commands in mongosh, in the collection's database. Read the reply of analyzeShardKey before you shard."
+            "Check the collection's name, and run the commands in its database with mongosh. Read the reply of analyzeShardKey before you shard."
         ]
             + covered.map {
                 "You can leave out \(BSONValue.document($0).shellLiteral), because the key's index begins with it."

@@ -38,10 +38,11 @@ struct FieldTree {
     /// `names` has an empty name for each unused column.
     init(names: [String], line: Int, isExport: Bool) throws(DataProblem) {
         // A lone `price[2024]` is only a name.
-        let hasArrays = isExport && names.contains { $0.firstRange(of: "[0]") != nil }
+        let arrays = Set(names.compactMap { name in name.firstRange(of: "[0]").map { name[..<$0.lowerBound] } })
         var known: [[Step]: Int] = [:]
         var positions: [Int: Int] = [:]
         for (column, name) in names.enumerated() where !name.isEmpty {
+            let hasArrays = isExport && arrays.contains(name.prefix { $0 != "[" })
             let path = try Self.path(of: name, line: line).flatMap { hasArrays ? Self.steps(of: $0) : [.field($0)] }
             if path.contains(where: { $0.name == nil }) { arrayFields[column] = Self.text(of: path) }
             var parent = 0

@@ -52,6 +52,12 @@ package struct DataFile: Sendable {
         }
     }
 
+    /// The name without its extensions, which in a dump is that of the real collection.
+    var stem: String {
+        let parts = name.split(separator: ".").dropLast(name.hasSuffix(".gz") ? 2 : 1)
+        return parts.isEmpty ? collection : parts.joined(separator: ".")
+    }
+
     package var namespace: String { "\(Self.database).\(collection)" }
 
     package var loadedMessage: String { "Loaded \(counted(data.documents.count, "document")) into \(namespace)." }

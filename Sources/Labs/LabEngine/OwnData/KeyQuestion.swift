@@ -37,13 +37,14 @@ package struct KeyQuestion: Sendable {
             } else {
                 let query = try WrittenQuery(text)
                 options.queries.append(try query.pipeline())
+                options.database = query.database ?? options.database
                 if let name = query.collection { collections.insert(name) }
             }
         }
         guard collections.count <= 1 else {
             throw .badValue("The queries must all read the same collection, not \(listed(collections.sorted())).")
         }
-        options.collection = collections.first ?? file.collection
+        options.collection = collections.first ?? file.stem
         options.unique = try unique.map(Self.pattern).map(\.keys)
         options.order = order
         options.addsProposals = addsProposals

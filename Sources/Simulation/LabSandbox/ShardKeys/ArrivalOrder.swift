@@ -26,14 +26,22 @@ struct ArrivalOrder {
         let pauses = zip(column.seconds.dropFirst(), column.seconds).map { $0 - $1 }.sorted()
         let busySeconds = pauses.dropLast(pauses.count / 20).reduce(0, +)
         let longer = dates.filter { $0.spanSeconds > max(10 * busySeconds, maxImportSeconds) }
-        guard busySeconds <= maxImportSeconds, dates.isEmpty || !longer.isEmpty else { return [ids] }
-        let reason = "The ObjectIds in _id were made within minutes, probably by an import."
+        guard busySeconds <= maxImportSeconds else {
+            let mayBeSlowImport = busySeconds < 86_400 && !dates.isEmpty && longer.count == dates.count
+            let reason = "The ObjectIds in _id span far less time than the dates, perhaps because of an import."
+            return [mayBeSlowImport ? doubtfulIDs(because: reason) : ids]
+        }
+        guard dates.isEmpty || !longer.isEmpty else { return [ids] }
+        let reason = "The ObjectIds in _id were all generated within minutes, probably by an import."
         let complete = longer.filter { 10 * $0.nulls < $0.values.count }
         let date = complete.first(where: \.followsFile) ?? complete.first
-        let fallback = ArrivalOrder(
+        return (date.map { [guess($0, because: reason)] } ?? []) + [doubtfulIDs(because: reason)]
+    }
+
+    private static func doubtfulIDs(because reason: String) -> ArrivalOrder {
+        ArrivalOrder(
             field: "_id", certainty: .doubtful,
-            note: "\(reason) The figures for inserts hold only if documents arrive in their order.")
-        return (date.map { [guess($0, because: reason)] } ?? []) + [fallback]
+            note: "\(reason) The figures for inserts hold only if documents arrive in the order of _id.")
     }
 
     private static func guess(_ date: SampleColumn, because reason: String) -> ArrivalOrder {
@@ -41,7 +49,7 @@ struct ArrivalOrder {
         let result =
             isPlausible
             ? "The order of arrival is taken from \(date.name)."
-            : "The file is not in the order of \(date.name), which could be a date like a birthday. "
+            : "The file is not in the order of \(date.name), so that date may be unrelated to arrival, like a birthday. "
                 + "The figures for inserts hold only if documents arrive in that order."
         return ArrivalOrder(
             field: date.name, certainty: isPlausible ? .plausible : .doubtful, note: "\(reason) \(result)")
@@ -51,6 +59,9 @@ struct ArrivalOrder {
 extension SampleColumn {
     /// Whether this is an `_id` with ObjectIds as drivers make them. Random ones would span 136 years.
     var isRisingID: Bool { name == "_id" && type == .objectID && spanSeconds < 80 * 365 * 86_400 }
+
+    /// Whether the values are distinct whole numbers or ObjectIds, which are often issued in ascending order.
+    var looksLikeCounter: Bool { [.int32, .int64, .objectID].contains(type) && isNearlyUnique }
 
     /// The times of the dates or ObjectIds, in order.
     fileprivate var seconds: [Double] {

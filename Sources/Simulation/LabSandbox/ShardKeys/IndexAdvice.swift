@@ -64,9 +64,9 @@ package struct IndexAdvice: Sendable {
         let added = keys.distinct.filter { !collection.indexes.contains($0) }
         let examined = try collection.adding(added).examined(by: find)
         let before = trials[query].examinedWithout
-        let helps = before > 1 && Double(examined) <= Self.maxExaminedShare * Double(before)
-        trials[query].indexes = helps ? added : []
-        trials[query].examined = helps ? examined : before
+        guard before > 1, Double(examined) <= Self.maxExaminedShare * Double(before) else { return }
+        trials[query].indexes = added
+        trials[query].examined = examined
     }
 }
 

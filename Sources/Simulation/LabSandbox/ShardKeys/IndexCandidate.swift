@@ -66,7 +66,7 @@ struct IndexCandidate {
             case .isIn(let values, let patterns) where patterns.isEmpty && values.count <= Self.maxMergedScans:
                 lists.append(name)
             case .less, .lessOrEqual, .greater, .greaterOrEqual, .isIn, .pattern, .elementSatisfies: ranges.append(name)
-            case .not, .type: others.append(name)
+            case .not, .type, .exists: others.append(name)
             case .elementMatches(let inner): add(inner, prefix: name + ".")
             default: break
             }

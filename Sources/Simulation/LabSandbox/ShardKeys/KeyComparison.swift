@@ -20,7 +20,7 @@ package struct KeyComparison: Sendable {
         /// The collection in the printed commands, and its database unless that is the current one.
         package var collection: String = "sample"
         package var database: String?
-        /// False to replay 0.9.0, which trusted all ObjectIds, knew fewer weaknesses, and tried no indexes.
+        /// False to replay 0.9.0, which trusted all ObjectIds, proposed prose, and had no indexes and fewer warnings.
         package var isThorough: Bool = true
 
         package init() {}
@@ -28,8 +28,8 @@ package struct KeyComparison: Sendable {
         package var uniqueKeys: [BSONDocument] { unique.map { BSONDocument($0.map { ($0, 1) }) } }
 
         package mutating func setShards(_ count: Int?) throws(CommandError) {
-            guard let count, (1...maxShards).contains(count) else {
-                throw .badValue("The number of shards must be a whole number from 1 to \(maxShards).")
+            guard let count, (2...maxShards).contains(count) else {
+                throw .badValue("The number of shards must be a whole number from 2 to \(maxShards).")
             }
             shards = count
         }
@@ -100,7 +100,13 @@ package struct KeyComparison: Sendable {
         let proposes = options.keys.isEmpty || options.addsProposals
         let proposed = proposes ? sample.proposals(for: options.unique + queries.map(\.fields)) : []
         let rest = try proposed.filter { !options.keys.contains($0) }.map(report)
-        keys = try options.keys.map(report) + rest.sorted { $0.isPreferred(to: $1) }
+        let ordered = rest.sorted { one, other in
+            guard !options.isThorough, (one.refused == nil) == (other.refused == nil) else {
+                return one.isPreferred(to: other)
+            }
+            return one.weaknesses.count < other.weaknesses.count
+        }
+        keys = try options.keys.map(report) + ordered
         advice = try IndexAdvice(for: options.isThorough ? queries.map(\.example) : [], on: sample)
         self.options = options
         self.documents = documents.count

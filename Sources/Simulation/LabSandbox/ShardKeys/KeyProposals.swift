@@ -9,15 +9,18 @@ extension KeySample {
     /// - Parameter wanted: The fields of each unique index and query.
     func proposals(for wanted: [[String]]) -> [BSONDocument] {
         let order = order?.field
+        let isThorough = options.isThorough
         let usable = survey.filter {
-            $0.arrays == 0 && $0.ranged.count > 1 && !$0.isProse && (try? ShardKeyPattern([$0.name: 1])) != nil
+            $0.arrays == 0 && $0.ranged.count > 1 && !(isThorough && $0.isProse)
+                && (try? ShardKeyPattern([$0.name: 1])) != nil
         }
         let groups = wanted.map { $0.compactMap { name in usable.first { $0.name == name && $0.type != .bool } } }
         let others = usable.filter { $0.name != order && $0.nulls < $0.values.count / 10 + 1 && $0.type != .double }
-            .filter { $0.words < 3 || $0.isIdentifier }.sorted { $0.appeal > $1.appeal }
+            .filter { !isThorough || $0.words < 3 || $0.isIdentifier }
+            .sorted { isThorough ? $0.appeal > $1.appeal : $0.variety > $1.variety }
         let fields = groups.compactMap(\.first) + groups.flatMap { $0.dropFirst() }
-        let unique =
-            (fields + others.filter(\.isIdentifier)).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
+        let identifiers = others.filter { !isThorough || $0.isIdentifier }
+        let unique = (fields + identifiers).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
         func keys(startingWith columns: [SampleColumn]) -> [BSONDocument] {
             let lists = columns.map { column -> [BSONDocument] in
                 let name = column.name
@@ -42,8 +45,13 @@ extension SampleColumn {
             || endings.contains(where: ("." + name.lowercased()).hasSuffix)
     }
 
-    /// Identifiers and fields with many values come first. Other numbers are usually amounts, and dates only grow.
+    /// Identifiers come first, and dates last, because they only grow.
     fileprivate var appeal: Int {
-        isIdentifier ? 20 * ranged.count : type == .string && textDateDigits == nil ? ranged.count : ranged.count / 50
+        isIdentifier ? 20 * ranged.count : type == .date || textDateDigits != nil ? 0 : variety
+    }
+
+    /// The number of values. A number counts less, because it is more often an amount than an identifier.
+    fileprivate var variety: Int {
+        examples.first?.isNumber == true && !name.lowercased().hasSuffix("id") ? ranged.count / 50 : ranged.count
     }
 }

@@ -66,7 +66,10 @@ package struct KeyReport: Sendable {
     /// A scattered query counts least, because usually no key targets all of them.
     func isPreferred(to other: KeyReport) -> Bool {
         func objections(_ key: KeyReport) -> [Int] {
-            [key.refused == nil ? 0 : 1, key.weaknesses.count { $0.kind != .scatterGather }, key.weaknesses.count]
+            [
+                key.refused == nil ? 0 : 1, key.weaknesses.count { $0.kind != .scatterGather }, key.weaknesses.count,
+                key.unchecked.count,
+            ]
         }
         return objections(self).lexicographicallyPrecedes(objections(other))
     }

@@ -5,6 +5,8 @@ import QueryLanguage
 struct SampleFind {
     private(set) var filter: BSONDocument = [:]
     private(set) var sort: BSONDocument = [:]
+    /// Whether a later stage reads a collection, and so can ask other shards.
+    private(set) var hasJoin: Bool = false
     /// `skip` and `limit`, if it has them.
     private var paging: BSONDocument = [:]
 
@@ -13,6 +15,7 @@ struct SampleFind {
     init(startOf whole: Pipeline) throws(CommandError) {
         if let stage = whole.outputName { throw .badValue("A query must only read, but \(stage) writes.") }
         let pipeline = try whole.movingFiltersForward()
+        hasJoin = Self.hasJoin(whole)
         filter = pipeline.leadingFilter
         for (index, stage) in pipeline.afterLeadingFilter.stages.enumerated() where !paging.contains("limit") {
             switch stage {
@@ -22,6 +25,16 @@ struct SampleFind {
             case .limit(let count): paging.append("limit", .integer(count))
             case .document, .lookup: continue
             default: return
+            }
+        }
+    }
+
+    private static func hasJoin(_ pipeline: Pipeline) -> Bool {
+        pipeline.stages.contains { stage in
+            switch stage {
+            case .lookup, .graphLookup, .unionWith: true
+            case .facet(let facets): facets.contains { hasJoin($0.pipeline) }
+            default: false
             }
         }
     }

@@ -91,7 +91,8 @@ struct SampleQuery {
         let typical = routes.sorted { $0.chunks < $1.chunks }[(routes.count - 1) / 2]
         let total = Double(bounds.count - 1)
         let asked = shards(for: typical)
-        let asksMost = sample.options.isThorough && asked > max(sample.options.shards / 2, 1)
+        // Even the narrowest range can cross the border between two chunks.
+        let asksMost = sample.options.isThorough && typical.chunks > 2 && 2 * asked > sample.options.shards
         return QueryRouting(
             kind: typical.kind, typical: Double(typical.chunks) / total, mostFrequent: Double(busiest.chunks) / total,
             frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, shards: asked,
@@ -170,8 +171,7 @@ struct SampleQuery {
         let spared = (0..<route.chunks).reduce(count) { left, _ in left - left / count }
         // A large cluster has more chunks than the sample, and a range takes at least its share of the shards.
         let share = count * Double(route.chunks - 1) / Double(SampleChunks.maxCount - 1)
-        // A tie is rounded down: two chunks on two shards do not count as scattered.
-        return Int((max(count - spared, share) - 0.5).rounded(.up))
+        return Int(max(count - spared, share).rounded())
     }
 
     private static func fields(of filter: BSONDocument) -> [String] {

@@ -31,7 +31,7 @@ package struct UncheckedQuestion: Sendable {
 
     /// - Parameter setting: What the front end calls `option`.
     package func message(setting: String?) -> String {
-        "Unknown: \(subject). \(reason.map { $0 + " " } ?? "")Use \(setting ?? "a larger sample")."
+        "Not checked: \(subject). \(reason.map { $0 + " " } ?? "")Use \(setting ?? "a larger sample")."
     }
 
     var document: BSONDocument {
@@ -47,24 +47,28 @@ extension KeyReport {
         -> [UncheckedQuestion]
     {
         [
-            splitting(chunks.ranking, sizeBytes: sample.options.sizeBytes), inserts(chunks, order: sample.order),
+            splitting(chunks.ranking, sample.options), inserts(chunks, order: sample.order),
             targeting(asked), acceptance(chunks),
         ].compactMap(\.self)
     }
 
-    private func splitting(_ ranking: Ranking, sizeBytes: Int64?) -> UncheckedQuestion? {
-        let isUnique =
-            pattern.document.contains("_id") && largestCount == 1
-            || ranking.ranks.count >= SampleChunks.minDocuments && largestCount <= 2
-                && ranking.equalPairs < Self.minOccurrences
-        guard !isUnique, !has(.fewValues, .largeValue) else { return nil }
-        guard let sizeBytes else { return UncheckedQuestion(kind: .splitting, remedy: .size) }
+    private func splitting(_ ranking: Ranking, _ options: KeyComparison.Options) -> UncheckedQuestion? {
+        let isUnique = (options.unique + [["_id"]]).contains { $0.allSatisfy { pattern.document.contains($0) } }
+        guard !isUnique || largestCount > 1, !has(.fewValues, .largeValue) else { return nil }
+        let total = ranking.ranks.count
+        let rarelyRepeats = total >= SampleChunks.minDocuments && largestCount <= 2
+        guard let sizeBytes = options.sizeBytes else {
+            return rarelyRepeats && largestCount == 1 ? nil : UncheckedQuestion(kind: .splitting, remedy: .size)
+        }
+        // Equal pairs estimate the share of a value. The margin allows for chance and for uneven values.
+        let share = Double(20 * (ranking.equalPairs + 1)) / Double(total * total)
+        if rarelyRepeats, share * Double(sizeBytes) <= Double(Self.chunkBytes) { return nil }
         let bytes = Int64(Double(sizeBytes) * (largestValue ?? 1))
         guard bytes > Self.chunkBytes else { return nil }
         return UncheckedQuestion(
             kind: .splitting, remedy: .sample,
             reason:
-                "The largest value could have \(Figure.bytes(bytes)), but is in only \(counted(largestCount, "document"))."
+                "The largest value could hold \(Figure.bytes(bytes)), but is in only \(counted(largestCount, "document"))."
         )
     }
 
@@ -72,8 +76,12 @@ extension KeyReport {
         guard !chunks.alwaysGrows else { return nil }
         var question = UncheckedQuestion(kind: .inserts, remedy: .order)
         let first = chunks.columns[0]
-        let isTime = first.examples.contains { $0.type == .date } || first.textDateDigits != nil
-        if isTime, !isHot, !pattern.fields[0].hashed, order?.certainty != .given {
+        let isTime =
+            first.examples.contains { $0.type == .date || $0.type == .timestamp } || first.textDateDigits != nil
+        // Unlike a date, trusted ObjectIds would have revealed a counter.
+        let hasTrustedIDs = order?.field == "_id" && order?.certainty == .plausible
+        let mayGrow = isTime || !hasTrustedIDs && first.looksLikeCounter
+        if mayGrow, !isHot, !pattern.fields[0].hashed, order?.certainty != .given {
             question.reason = "If documents arrive in the order of \(first.name), one chunk takes all inserts."
         }
         guard let order else { return question }
@@ -81,14 +89,19 @@ extension KeyReport {
             return UncheckedQuestion(kind: .inserts, remedy: .sample, reason: question.reason)
         }
         if order.certainty == .doubtful, question.reason == nil, !has(.monotonic, .bursts, .hotChunk) {
-            question.reason = "They do if documents arrive in the order of \(order.field)."
+            question.reason = "They spread if documents arrive in the order of \(order.field)."
         }
         return order.certainty == .doubtful || question.reason != nil ? question : nil
     }
 
     private func targeting(_ asked: [SampleQuery]) -> UncheckedQuestion? {
         guard !queries.isEmpty else { return UncheckedQuestion(kind: .queries, remedy: .query) }
-        // A range beside the data needs one chunk, however wide it is.
+        if let join = asked.firstIndex(where: \.example.hasJoin) {
+            return UncheckedQuestion(
+                kind: .queries, remedy: .query,
+                reason: "Query \(join + 1) has a join or union, whose reads must be compared as separate queries.")
+        }
+        // A range outside the data needs one chunk, however wide it is.
         let empty = queries.indices.first {
             queries[$0].kind == .range && !queries[$0].isScattered && asked[$0].matchesNothing
         }

@@ -160,7 +160,7 @@ struct KeysPage: Sendable {
             return "<li class=\"weak\">\(weakness.message) <a href=\"\(url: path)\">\(label)</a></li>"
         }
         let unchecked = key.unchecked.map { question -> Markup in
-            let label = KeysForm.labels[question.remedy].map { "\"\($0)\"" }
+            let label = KeysForm.labels[question.remedy].map { "the field \"\($0)\"" }
             return "<li class=\"unknown\">\(question.message(setting: label))</li>"
         }
         return """

@@ -13,7 +13,7 @@ private let keyOptions: [MethodOption] = [
     MethodOption("order", .text, "The field that gives the order of arrival."),
     MethodOption("size", .text, "The size of the real collection, such as \"500GB\"."),
     MethodOption(
-        "shards", .integer(1...Int64(KeyComparison.maxShards)), "The number of shards to plan for; 4 by default."),
+        "shards", .integer(2...Int64(KeyComparison.maxShards)), "The number of shards to plan for; 4 by default."),
 ]
 
 let compareKeysMethod: Method = Method(

@@ -5,6 +5,7 @@ import ShellSyntax
 
 /// A query such as `db.orders.find({ a: 1 }).limit(5)`. Only its arguments are evaluated, so it never runs.
 package struct WrittenQuery {
+    package private(set) var database: String?
     package private(set) var collection: String?
     /// The fields of the command `find` or `aggregate`.
     private var command: BSONDocument = [:]
@@ -92,7 +93,10 @@ package struct WrittenQuery {
         case ("countDocuments", false): command = options(at: 1).setting("filter", first)
         case ("aggregate", false):
             command = first.array == nil ? ["pipeline": .array(arguments)] : options(at: 1).setting("pipeline", first)
-        case ("getSiblingDB", false), ("toArray", true), ("pretty", true), ("count", true), ("explain", _): break
+        case ("getSiblingDB", false): database = first.string
+        case ("toArray", true), ("pretty", true), ("count", true), ("explain", _): break
+        case ("find", true), ("aggregate", true), ("filter", true): throw .badValue("A cursor has no method \(method).")
+        case ("limit", true): command[method] = first.double.map { .double(abs($0)) } ?? first
         case (_, true): command[method] = first
         case (_, false):
             throw .badValue("A query must only read, with find, findOne, countDocuments or aggregate, not \(method).")
