@@ -52,7 +52,8 @@ def open_links(visitor, path, prefix):
     """Opens a page, and those of its links that start with the prefix."""
     links = {html.unescape(link) for link in re.findall(rf'href="({prefix}[^"#]*)', visitor.get(path))}
     assert links
-    for link in sorted(links):
+    # Hiding the names withholds the other pages.
+    for link in sorted(link for link in links if "names=" not in link):
         assert visitor.request("GET", link).status in (200, 303), link
 
 
@@ -69,9 +70,9 @@ def test_instructor_follows_and_grades_a_class(program):
 
         instructor = Visitor(server.port).sign_in(server.instructor_link)
         assert wrong.name in instructor.get("/classes/1")
-        open_links(instructor, "/classes/1", "/classes/")
         path = "/classes/1/grades.csv?form=plain"
         _maximum, *grades = csv.DictReader(instructor.get(path).splitlines())
         assert [row[LAB] for row in grades] == ["4", "0"]
         assert wrong.request("GET", path).status in (403, 404)
+        open_links(instructor, "/classes/1", "/classes/")
     assert sorted(verdict["result"]["points"] for verdict in program.json("verify", "data")) == [0, 4]
