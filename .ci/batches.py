@@ -1,6 +1,7 @@
 """Splits a suite into its required sample and batches of its other tests."""
 
 import random
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -21,17 +22,21 @@ class Batching:
     unit: str
     # Lists the tests, in groups that should run together, for example because they share a server.
     groups: Callable[[], list[list[str]]]
-    is_required: Callable[[str], object]
+    # Regular expressions for the required sample. Each must match some test.
+    required: list[str]
     command: Callable[[list[str]], list[str]]
     # A batch takes further groups until it has this many tests.
     size: int
+    # A command that prints only at its end is split even without a deadline, so that it shows progress.
+    is_silent: bool = False
 
     def split(self, rng: random.Random) -> list[Batch]:
         groups = self.groups()
         tests = [test for group in groups for test in group]
-        required = [test for test in tests if self.is_required(test)]
-        if not required:
-            raise DiscoveryError("the required sample has no tests")
+        for pattern in self.required:
+            if not any(re.search(pattern, test) for test in tests):
+                raise DiscoveryError(f"no test matches the required pattern {pattern}")
+        required = [test for test in tests if re.search("|".join(self.required), test)]
         others: list[list[str]] = [[]]
         for group in rng.sample(groups, len(groups)):
             if len(others[-1]) >= self.size:

@@ -76,9 +76,12 @@ class Run:
         self.stop()
         output = self.read_output()
         if status == Status.FAILED:
-            print(f"{self.job.name} failed:", *output.failures, f"Full output: {self.log}", sep="\n    ", flush=True)
+            lines = [*output.failures, f"Command and full output: {self.log}"]
+            print(f"{self.job.name} failed:", *lines, sep="\n    ", flush=True)
         cpu_seconds = cpu_seconds_of_children() - cpu_before
         seconds = time.monotonic() - self.start
+        if status == Status.PARTIAL:
+            print(f"Stopped {self.job.name} after {seconds:.0f} s", flush=True)
         return Result(self.job.suite.name, status, summary, seconds, cpu_seconds, output.skipped_tests)
 
     def verdict(self, code: int | None, output: Output, has_hung: bool) -> tuple[Status, str]:

@@ -20,26 +20,29 @@ RESEEDED_LABS = ["scale-out/overview", "mongodb/queries", "patterns/caching"]
 MAX_CHANGED_LABS = 6
 
 # The required samples are regular expressions for the ids of tests. NEWEST stands for the newest release.
-REQUIRED_SWIFT_TESTS = r"^ArchitectureTests\.|[./](Released|ReleasedCommandLine|Role|Transcript|\w*Reference)Tests/"
+REQUIRED_SWIFT_TESTS = [
+    "^ArchitectureTests", "^StorageTests", "^GradingTests", "/ReleasedTests/", "ReleasedCommandLineTests/",
+    "ReleasedLabsTests/", "RoleTests/", "TranscriptTests/", "ReferenceTests/",
+]
 # Each folder of Tests/EndToEnd is a suite.
 REQUIRED_IN_FOLDER = {
-    "browser": r"test_(first_step|editor|dashboard)\.py",
-    "release": r"NEWEST|test_work_continues_with_the_other_program",
-    "lti": r"NEWEST|test_refusals\.py",
-    "stores": r"test_commands\.py",
-    "conformance": r"test_(collations|patterns)\.py",
-    "package": r"test_docs\.py",
-    "durability": r"test_power\.py",
-    "servers": r"test_journal\.py",
-    "wheel": r"test_cluster\.py",
-    "wire": r"test_(protocol|drivers)\.py",
-    "tooling": r"test_suites\.py",
-    "manual": r"test_authoring\.py",
-    "editors": r"test_workflow\.py",
-    "authoring": r"test_converting\.py",
-    "exercises": r"test_class\.py",
-    "lessons": r"test_on_call\.py",
-    "journeys": r"",
+    "browser": ["test_first_step.py", "test_editor.py", "test_dashboard.py"],
+    "release": ["NEWEST", "test_work_continues_with_the_other_program"],
+    "lti": ["NEWEST", "test_refusals.py"],
+    "stores": ["test_commands.py"],
+    "conformance": ["test_collations.py", "test_patterns.py"],
+    "package": ["test_docs.py"],
+    "durability": ["test_power.py"],
+    "servers": ["test_journal.py"],
+    "wheel": ["test_cluster.py"],
+    "wire": ["test_protocol.py", "test_drivers.py"],
+    "tooling": ["test_suites.py"],
+    "manual": ["test_authoring.py"],
+    "editors": ["test_workflow.py"],
+    "authoring": ["test_converting.py"],
+    "exercises": ["test_class.py"],
+    "lessons": ["test_on_call.py"],
+    "journeys": ["test_roles.py"],
 }
 
 # What a level prints after its summary.
@@ -58,8 +61,12 @@ class Suite:
     environment: dict[str, str] = field(default_factory=dict)
     # A regular expression for a line of output that fails the suite, whatever its exit code.
     forbidden: str | None = None
-    # Used in a run with a deadline. Without it, the whole suite is required.
+    # Without this, the whole suite is required.
     batching: Batching | None = None
+
+
+def exactly(tests: list[str]) -> list[str]:
+    return [f"^{re.escape(test)}$" for test in tests]
 
 
 def pytest(name: str, *arguments: str) -> Suite:
@@ -68,20 +75,18 @@ def pytest(name: str, *arguments: str) -> Suite:
     return Suite(name, ["pytest", "--quiet", "--durations=10", *words])
 
 
-def pytest_folder(name: str, required: str) -> Suite:
-    pattern = re.compile(required.replace("NEWEST", re.escape(newest_release())))
+def pytest_folder(name: str, required: list[str]) -> Suite:
+    patterns = [pattern.replace("NEWEST", re.escape(newest_release())) for pattern in required]
     batching = Batching(
-        "tests", lambda: pytest_files(name), pattern.search, lambda tests: pytest(name, *tests).command, size=20)
+        "tests", lambda: pytest_files(name), patterns, lambda tests: pytest(name, *tests).command, size=20)
     return replace(pytest(name, f"/{name}"), batching=batching)
 
 
 def swift(build: str, **environment: str) -> Suite:
     command = [f"{build}/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"]
     batching = Batching(
-        "tests", lambda: swift_suites(command), re.compile(REQUIRED_SWIFT_TESTS).search,
+        "tests", lambda: swift_suites(command), REQUIRED_SWIFT_TESTS,
         lambda tests: [*command, "--filter", f"^(?:{'|'.join(map(re.escape, tests))})"], size=250)
-    # By default all tests start at once and take turns, so that each lasts as long as the whole run.
-    environment["SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH"] = str(2 * len(os.sched_getaffinity(0)))
     return Suite("swift", command, environment, r"Test run with 0 tests|No matching test.*", batching)
 
 
@@ -89,7 +94,7 @@ def lab_tests(name: str, labs: list[str], required: list[str], *options: str) ->
     def command(some: list[str]) -> list[str]:
         return [PROGRAM, "test", *some, *options]
 
-    batching = Batching("labs", lambda: [[lab] for lab in labs], lambda lab: lab in required, command, size=1)
+    batching = Batching("labs", lambda: [[lab] for lab in labs], exactly(required), command, size=1, is_silent=True)
     return Suite(name, command(labs), batching=batching)
 
 
@@ -99,14 +104,14 @@ def strict(labs: list[str]) -> Suite:
 
 
 def seeded(name: str, variable: str, default: int) -> Suite:
-    """A batch is a fifth of the seeds, and the first batch is required."""
+    """A batch has a fifth of the seeds, up to 200. The first batch is required."""
     def command(some: list[str]) -> list[str]:
         return [PROGRAM, "bench", name, "--from", some[0], "--seeds", str(len(some))]
 
     seeds = [str(index + 1) for index in range(int(os.environ.get(variable, default)))]
-    size = max(len(seeds) // 5, 1)
+    size = min(max(len(seeds) // 5, 1), 200)
     ranges = [seeds[start:start + size] for start in range(0, len(seeds), size)]
-    batching = Batching("seeds", lambda: ranges, lambda seed: seed in ranges[0], command, size=1)
+    batching = Batching("seeds", lambda: ranges, exactly(ranges[0]), command, size=1, is_silent=True)
     return Suite(name, command(seeds), batching=batching)
 
 

@@ -9,7 +9,8 @@ from support.paths import BUILD, ROOT
 from support.postgres import Postgres
 
 TEST_PROGRAM = BUILD / "ShardLabPackageTests.xctest"
-TIMEOUT = 1200
+# Longer than the Swift tests' own timeout.
+TIMEOUT = 27 * 60
 # They run separately, because rows would expire while their tasks wait for other tests.
 EXPIRING = "RemoteStopTests"
 # These suites do not use PostgreSQL, and the suite `swift` runs them.

@@ -36,7 +36,8 @@ def stand_in(name, tests):
     def command(some):
         return ["sh", "-ec", "; ".join(some)]
 
-    batching = Batching("tests", lambda: [[test] for test in tests], lambda test: test == tests[0], command, size=1)
+    required = exactly(tests[:1] or ["renamed"])
+    batching = Batching("tests", lambda: [[test] for test in tests], required, command, size=1)
     return Suite(name, command(tests), forbidden=UNACCEPTED_RISK, batching=batching)
 """
 # The runner reads the time from a file, so that a test decides when a deadline passes.
@@ -130,7 +131,8 @@ def test_one_failed_batch_fails_its_suite(checkout):
 
 
 def test_suite_without_a_required_test_fails(checkout):
-    assert "FAILED one the required sample has no tests" in summary(run(checkout, {"one": []}, *DEADLINES))
+    result = run(checkout, {"one": []}, *DEADLINES)
+    assert summary(result)[0] == "FAILED one no test matches the required pattern ^renamed$"
 
 
 def test_only_a_silent_suite_times_out(checkout):
