@@ -87,7 +87,7 @@ def swift(build: str, **environment: str) -> Suite:
     batching = Batching(
         "tests", lambda: swift_suites(command), REQUIRED_SWIFT_TESTS,
         lambda tests: [*command, "--filter", f"^(?:{'|'.join(map(re.escape, tests))})"], size=250)
-    return Suite("swift", command, environment, r"Test run with 0 tests|No matching test.*", batching)
+    return Suite("swift", command, environment, batching=batching)
 
 
 def lab_tests(name: str, labs: list[str], required: list[str], *options: str) -> Suite:
