@@ -6,7 +6,7 @@ import SimKernel
 
 /// Runs the code of an exercise, each time on a new copy of one state, and compares it with the first answer.
 struct QueryGrader: Sendable {
-    let exercise: ExercisePlan
+    private(set) var exercise: ExercisePlan
     private(set) var state: SessionState
     private(set) var expected: QueryRun
     /// Whether the change to the data is compared.
@@ -15,7 +15,7 @@ struct QueryGrader: Sendable {
     private(set) var comparesValue: Bool = true
     private var options: ComparisonOptions
     /// The state before a write's `startNewSecond()`.
-    private let original: SessionState
+    private var original: SessionState
 
     init(_ exercise: ExercisePlan, of lab: Lab, on state: SessionState) {
         let block = exercise.block
