@@ -107,5 +107,5 @@ def test_deleting_a_person_deletes_their_upload(browser, site, program, tmp_path
     upload(person, tmp_path, 10)
     person.page.get_by_text("10 documents").wait_for()
     (folder,) = tmp_path.rglob("uploaded-sample")
-    program.output("learners", "delete", "Ann", "--data", folder.parent)
+    program.output("learners", "delete", "Ann", "--data-dir", folder.parent)
     assert not folder.exists()

@@ -54,6 +54,7 @@ def test_a_guess_is_named_with_its_override(load):
     result = load(table, "--read", "types: { a: string, b: long }")
     assert values(result) == [HEX]
     assert "guessed" not in result.stderr
+    assert "`a` as string. Add `types: { a: long }`" in load(f"a,b\n{2**60},x").stderr
 
 
 @pytest.mark.parametrize(

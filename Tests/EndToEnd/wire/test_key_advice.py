@@ -34,6 +34,11 @@ def test_imported_ids_do_not_hide_a_rising_key(program, export):
     assert program.output("keys", file, *options, "--order", "created").count("No weakness") == 1
 
 
+def test_a_rising_key_is_found_in_a_small_file(program, export):
+    (key,) = program.json("keys", export(orders()[:100]), "--key", "number")["keys"]
+    assert (key["hottestChunk"], ids(key["warnings"])) == (None, ["monotonic"])
+
+
 def test_open_questions_name_their_options(program, export):
     file = export([{"city": order["to"]["city"]} for order in orders()])
     (key,) = program.json("keys", file, "--key", "city")["keys"]
@@ -61,14 +66,14 @@ def test_a_doubt_is_reported(program, export, change, options, question):
 def test_proposals_have_no_prose_or_arrays(program, export):
     keys = program.json("keys", export(), "--query", '{ note: "$$doc.note", tags: "a", tenant: 7 }')["keys"]
     assert next(iter(keys[0]["key"])) == "tenant"
-    assert not {"note", "tags"} & {field for key in keys for field in key["key"]}
+    assert not {"note", "tags", "status"} & {field for key in keys for field in key["key"]}
 
 
 @pytest.mark.parametrize(
     ("key", "query", "shards", "asked", "is_weak"),
     [
         ("to.city", '{ "to.city": /^city7$/i }', 4, (4, 4), True),
-        ("to.city", '{ "to.city": /^City77/ }', 4, (1, 1), False),
+        ("to.city", '{ "to.city": { $in: ["City77"] } }', 4, (1, 1), False),
         ('{ status: 1, number: "hashed" }', '{ tenant: 7, status: "open" }', 4, (4, 4), True),
         (SOUND, TENANT, 8, (1, 8), False),
     ],

@@ -45,7 +45,9 @@ struct CSVImport {
         }
         return DataProblem(
             "Types were guessed: \(listed(types))",
-            DataProblem.adding(DataProblem.types(first.name, .string)) + " to override one")
+            DataProblem.adding(
+                DataProblem.types(first.name, first.keepsDigits && first.type == .string ? .long : .string))
+                + " to override one")
     }
 
     private init(_ grid: CSVGrid, _ options: DataOptions) throws(DataProblem) {

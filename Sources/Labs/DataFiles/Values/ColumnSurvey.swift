@@ -78,6 +78,11 @@ struct ColumnSurvey {
 
     private var total: Int { counts.reduce(0, +) }
 
+    private var hasOnlyCodes: Bool {
+        let codes = counts[Kind.code.rawValue]
+        return codes > 0 && codes + counts[Kind.number.rawValue] == total
+    }
+
     private var kind: Kind {
         switch declared {
         case .int, .long, .double, .decimal: return .number
@@ -128,6 +133,7 @@ struct ColumnSurvey {
             case .code, .text: converters.append(ValueConverter(name: survey.name, type: survey.declared ?? .string))
             }
             converters[converters.count - 1].notation = survey.notation
+            converters[converters.count - 1].keepsDigits = survey.hasOnlyCodes
         }
         return converters
     }

@@ -7,12 +7,14 @@ struct ValueConverter {
     var mark = DataOptions.DecimalMark.point
     var order: DataOptions.DateOrder?
     var notation: ExportNotation?
+    /// Whether the column has only numbers, but is text because some are long or have leading zeros.
+    var keepsDigits: Bool = false
 
     /// How the column is read, for a message; nil for plain text.
     var summary: String? {
         if notation?.hasJSON == true { return type == .string ? "json" : "json or \(type.rawValue)" }
         if notation?.escapesFormulas == true { return "text without a leading apostrophe" }
-        return type == .string ? nil : type.rawValue
+        return type == .string && !keepsDigits ? nil : type.rawValue
     }
 
     /// Nil if the text is not a value of the type.

@@ -35,7 +35,9 @@ extension Machine {
         case .string: return isString(value)
         case .number: return isNumeric(value)
         case .boolean: if case .bool = value { return true } else { return false }
-        case .document: return isDocument(value)
+        case .document:
+            if let reference = value.reference, case .map = state.heap[reference] { return rules.takesMapAsDocument }
+            return isDocument(value)
         case .array: return isArray(value)
         case .function: return isCallable(value)
         case .span: return isString(value) || isNumeric(value)

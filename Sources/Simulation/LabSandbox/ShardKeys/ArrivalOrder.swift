@@ -25,7 +25,7 @@ struct ArrivalOrder {
         // The longest pauses are left out, because there may be several imports, and a few later documents.
         let pauses = zip(column.seconds.dropFirst(), column.seconds).map { $0 - $1 }.sorted()
         let busySeconds = pauses.dropLast(pauses.count / 20).reduce(0, +)
-        let longer = dates.filter { $0.spanSeconds > max(10 * busySeconds, maxImportSeconds) }
+        let longer = dates.filter { $0.spanSeconds > max(10 * busySeconds, 60) }
         guard busySeconds <= maxImportSeconds else {
             let mayBeSlowImport = busySeconds < 86_400 && !dates.isEmpty && longer.count == dates.count
             let reason = "The ObjectIds in _id span far less time than the dates, perhaps because of an import."
@@ -77,7 +77,7 @@ extension SampleColumn {
     }
 
     /// Whether the values rise or fall through the documents, by Spearman's rank correlation.
-    fileprivate var followsFile: Bool {
+    var followsFile: Bool {
         // Equal values keep their order, so they would always seem to follow it.
         guard 2 * ranged.frequency(ranged.mostFrequent) <= values.count else { return false }
         let count = Double(values.count)

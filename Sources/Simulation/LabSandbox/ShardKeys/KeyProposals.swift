@@ -16,7 +16,7 @@ extension KeySample {
         }
         let groups = wanted.map { $0.compactMap { name in usable.first { $0.name == name && $0.type != .bool } } }
         let others = usable.filter { $0.name != order && $0.nulls < $0.values.count / 10 + 1 && $0.type != .double }
-            .filter { !isThorough || $0.words < 3 || $0.isIdentifier }
+            .filter { !isThorough || $0.isPlausibleKey }
             .sorted { isThorough ? $0.appeal > $1.appeal : $0.variety > $1.variety }
         let fields = groups.compactMap(\.first) + groups.flatMap { $0.dropFirst() }
         let identifiers = others.filter { !isThorough || $0.isIdentifier }
@@ -43,6 +43,12 @@ extension SampleColumn {
         let endings = ["_id", ".id", " id", "uid", "key", "code", "number", "_no", "sku", "email", "username"]
         return type == .objectID || type == .binary || name.hasSuffix("Id") || name.hasSuffix("ID")
             || endings.contains(where: ("." + name.lowercased()).hasSuffix)
+    }
+
+    /// Whether to propose it although no query uses it: not a flag, a status, a phrase or a link.
+    fileprivate var isPlausibleKey: Bool {
+        isIdentifier
+            || words < 3 && ranged.count >= min(20, values.count / 2) && !texts.contains { $0.hasPrefix("http") }
     }
 
     /// Identifiers come first, and dates last, because they only grow.

@@ -68,7 +68,7 @@ package struct KeyReport: Sendable {
         func objections(_ key: KeyReport) -> [Int] {
             [
                 key.refused == nil ? 0 : 1, key.weaknesses.count { $0.kind != .scatterGather }, key.weaknesses.count,
-                key.unchecked.count,
+                key.unchecked.count { $0.remedy != .size },
             ]
         }
         return objections(self).lexicographicallyPrecedes(objections(other))

@@ -80,7 +80,7 @@ final class KeySample {
         guard notes.isEmpty else { return }
         let dates = survey.filter { $0.type == .date }.map(\.name)
         let texts = survey.filter { $0.textDateDigits != nil }
-        for column in texts { note(column.note) }
+        for text in texts { note(try? column(text.name).note) }
         let candidates = dates + texts.map(\.name)
         note(
             "The order of arrival is unknown, so inserts were not measured."

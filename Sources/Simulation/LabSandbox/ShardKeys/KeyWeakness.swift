@@ -51,7 +51,15 @@ extension KeyReport {
                 "_id only grows, because an ObjectId begins with the time. The last chunk takes all inserts.")
         } else if let order = sample.order {
             let index = weaknesses.count
-            checkInserts(chunks)
+            let first = chunks.columns[0]
+            let isUnmeasured = hottestChunk == nil && first.values.count >= Self.minOccurrences
+            if sample.options.isThorough, isUnmeasured, !pattern.fields[0].hashed, first.followsFile {
+                add(
+                    .monotonic, "The key follows time",
+                    "\(first.name) follows the order of arrival, so one chunk takes most inserts.")
+            } else {
+                checkInserts(chunks)
+            }
             if order.certainty == .doubtful, index < weaknesses.count {
                 weaknesses[index].summary = "Inserts may crowd together"
                 weaknesses[index].message =

@@ -57,7 +57,7 @@ struct KeysForm: Sendable {
               </div>
               <datalist id="fields">\(names)</datalist>
               \(queries)
-              \(queryField(Self.queryLabel, hint: #"db.orders.find({ field: "$$doc.field" })"#))
+              \(queryField(Self.queryLabel, hint: #"db.c.find({ field: "$$doc.field" })"#))
               <p class="dim"><code>"$$doc.field"</code> takes its values from the file.</p>
               \(unique)
               \(field("Add a unique index", "unique", hint: "field, other"))
