@@ -25,9 +25,7 @@ def variant(code: str) -> str:
 
 
 def lab_text(blocks: str, release: str = "0.10.0") -> str:
-    front = (
-        f"---\ntitle: Orders\nshardlab: {release}\nsandbox: {{ shards: 2 }}\n---\n\n"
-    )
+    front = f"---\ntitle: Orders\nshardlab: {release}\nsandbox: {{ shards: 2 }}\n---\n\n"
     return f"{front}{block('shell setup', ORDERS)}## Tasks\n\nSolve them.\n\n{blocks}"
 
 
@@ -37,20 +35,7 @@ def write(program, blocks: str, release: str = "0.10.0") -> None:
 
 def play(program, *lines: str) -> list[dict]:
     """Returns the record of each run of an exercise."""
-    done = program.run(
-        "run",
-        LAB_ID,
-        "--learner",
-        "Ada",
-        "--script",
-        "-",
-        "--json",
-        input="\n".join(lines),
-    )
-    records = [
-        record
-        for record in map(json.loads, done.stdout.splitlines())
-        if record["type"] == "exercised"
-    ]
+    done = program.run("run", LAB_ID, "--learner", "Ada", "--script", "-", "--json", input="\n".join(lines))
+    records = [record for record in map(json.loads, done.stdout.splitlines()) if record["type"] == "exercised"]
     assert records, done
     return records

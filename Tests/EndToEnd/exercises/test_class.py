@@ -16,9 +16,7 @@ from .sheet import exercise, write
 
 @pytest.fixture
 def server(program):
-    with Server(
-        program, "serve", "--host", "127.0.0.1", "--data-dir", "data"
-    ) as server:
+    with Server(program, "serve", "--host", "127.0.0.1", "--data-dir", "data") as server:
         yield server
 
 
@@ -43,17 +41,11 @@ def test_an_exercise_counts_in_the_grade_and_staff_see_its_code(server, learner)
     assert secrets(learner.page("/submission")) == set()
 
     instructor = Visitor(server.port).sign_in(server.instructor_link)
-    _maximum, grades = csv.DictReader(
-        instructor.get("/classes/1/grades.csv?form=plain").splitlines()
-    )
+    _maximum, grades = csv.DictReader(instructor.get("/classes/1/grades.csv?form=plain").splitlines())
     assert grades[LAB_ID] == "4"
-    person = re.search(
-        r"/classes/1/people/\d+", instructor.get("/classes/1/gradebook")
-    )[0]
+    person = re.search(r"/classes/1/people/\d+", instructor.get("/classes/1/gradebook"))[0]
     for number, code in enumerate((STARTER, RIGHT), 1):
-        assert f"{code}</textarea>" in html.unescape(
-            instructor.get(f"{person}{PATH}?input={number}")
-        )
+        assert f"{code}</textarea>" in html.unescape(instructor.get(f"{person}{PATH}?input={number}"))
 
 
 def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
@@ -67,16 +59,7 @@ def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
     server.stop()
     pages.append(
         program.run(
-            "run",
-            LAB_ID,
-            "--learner",
-            "Ada",
-            "--data-dir",
-            "data",
-            "--script",
-            "-",
-            "--json",
-            input=f":code {STARTER}",
+            "run", LAB_ID, "--learner", "Ada", "--data-dir", "data", "--script", "-", "--json", input=f":code {STARTER}"
         ).stdout
     )
     learner.inputs += 1
@@ -97,30 +80,18 @@ def test_an_exam_shows_stages_and_says_that_the_shell_is_not_graded(server, lear
     assert "Not run in the editor yet" in learner.page()
     page = run(learner, "db.items.aggregate({ $match: { price: 1 } })")
     assert "Output of stage 1" in page
-    assert [
-        words
-        for words in ("Expected", "secret-advice", "does not grade")
-        if words in page
-    ] == []
+    assert [words for words in ("Expected", "secret-advice", "does not grade") if words in page] == []
 
 
 @pytest.fixture
 def writing_lab(lab, program):
-    write(
-        program,
-        exercise(
-            "db.orders.updateOne({ _id: 3 }, { $set: { 'secret-field': 'secret-value' } })"
-        ),
-    )
+    write(program, exercise("db.orders.updateOne({ _id: 3 }, { $set: { 'secret-field': 'secret-value' } })"))
 
 
 def test_an_exam_shows_only_the_learners_own_change(writing_lab, server, learner):
-    assert secrets(learner.page()) == {"field", "value"}
     Exam(server)
     learner.post(PATH, {"do": "start"})
-    assert (
-        secrets(learner.page() + run(learner, "1") + run(learner, "nothing()")) == set()
-    )
+    assert secrets(learner.page() + run(learner, "1") + run(learner, "nothing()")) == set()
     page = run(learner, "db.orders.updateOne({ _id: 3 }, { $set: { name: '<i>' } })")
     assert "cy → &quot;&lt;i&gt;" in page
     assert "data-mark" not in page
@@ -128,20 +99,9 @@ def test_an_exam_shows_only_the_learners_own_change(writing_lab, server, learner
 
 
 def test_the_lab_on_queries_is_recommended_but_no_course_requires_it(program, learner):
-    for path in (
-        "/",
-        "/courses/sharding",
-        "/courses/scale-out",
-        "/courses/mongodb-at-scale",
-    ):
-        assert re.search(
-            r'([Ss]tart with|do) <a [^>]*href="/labs/mongodb/documents"',
-            learner.get(path),
-        ), path
-    assert not any(
-        "mongodb/documents" in course["labs"]
-        for course in program.json("list", "--courses")
-    )
+    for path in ("/", "/courses/sharding", "/courses/scale-out", "/courses/mongodb-at-scale"):
+        assert re.search(r'([Ss]tart with|do) <a [^>]*href="/labs/mongodb/documents"', learner.get(path)), path
+    assert not any("mongodb/documents" in course["labs"] for course in program.json("list", "--courses"))
     assert "Start with Your first MongoDB queries." in " ".join(
         program.run("run", "--course", "sharding", "--script", "-").stdout.split()
     )

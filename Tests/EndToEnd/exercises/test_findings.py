@@ -23,34 +23,12 @@ def check(program, blocks, release="0.10.0"):
         (exercise(LARGE), {"total.$gte"}),
         (exercise(LARGE, "equivalent=total.$gte"), set()),
         (exercise(LARGE) + variant("db.orders.insertOne({ total: 10 })"), set()),
-        (
-            exercise("db.orders.find().sort({ total: 1 }).limit(5)", "order=total"),
-            {"no-sort", "no-limit"},
-        ),
-        (
-            exercise("db.orders.find({ total: { $gte: 20, $lt: 99 } })"),
-            {"no-total.$lt", "total.$lte"},
-        ),
-        (
-            exercise(
-                "db.orders.find({ $or: [{ 'to.city': 'Rome' }, { name: 'cy' }] })"
-            ),
-            {"no-$or.name"},
-        ),
-        (
-            exercise(
-                "db.orders.aggregate([{ $match: { name: /./ } }, { $unwind: '$to' }])"
-            ),
-            {"no-name", "no-$unwind"},
-        ),
-        (
-            exercise("db.orders.updateMany({ name: 'cy' }, { $set: { total: 0 } })"),
-            {"one"},
-        ),
-        (
-            exercise("db.orders.deleteMany({ name: 'cy', 'to.city': 'Rome' })"),
-            {"one", "no-to.city"},
-        ),
+        (exercise("db.orders.find().sort({ total: 1 }).limit(5)", "order=total"), {"no-sort", "no-limit"}),
+        (exercise("db.orders.find({ total: { $gte: 20, $lt: 99 } })"), {"no-total.$lt", "total.$lte"}),
+        (exercise("db.orders.find({ $or: [{ 'to.city': 'Rome' }, { name: 'cy' }] })"), {"no-$or.name"}),
+        (exercise("db.orders.aggregate([{ $match: { name: /./ } }, { $unwind: '$to' }])"), {"no-name", "no-$unwind"}),
+        (exercise("db.orders.updateMany({ name: 'cy' }, { $set: { total: 0 } })"), {"one"}),
+        (exercise("db.orders.deleteMany({ name: 'cy', 'to.city': 'Rome' })"), {"one", "no-to.city"}),
         (exercise("db.orders.deleteOne({ name: 'ann' })"), {"no-name"}),
         (exercise("db.orders.count({ name: 'di' })"), {"constant"}),
         (exercise("db.orders.aggregate([{ $set: { at: '$$NOW' } }])"), set()),
@@ -74,28 +52,11 @@ def test_near_misses_are_warnings(program, blocks, names):
         (exercise(NAMES, "anyname=total"), 1, "no field `total`"),
         (exercise(LARGE, "equivalent=no-sort"), 0, "no near miss `no-sort`"),
         (exercise(LARGE, "keep"), 0, "`keep` has no effect"),
-        (
-            exercise(LARGE)
-            + variant("db.Orders.updateMany({}, { $set: { total: 1 } })"),
-            0,
-            "changes nothing",
-        ),
-        (
-            exercise(LARGE) + variant("db.Orders.insertOne({ total: 10 })"),
-            0,
-            "changes nothing",
-        ),
+        (exercise(LARGE) + variant("db.Orders.updateMany({}, { $set: { total: 1 } })"), 0, "changes nothing"),
+        (exercise(LARGE) + variant("db.Orders.insertOne({ total: 10 })"), 0, "changes nothing"),
         (exercise("db.orders.deleteOne({ name: 'di' })"), 0, "changes no data"),
-        (
-            exercise("db.orders.deleteOne({ 'to.city': 'Rome' })"),
-            1,
-            "depends on the order",
-        ),
-        (
-            exercise("db.log.insertOne({ due: new Date(Date.now() + 60000) })"),
-            0,
-            "depends on when it runs",
-        ),
+        (exercise("db.orders.deleteOne({ 'to.city': 'Rome' })"), 1, "depends on the order"),
+        (exercise("db.log.insertOne({ due: new Date(Date.now() + 60000) })"), 0, "depends on when it runs"),
     ],
     ids=lambda value: "" if "\n" in str(value) else None,
 )
@@ -107,9 +68,7 @@ def test_findings(program, blocks, status, words):
 
 @pytest.mark.parametrize(("release", "status"), [("0.9.0", 0), ("0.10.0", 1)])
 def test_a_new_finding_does_not_fail_an_older_lab(program, release, status):
-    blocks = exercise("db.orders.deleteOne({ _id: 3 })") + block(
-        "exercise answer", "db.orders.deleteOne({})"
-    )
+    blocks = exercise("db.orders.deleteOne({ _id: 3 })") + block("exercise answer", "db.orders.deleteOne({})")
     found, text = check(program, blocks, release)
     assert "disagrees" in text
     assert found == status

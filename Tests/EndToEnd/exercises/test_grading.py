@@ -7,18 +7,10 @@ from .sheet import block, exercise, play, variant, write
 
 DELETE = "db.orders.deleteOne({ name: 'cy' })"
 UPDATE = "db.orders.updateMany({ total: { $gt: 10 } }, { $inc: { total: 1 } })"
-IN_TRANSACTION = (
-    "const s = db.getMongo().startSession(); s.startTransaction(); s.getDatabase('test')"
-    + DELETE[2:]
-)
-SHARDED = block(
-    "shell setup",
-    "sh.shardCollection('test.orders', { _id: 1 }); sh.splitAt('test.orders', { _id: 2 })",
-)
+IN_TRANSACTION = "const s = db.getMongo().startSession(); s.startTransaction(); s.getDatabase('test')" + DELETE[2:]
+SHARDED = block("shell setup", "sh.shardCollection('test.orders', { _id: 1 }); sh.splitAt('test.orders', { _id: 2 })")
 MOVE = "sh.moveChunk('test.orders', { _id: 2 }, db.adminCommand({ listShards: 1 }).shards[%d]._id); "
-GROUP = (
-    "db.orders.aggregate([{ $group: { _id: '$to.city', %s } }, { $sort: { _id: %d } }])"
-)
+GROUP = "db.orders.aggregate([{ $group: { _id: '$to.city', %s } }, { $sort: { _id: %d } }])"
 
 # Each case has the blocks of an exercise, and a part of the verdict on each answer.
 CASES = {
@@ -32,10 +24,9 @@ CASES = {
             "db.orders.deleteOne({})": "deleted the wrong document from orders",
             "db.orders.deleteMany({})": "too many",
             "({ acknowledged: true, deletedCount: 1 })": "changed nothing",
-            DELETE
-            + "; db.getSiblingDB('a').b.insertOne({})": "should not have inserted documents into a.b",
+            DELETE + "; db.getSiblingDB('a').b.insertOne({})": "should not have inserted documents into a.b",
             "db.dropDatabase()": "should not",
-            "while (true) db.orders.insertOne({ n: 'x'.repeat(1e6).length })": "steps",
+            "while (true) db.orders.insertOne({ n: Array(1e4).fill(0).length })": "steps",
             DELETE: "Correct",
         },
     ),
@@ -44,16 +35,11 @@ CASES = {
         {
             "db.orders.find().forEach(o => { if (o.total > 10) o.total++; db.orders.replaceOne({ _id: o._id }, o) })": "Correct",
             UPDATE.replace("Many", "One"): "too few",
-            UPDATE.replace(
-                "$inc", "$set"
-            ): "the right documents in orders, but not in the expected way",
+            UPDATE.replace("$inc", "$set"): "the right documents in orders, but not in the expected way",
             UPDATE.replace("$gt", "$gte"): "but not with other orders",
         },
     ),
-    "migration": (
-        SHARDED + exercise(DELETE),
-        {MOVE % 0 + DELETE: "Correct", MOVE % 1 + DELETE: "Correct"},
-    ),
+    "migration": (SHARDED + exercise(DELETE), {MOVE % 0 + DELETE: "Correct", MOVE % 1 + DELETE: "Correct"}),
     "generated values": (
         exercise("db.log.insertOne({ n: 1, at: new Date() })"),
         {
@@ -79,10 +65,7 @@ CASES = {
     ),
     "drop": (
         exercise("db.log.drop()"),
-        {
-            "db.runCommand({ drop: 'log' })": "Correct",
-            "db.log.deleteMany({})": "only part",
-        },
+        {"db.runCommand({ drop: 'log' })": "Correct", "db.log.deleteMany({})": "only part"},
     ),
     "options": (
         exercise("db.createCollection('c', { capped: true, size: 4096 })"),
@@ -90,10 +73,7 @@ CASES = {
     ),
     "returned document": (
         exercise("db.orders.findOneAndDelete({ _id: 3 })"),
-        {
-            f"const order = db.orders.findOne({{ _id: 3 }}); {DELETE}; order": "Correct",
-            DELETE: "Missing fields",
-        },
+        {f"const order = db.orders.findOne({{ _id: 3 }}); {DELETE}; order": "Correct", DELETE: "Missing fields"},
     ),
     "ignore": (
         exercise("db.orders.find({}, { name: 1, 'to.zip': 1 })", "ignore=_id,to.zip"),
@@ -112,19 +92,13 @@ CASES = {
         },
     ),
     "anyname": (
-        exercise(
-            GROUP % ("total: { $sum: '$total' }, n: { $sum: 1 }", 1),
-            "anyname=total,n order=total",
-        ),
+        exercise(GROUP % ("total: { $sum: '$total' }, n: { $sum: 1 }", 1), "anyname=total,n order=total"),
         {
             GROUP % ("count: { $sum: 1 }, sum: { $sum: '$total' }", 1): "Correct",
-            GROUP
-            % (
-                "count: { $sum: 1 }, sum: { $sum: '$total' }",
-                -1,
-            ): "not sorted correctly by sum",
+            GROUP % ("count: { $sum: 1 }, sum: { $sum: '$total' }", -1): "not sorted correctly by sum",
             GROUP % ("n: { $sum: 1 }, sum: { $max: '$total' }", 1): "1 different",
             GROUP % ("n: { $sum: 1 }", 1): "Missing field: total",
+            GROUP % ("n: { $sum: 1 }, a: { $max: 1 }, b: { $max: 2 }", 1): "Missing field: total. Extra fields: a, b.",
         },
     ),
 }
@@ -143,67 +117,29 @@ def test_verdicts(program, case):
 @pytest.mark.parametrize(("release", "right"), [("0.9.0", True), ("0.10.0", False)])
 def test_an_older_lab_compares_only_the_final_read(program, release, right):
     write(program, exercise(DELETE + "; db.orders.countDocuments()"), release)
-    assert (
-        play(program, ":code db.orders.deleteOne({}); db.orders.countDocuments()")[0][
-            "right"
-        ]
-        == right
-    )
+    assert play(program, ":code db.orders.deleteOne({}); db.orders.countDocuments()")[0]["right"] == right
 
 
 def test_only_a_kept_change_reaches_later_exercises(program):
     insert, count = "db.log.insertOne({})", "db.log.countDocuments()"
-    inserts = (
-        exercise(insert, "keep", "One")
-        + exercise(insert, "", "Two")
-        + exercise(insert, "keep", "Three")
-    )
+    inserts = exercise(insert, "keep", "One") + exercise(insert, "", "Two") + exercise(insert, "keep", "Three")
     write(program, inserts + exercise(count) + "## Later\n\n" + exercise(count))
-    records = play(
-        program,
-        ":code 1 db.log.drop()",
-        f":code 4 {count}",
-        ":give-up yes",
-        ":next",
-        f":code {count}",
-    )
-    assert [
-        record["result"]["rows"][0]["cells"][0]["text"] for record in records[1:]
-    ] == ["3", "3"]
+    records = play(program, ":code 1 db.log.drop()", f":code 4 {count}", ":give-up yes", ":next", f":code {count}")
+    assert [record["result"]["rows"][0]["cells"][0]["text"] for record in records[1:]] == ["3", "3"]
 
 
 def test_changes_are_shown_with_advice(program):
-    write(
-        program,
-        exercise(UPDATE)
-        + block('exercise wrong "Update all."', UPDATE.replace("Many", "One")),
-    )
+    write(program, exercise(UPDATE) + block('exercise wrong "Update all."', UPDATE.replace("Many", "One")))
     line = ":code db.orders.updateOne({ _id: 2 }, { $set: { total: 21 } })"
     [record] = play(program, line)
     [change] = record["changes"]
     assert record["why"][0] == "Update all."
-    assert (change["collection"], change["subject"], change["kind"]) == (
-        "orders",
-        "document",
-        "changed",
-    )
-    rows = [
-        (row["mark"], row["cells"][2]["text"]) for row in change["expected"]["rows"]
-    ]
+    assert (change["collection"], change["subject"], change["kind"]) == ("orders", "document", "changed")
+    rows = [(row["mark"], row["cells"][2]["text"]) for row in change["expected"]["rows"]]
     assert rows == [("same", "20 → 21"), ("missing", "30 → 31")]
-    assert (
-        "Changed in orders: 1 document"
-        in program.run("run", LAB_ID, "--script", "-", input=line).stdout
-    )
+    assert "Changed in orders: 1 document" in program.run("run", LAB_ID, "--script", "-", input=line).stdout
 
 
 def test_a_wrong_boundary_is_named(program):
-    write(
-        program,
-        exercise("db.orders.find({ total: { $gt: 10 } })")
-        + variant("db.orders.insertOne({ total: 10 })"),
-    )
-    assert (
-        "exactly at a boundary"
-        in play(program, ":code db.orders.find({ total: { $gte: 10 } })")[0]["why"][0]
-    )
+    write(program, exercise("db.orders.find({ total: { $gt: 10 } })") + variant("db.orders.insertOne({ total: 10 })"))
+    assert "exactly at a boundary" in play(program, ":code db.orders.find({ total: { $gte: 10 } })")[0]["why"][0]

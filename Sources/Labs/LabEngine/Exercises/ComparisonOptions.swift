@@ -31,6 +31,8 @@ struct ComparisonOptions: Sendable {
                 let renamed = trial.rename(old, to: candidate, in: answer)
                 return ResultComparison.areEqual(result, renamed, options: trial)
             }
+            // Among too many fields, one with other values is unlikely to be the renamed one.
+            guard matching != nil || extra.count <= missing.count + 1 else { continue }
             let new = matching ?? first
             extra.removeAll { $0 == new }
             answer = rename(old, to: new, in: answer)

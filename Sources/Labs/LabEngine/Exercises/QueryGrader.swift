@@ -76,8 +76,16 @@ struct QueryGrader: Sendable {
 
     /// Nil if either change is too large.
     func compare(_ change: DataChange?, with answer: DataChange?) -> ChangeComparison? {
-        guard let change, let answer else { return nil }
-        return ChangeComparison(
+        change == nil || answer == nil ? nil : comparison(change, answer)
+    }
+
+    /// The tables of one side, without marks.
+    func tables(own: DataChange? = nil, expected: DataChange? = nil) -> [ChangeTable] {
+        comparison(own, expected).tables
+    }
+
+    private func comparison(_ change: DataChange?, _ answer: DataChange?) -> ChangeComparison {
+        ChangeComparison(
             actual: change, expected: answer, options: options, indexNames: expected.indexNames,
             database: state.database)
     }

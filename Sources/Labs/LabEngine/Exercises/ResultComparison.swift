@@ -62,10 +62,14 @@ struct ResultComparison {
         if isEqual { compareOrder() }
     }
 
-    /// Faster than `isEqual` for results that are identical or differ in length.
+    /// Faster than `isEqual` for results that have identical rows, or differ in length.
     static func areEqual(_ result: BSONValue, _ answer: BSONValue, options: ComparisonOptions) -> Bool {
-        result.rows.count == answer.rows.count
-            && (result == answer || ResultComparison(result, expected: answer, options: options).isEqual)
+        func counts(_ value: BSONValue) -> [BSONValue: Int] {
+            Dictionary(value.rows.map { ($0, 1) }, uniquingKeysWith: +)
+        }
+        guard result.rows.count == answer.rows.count else { return false }
+        if result == answer || (options.order.isEmpty && counts(result) == counts(answer)) { return true }
+        return ResultComparison(result, expected: answer, options: options).isEqual
     }
 
     var isEqual: Bool { [actual, expected].allSatisfy { $0.ownFields.isEmpty && $0.count(.same) == $0.rows.count } }

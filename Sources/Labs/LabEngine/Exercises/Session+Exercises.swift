@@ -24,7 +24,7 @@ extension Session {
     /// Like `expectedTable`, for what the answer changes.
     package func expectedChanges(of exercise: ExercisePlan) -> [ChangeTable] {
         guard let grader = revealedGrader(of: exercise) else { return [] }
-        return grader.compare(DataChange(), with: grader.expected.change)?.tables(isCompared: false) ?? []
+        return grader.tables(expected: grader.expected.change)
     }
 
     private func revealedGrader(of exercise: ExercisePlan) -> QueryGrader? {
@@ -148,8 +148,8 @@ extension Session {
             result.expected = ResultTable(values.expected)
             result.unmarked = ResultTable(.init(.array(values.actual.rows)))
         }
-        result.changes = changes.tables(isCompared: true)
-        result.ownChanges = grader.compare(run.change, with: DataChange())?.tables(isCompared: false) ?? []
+        result.changes = changes.tables
+        result.ownChanges = grader.tables(own: run.change)
         if difference != nil {
             result.advice =
                 grader.exercise.wrongs.first { grader.matches(run, grader.run($0.code, isAuthors: true)) }?.title

@@ -3,28 +3,44 @@ import ShardCluster
 
 /// Compares two changes to the same data by the data that they leave behind.
 struct ChangeComparison {
-    let actual: DataChange
-    let expected: DataChange
-    let options: ComparisonOptions
-    /// The names that the answer gives its indexes. No other name counts.
-    let indexNames: Set<String>
-    /// Collections of this database are named without it.
-    let database: String
-
     private static let maxTargetsShown: Int = 6
 
-    var isEqual: Bool { targets(startingWith: actual).allSatisfy { isEqual(at: $0) } }
+    private let actual: DataChange
+    private let expected: DataChange
+    private let options: ComparisonOptions
+    /// The names that the answer gives its indexes. No other name counts.
+    private let indexNames: Set<String>
+    /// Collections of this database are named without it.
+    private let database: String
+    private var differing: Set<DataChange.Target> = []
+
+    /// With only one side, nothing is compared, and the tables have no marks.
+    init(
+        actual: DataChange?, expected: DataChange?, options: ComparisonOptions, indexNames: Set<String>,
+        database: String
+    ) {
+        self.actual = actual ?? DataChange()
+        self.expected = expected ?? DataChange()
+        self.options = options
+        self.indexNames = indexNames
+        self.database = database
+        guard let actual, let expected else { return }
+        differing = Set(actual.edits.keys).union(expected.edits.keys).filter { !isEqual(at: $0) }
+    }
+
+    var isEqual: Bool { differing.isEmpty }
 
     /// The first difference. Exams show it too, so it names no expected field or value.
     var problem: String? {
-        guard let target = targets(startingWith: actual).first(where: { !isEqual(at: $0) }) else { return nil }
+        guard let target = targets(startingWith: actual).first(where: differing.contains) else { return nil }
         guard !actual.edits.isEmpty else { return "Your code changed nothing." }
         let name = name(of: target)
         let noun = target.subject.plural
         for kind in ChangeTable.Kind.allCases {
             let own = edits(of: actual, at: target, kind)
             let other = edits(of: expected, at: target, kind)
-            guard !own.isEmpty, !haveSameEffect(own, other, at: target) else { continue }
+            let isOnlyKind = own.count == actual.edits[target]?.count && other.count == expected.edits[target]?.count
+            guard !own.isEmpty, isOnlyKind || !haveSameEffect(own, other, at: target) else { continue }
             let verb = kind.verb(for: target.subject)
             if target.subject == .collection {
                 return other.isEmpty
@@ -45,15 +61,12 @@ struct ChangeComparison {
     }
 
     /// The tables that differ come first.
-    ///
-    /// - Parameter isCompared: False for neutral tables, of only those sides that have rows.
-    func tables(isCompared: Bool) -> [ChangeTable] {
+    var tables: [ChangeTable] {
         let all = targets(startingWith: expected)
-        let wrong = isCompared ? all.filter { !isEqual(at: $0) } : []
-        let differing = Set(wrong)
-        return (wrong + all.filter { !differing.contains($0) }).prefix(Self.maxTargetsShown).flatMap { target in
-            ChangeTable.Kind.allCases.compactMap { table(at: target, $0, isCompared: differing.contains(target)) }
-        }
+        return (all.filter(differing.contains) + all.filter { !differing.contains($0) }).prefix(Self.maxTargetsShown)
+            .flatMap { target in
+                ChangeTable.Kind.allCases.compactMap { table(at: target, $0, isCompared: differing.contains(target)) }
+            }
     }
 
     private func table(at target: DataChange.Target, _ kind: ChangeTable.Kind, isCompared: Bool) -> ChangeTable? {
