@@ -21,6 +21,7 @@ CASES = {
             "db.orders.aggregate([{ $match: { _id: { $lt: 3 } } }, { $out: 'orders' }])": "Correct",
             IN_TRANSACTION + "; s.commitTransaction()": "Correct",
             IN_TRANSACTION: "changed nothing",
+            "db.orders.deleteOne({ name: /CY/gi })": "Correct",
             "db.orders.deleteOne({})": "deleted the wrong document from orders",
             "db.orders.deleteMany({})": "too many",
             "({ acknowledged: true, deletedCount: 1 })": "changed nothing",
