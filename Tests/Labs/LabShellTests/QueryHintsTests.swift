@@ -8,6 +8,10 @@ import Testing
         ("UPDATE orders SET total = 1", "db.orders.updateMany"),
         ("db.orders.find({ total >= 60 })", "{ total: { $gte: VALUE } }"),
         ("db.orders.find({ 'a.b': <> 60 })", "{ \"a.b\": { $ne: VALUE } }"),
+        ("db.orders.find({ total: { > 60 } })", "{ total: { $gt: VALUE } }"),
+        ("db.orders.find({ total: $gt: 60 })", "its own braces"),
+        ("db.orders.find({}, { customer })", "{ customer: 1 }"),
+        ("db.orders.aggregate({ $group: { n: SUM(total) } })", "$sum"), ("sum + db.orders.countDocuments()", nil),
         ("db.orders.find(total < 60)", "{ total: { $lt: VALUE } }"),
         ("db.orders.find(status = 'paid')", "{ status: VALUE }"),
         ("db.orders.find({ a: 1 AND b: 2 })", "with a comma"),
@@ -40,7 +44,8 @@ import Testing
 
     private static let silentMistakes: [(String, String?)] = [
         ("{ $group: { _id: 'status' } }", "\"$status\""), ("{ $sum: 'total' }", "\"$total\""),
-        ("{ a: { gte: 1 } }", "$gte"), ("{ a: '> 60' }", "$gt:"), ("{ a: 'A%' }", "LIKE"), ("{ a: 1 || 2 }", "$in"),
+        ("{ a: { gte: 1 } }", "$gte"), ("{ a: { '<': 1 } }", "$lt:"), ("{ $map: { input: [], in: '5%' } }", nil),
+        ("{ a: '> 60' }", "$gt:"), ("{ a: 'A%' }", "LIKE"), ("{ a: 1 || 2 }", "$in"),
         ("{ a: { $gt: 1 }, a: { $lt: 9 } }", "a appears twice"), ("{ _id: 'a', b: { _id: 1 }, $sum: '$c' }", nil),
     ]
 

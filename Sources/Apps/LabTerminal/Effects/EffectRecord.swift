@@ -115,7 +115,7 @@ struct EffectRecord: Encodable {
             try result.summary.put("exercised", &fields)
             try fields.encode(result.number, forKey: .number)
             try fields.encode(result.isCorrect, forKey: .right)
-            try fields.encode([result.advice ?? result.hint].compactMap(\.self) + result.notes, forKey: .why)
+            try fields.encode([result.advice, result.hint].compactMap(\.self) + result.notes, forKey: .why)
             try fields.encodeIfPresent(result.actual, forKey: .result)
             try fields.encodeIfPresent(result.expected, forKey: .expected)
             if !result.changes.isEmpty { try fields.encode(result.changes, forKey: .changes) }

@@ -33,7 +33,7 @@ struct ExerciseText {
             + lines(result.isCorrect ? nil : result.expected, title: "Expected", hasMarks: hasMarks) + stages
             + result.notes.flatMap { surface.sentence(TerminalText.cleanLine($0)) }
             + surface.sentence(surface.paintWords(TerminalText.cleanLine(result.summary), paint))
-            + (result.advice.map { prose.wrapped($0) } ?? hint ?? [])
+            + (result.advice.map { prose.wrapped($0) } ?? []) + (hint ?? [])
     }
 
     func lines(_ result: ResultTable?, title: String, hasMarks: Bool, newFields: [String] = []) -> [String] {

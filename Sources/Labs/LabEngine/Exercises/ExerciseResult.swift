@@ -9,7 +9,7 @@ package struct ExerciseResult: Sendable, Hashable {
     package internal(set) var summary: String = ""
     /// The title of the wrong answer that gives the same result, as Markdown.
     package internal(set) var advice: String?
-    /// Names a typical mistake in the code, as plain text. The author's advice takes its place.
+    /// Names a typical mistake in the code, as plain text. It does not depend on the answer, so exams show it.
     package internal(set) var hint: String?
     /// Whether the result has another shape than expected. It is then shown without marks.
     package internal(set) var isUnfinished: Bool = false

@@ -20,11 +20,23 @@ extension QueryHints {
         else { return nil }
         let word = self[index]
         switch error.name {
+        case "SyntaxError" where word == ":" && self[index - 1].hasPrefix("$") && self[index - 2] == ":":
+            return "An operator needs its own braces: { \(self[index - 3]): { \(self[index - 1]): VALUE } }."
+        case "SyntaxError" where self[index - 1] == "{" && self[index - 2] == ":":
+            return SQLHints.comparison(word, of: self[index - 3])
         case "SyntaxError": return comparison(at: index) ?? SQLHints.equivalent(of: word)
         case "ReferenceError" where word.hasPrefix("$") && self[index - 1] == ":":
             return "To read a field, put its name and the dollar sign in quotes: \"\(word)\"."
-        case "ReferenceError": return comparison(at: index + 1) ?? SQLHints.equivalent(of: word)
-        default: return comparison(at: index + 3) ?? SQLHints.equivalent(of: word)
+        case "ReferenceError"
+        where error.remedy.isEmpty && self[index - 1] == "{" && [",", "}"].contains(self[index + 1]):
+            return "A field needs a value. To select it or sort by it, write { \(word): 1 }."
+        case "ReferenceError":
+            // A name such as `sum` may just be a variable.
+            let isValue = self[index - 1] == ":"
+            return comparison(at: index + 1) ?? (isValue ? SQLHints.equivalent(of: word) : nil)
+        default:
+            let isUnknownMethod = error.message.hasSuffix("has no \(word).")
+            return isUnknownMethod ? SQLHints.equivalent(of: word) : comparison(at: index + 3)
         }
     }
 

@@ -35,6 +35,7 @@ package struct QueryHints {
         if ["gt", "gte", "lt", "lte", "ne", "eq", "nin", "or", "and"].contains(key) || isIn {
             return "An operator begins with a dollar sign: $\(key)."
         }
+        if let hint = SQLHints.comparison(key, of: self[index - 3]) { return hint }
         if self[index + 3] == "||" { return SQLHints.alternatives }
         guard isString(index + 2) else { return nil }
         let readsField = ["$sum", "$avg", "$push"].contains(key) || key == "_id" && self[index - 3] == "$group"

@@ -21,6 +21,7 @@ enum SQLHints {
         case "groupby": "For GROUP BY, use aggregate([{ $group: { _id: \"$FIELD\" } }])."
         case "orderby": "For ORDER BY, use sort({ FIELD: 1 }), or the stage $sort."
         case "asc", "desc": "Sort with { FIELD: 1 } for ascending order, or { FIELD: -1 } for descending order."
+        case "sum", "avg": "In a $group stage, write { NAME: { $\(word.lowercased()): \"$FIELD\" } }."
         case "join": "For JOIN, use aggregate with the stage $lookup."
         case "and": "For AND, separate the conditions with a comma: { a: 1, b: 2 }."
         case "or", "in": alternatives

@@ -71,7 +71,8 @@ package struct RaceHistory: Sendable, Equatable {
 
     /// The line of the learner's code to look at first.
     package var decidingLine: Int? {
-        strayWrite?.line ?? steps.last { $0.kind == .command || $0.kind == .failedCommand }?.line
+        strayWrite?.line
+            ?? steps.last { $0.kind == .failedCommand || $0.kind == .command && $0.action != "commitTransaction" }?.line
     }
 }
 

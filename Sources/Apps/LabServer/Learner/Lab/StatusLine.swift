@@ -87,7 +87,9 @@ struct StatusLine {
         case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction recorded."
         case .undone(let inputs): Self.short("Undone: \(inputs.joined(separator: ", ")).")
         case .tried(let result, _): result.sentences
-        case .exercised(let result): page.limits.visible(result).advice.map(page.prose.plain) ?? result.summary
+        case .exercised(let result):
+            (page.limits.visible(result).advice.map(page.prose.plain) ?? result.summary)
+                + (result.hint.map { " Hint: " + $0 } ?? "")
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
         case .revealed(let blank, _, _): "Filled in blank \(blank)."
         case .solution: "The solution is shown below the step's text."

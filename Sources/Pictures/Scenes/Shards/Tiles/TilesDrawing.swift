@@ -119,18 +119,16 @@ struct TilesDrawing {
     }
 
     private func drawTiles(ofGroup group: Int, route: [String]) {
-        let ink = scene.ink(ofShard: tiles.groups[group].shard)
         let fill: Fill = canvas.options.isThumbnail ? .solid : layout.router == nil ? .tinted : .wash
         for (index, tile) in tiles.groups[group].tiles.enumerated() {
             let box = layout.tile(index, ofGroup: group)
+            let isDuplicate = scene.options.contains(.duplicates) && tiles.isDuplicate(tile)
+            let ink = isDuplicate ? .failure : scene.ink(ofShard: tiles.groups[group].shard)
             canvas.tile(tile.id, isLit: tile.isLit, via: tile.isLit && tiles.request == .insert ? route : []) {
-                canvas.rect(box, tile.isLit ? .solid : fill, ink, radius: 5)
+                canvas.rect(box, tile.isLit ? .solid : isDuplicate ? .outline : fill, ink, radius: 5)
                 canvas.text(
                     tile.label, at: box.centre, layout.tileStyle, tile.isLit ? .card : ink, anchor: .middle,
                     maxWidth: box.width - 2)
-                if scene.options.contains(.duplicates), tiles.isDuplicate(tile) {
-                    canvas.failureMark(at: Point(box.maxX - 4, box.y + 2), radius: 7)
-                }
             }
         }
     }

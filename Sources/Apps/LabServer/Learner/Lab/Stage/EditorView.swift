@@ -49,7 +49,7 @@ struct EditorView {
             result.map { $0.isCorrect ? "correct" : $0.hasError ? "error" : $0.isUnfinished ? "unfinished" : "wrong" }
             ?? "new"
         let pipeline = result.flatMap { PipelineView($0, in: session) }
-        let hint: Markup? = (result?.advice == nil ? result?.hint : nil).map {
+        let hint: Markup? = result?.hint.map {
             "<p class=\"result-hint\"><b>Hint:</b> \($0)</p>"
         }
         let notes: [Markup] = (result?.notes ?? []).map { "<p class=\"result-note\">\($0)</p>" }

@@ -29,7 +29,7 @@ struct PipelineView {
         let (caption, source) = stages.detail(of: stage)
         let style = stage.hasFailed ? "failed" : stage.number == stages.problem?.number ? "emptied" : ""
         let table: Markup =
-            source.table?.markup(title: caption, newFields: source.newFields)
+            source.table?.markup(title: caption + ":", newFields: source.newFields)
             ?? "<div class=\"result-table\"><p>\(caption)</p></div>"
         return """
             <label\(class: style)><input type="radio" name="stage-\(input)"\(if: stage.number == stages.initial.number, " checked")>
