@@ -20,13 +20,16 @@ package struct PipelineStages: Sendable {
         package var hasFailed: Bool { error != nil }
         package var outcome: String {
             guard let count else { return hasFailed ? "fails" : "not run" }
-            guard let first = newFields.first else { return counted(count, "document") }
+            if name == "$group" { return counted(count, "group") }
+            guard let first = newFields.first, ["$lookup", "$graphLookup", "$set", "$addFields"].contains(name) else {
+                return counted(count, "document")
+            }
             return "\(count), adds \(newFields.count == 1 ? first : counted(newFields.count, "field"))"
         }
     }
 
     static let maxStages: Int = 20
-    static let maxDocuments: Int = 5
+    static let maxDocuments: Int = 10
     /// For all prefixes together, in units of a `WorkMeter`.
     private static let maxWork: Int = 2_000_000
     /// These add no field, but can bring documents with other fields to the front.

@@ -32,8 +32,12 @@ extension QueryHints {
             return "A field needs a value. To select it or sort by it, write { \(word): 1 }."
         case "ReferenceError":
             // A name such as `sum` may just be a variable.
-            let isValue = self[index - 1] == ":"
-            return comparison(at: index + 1) ?? (isValue ? SQLHints.equivalent(of: word) : nil)
+            guard self[index - 1] == ":" else { return comparison(at: index + 1) }
+            let mayBeText = error.remedy.isEmpty && [",", "}"].contains(self[index + 1])
+            let quotes =
+                "Text needs quotes: \"\(word)\"."
+                + (words.contains("aggregate") ? " To read a field, write \"$\(word)\"." : "")
+            return SQLHints.equivalent(of: word) ?? (mayBeText ? quotes : nil)
         default:
             let isUnknownMethod = error.message.hasSuffix("has no \(word).")
             return isUnknownMethod ? SQLHints.equivalent(of: word) : comparison(at: index + 3)
@@ -88,6 +92,10 @@ extension QueryHints {
         case 15955, 40234, 40236:
             return "Put what you group by into _id. Any other field needs a name and an accumulator: "
                 + "{ _id: \"$FIELD\", count: { $sum: 1 } }."
+        case 16020 where !words.contains("aggregate") && !words.contains("$expr") && words.contains("find"):
+            return "Put all conditions into the first argument of find. The second one only chooses fields."
+        case 31253, 31254:
+            return "List either the fields to keep, with 1, or those to drop, with 0. Only _id may differ."
         case 15974, 15975: return SQLHints.equivalent(of: "desc")
         case 40323: return "Each stage needs its own braces: [{ $match: ... }, { $group: ... }]."
         default: return message.hasPrefix("$count takes no") ? "To count a group's documents, write { $sum: 1 }." : nil

@@ -88,6 +88,6 @@ package struct StrayWrite: Sendable, Equatable {
 
     package var hint: String {
         "The write to \(collection)\(line.map { " in line \($0)" } ?? "") is outside the transaction, so it is never rolled back. "
-            + "Take the collection from session.getDatabase(...) instead of db."
+            + "Instead of db, use the database from your session's getDatabase()."
     }
 }
