@@ -27,7 +27,7 @@ CASES = {
             "({ acknowledged: true, deletedCount: 1 })": "changed nothing",
             DELETE + "; db.getSiblingDB('a').b.insertOne({})": "should not have inserted documents into a.b",
             "db.dropDatabase()": "should not",
-            "while (true) db.orders.insertOne({ n: Array(1e4).fill(0).length })": "steps",
+            "while (true) db.orders.insertOne({ n: 'x'.repeat(4e6).length })": "steps",
             DELETE: "Correct",
         },
     ),
