@@ -1,5 +1,6 @@
 import BSON
 import LabShell
+import ShardCluster
 import ShardStorage
 
 /// What the code of an exercise has returned and changed.
@@ -14,7 +15,9 @@ struct QueryRun: Sendable {
 
     /// Whether the code ends with a write that succeeds even if it has nothing to do.
     var endsWithRepeatableWrite: Bool {
-        ["update", "delete", "create", "createIndexes", "drop"].contains(result.trace?.finalWrite)
+        guard let name = result.trace?.finalWrite, name != "insert" else { return false }
+        let traits = CommandTable.definition(of: [name: 1])?.traits ?? []
+        return name == "create" || name == "drop" || !traits.isDisjoint(with: [.changesDocuments, .mayStoreMore])
     }
 
     /// Whether there is a last value other than the acknowledgement of a write.

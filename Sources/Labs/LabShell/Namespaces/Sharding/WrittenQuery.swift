@@ -7,7 +7,7 @@ import ShellSyntax
 package struct WrittenQuery {
     package private(set) var database: String?
     package private(set) var collection: String?
-    /// The fields of the command `find` or `aggregate`.
+    /// The fields of the command `find` or `aggregate`, after its name.
     private var command: BSONDocument = [:]
 
     private static let example: String =
@@ -15,7 +15,9 @@ package struct WrittenQuery {
     /// Options that change neither the shards nor the index.
     private static let neutral: [String] = ["projection", "batchSize", "comment", "maxTimeMS", "allowDiskUse"]
 
-    init(command: BSONDocument) { self.command = command }
+    init(command: BSONDocument) {
+        for name in command.keys.dropFirst() { self.command[name] = command[name] }
+    }
 
     package init(_ text: String) throws(CommandError) {
         let statements: [Statement]
@@ -45,7 +47,7 @@ package struct WrittenQuery {
     }
 
     package func pipeline() throws(CommandError) -> BSONValue {
-        let known = ["find", "aggregate", "pipeline", "cursor", "filter", "sort", "skip", "limit"] + Self.neutral
+        let known = ["pipeline", "cursor", "filter", "sort", "skip", "limit"] + Self.neutral
         if let name = command.keys.first(where: { !known.contains($0) }) {
             throw .badValue("Keys cannot be compared for a query with \(name).")
         }
