@@ -1,0 +1,114 @@
+/// The learner's working directory on `localhost`, which LabFormat reads and the shell's command lines use.
+package struct HostFolder: Sendable, Hashable {
+    package struct File: Sendable, Hashable {
+        /// Relative to the folder, without `.` and `..`.
+        package let path: String
+        package let text: String
+
+        package init(path: String, text: String) {
+            self.path = path
+            self.text = text
+        }
+    }
+
+    /// The Compose files, the files that they mount, and those of `files`.
+    package var files: [File] = []
+    package var projects: [ComposeProject] = []
+
+    package init() {}
+}
+
+/// A Compose file, with its variables substituted.
+package struct ComposeProject: Sendable, Hashable {
+    /// Relative to the `HostFolder`.
+    package let path: String
+    package let name: String
+    /// The services that run MongoDB's image, each after those that it depends on.
+    package var services: [ContainerDefinition] = []
+    /// The names of the other services.
+    package var omittedServices: [String] = []
+    /// One sentence for each service or key that is left out.
+    package var warnings: [String] = []
+
+    package init(path: String, name: String) {
+        self.path = path
+        self.name = name
+    }
+}
+
+/// A container of MongoDB's image, from a Compose service or from `docker run`.
+package struct ContainerDefinition: Sendable, Hashable {
+    package struct Port: Sendable, Hashable {
+        package let published: Int
+        package let target: Int
+
+        package init(published: Int, target: Int) {
+            self.published = published
+            self.target = target
+        }
+    }
+
+    package struct Mount: Sendable, Hashable {
+        package enum Source: Sendable, Hashable {
+            /// A named volume. In a Compose file, the name has the project's prefix.
+            case volume(String)
+            /// A file or directory on `localhost`, which need not exist. A relative path starts at the `HostFolder`.
+            case path(String)
+        }
+
+        package let source: Source
+        package let target: String
+
+        package init(source: Source, target: String) {
+            self.source = source
+            self.target = target
+        }
+    }
+
+    /// The name that `docker exec` takes.
+    package var name: String
+    /// The name that `docker compose exec` takes.
+    package var service: String?
+    package var image: String
+    /// Its `hostname` and network aliases.
+    package var aliases: [String] = []
+    /// Replaces the image's entrypoint script.
+    package var entrypoint: [String]?
+    package var command: [String] = []
+    package var environment: [String: String] = [:]
+    package var ports: [Port] = []
+    package var mounts: [Mount] = []
+    /// The services that `up SERVICE` starts first.
+    package var dependencies: [String] = []
+    /// The command of its health check, which many Compose files use to initiate a replica set.
+    package var healthCheck: [String] = []
+
+    package init(name: String, image: String) {
+        self.name = name
+        self.image = image
+    }
+
+    /// Accepts "mongo", "mongo:8.0" and "docker.io/mongodb/mongodb-community-server:latest".
+    package static func isMongoDB(image: String) -> Bool {
+        let repository = image.split(separator: "/").last?.prefix { $0 != ":" && $0 != "@" } ?? ""
+        return ["mongo", "mongodb-community-server", "mongodb-enterprise-server"].contains(repository)
+    }
+}
+
+extension ContainerDefinition.Port {
+    /// Parses "27018:27017" or "127.0.0.1:27018:27017/tcp".
+    package init?(_ text: String) {
+        let numbers = text.prefix { $0 != "/" }.split(separator: ":").suffix(2).compactMap { UInt16($0) }
+        guard numbers.count == 2 else { return nil }
+        self.init(published: Int(numbers[0]), target: Int(numbers[1]))
+    }
+}
+
+extension ContainerDefinition.Mount {
+    /// Parses "data:/data/db" or "./init.js:/init.js:ro".
+    package init?(_ text: String) {
+        let parts = text.split(separator: ":").map { String($0) }
+        guard (2...3).contains(parts.count), let first = parts[0].first, parts[1].first == "/" else { return nil }
+        self.init(source: "./~".contains(first) ? .path(parts[0]) : .volume(parts[0]), target: parts[1])
+    }
+}
