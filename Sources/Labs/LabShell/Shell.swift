@@ -1,6 +1,6 @@
 package import BSON
 package import LabSandbox
-import ShellSyntax
+package import ShellSyntax
 import SimKernel
 
 /// A learner's shell: variables, current database and connection. It is a value, so a copy is a snapshot, and objects keep
@@ -26,6 +26,11 @@ package struct Shell: Sendable {
     package var database: String {
         get { state.client.database }
         set { state.client.database = newValue }
+    }
+
+    /// Puts a lab's files into the working directory on `localhost`.
+    package mutating func install(_ folder: HostFolder, on sandbox: inout Sandbox) throws(ShellError) {
+        state.folder = folder
     }
 
     mutating func define(_ name: String, _ value: BSONValue) {

@@ -3,6 +3,8 @@
 struct Lexer: Sendable {
     let bytes: [UInt8]
     var position = 0
+    /// Whether a line may start with `#` or `./`.
+    var takesCommandLines = false
     private(set) var comments: [Comment] = []
 
     init(_ text: String) { bytes = Array(text.utf8) }
@@ -19,6 +21,11 @@ struct Lexer: Sendable {
         let start = position
         guard let first = byte() else {
             return Token(kind: .end, span: SourceSpan(start: start, end: start), newlineBefore: newline)
+        }
+        if takesCommandLines, newline, first == UInt8(ascii: "."), byte(1) == UInt8(ascii: "/") {
+            // Unlike a dot, a name ends the statement on the previous line.
+            position += 2
+            return Token(kind: .identifier("./"), span: SourceSpan(start: start, end: position), newlineBefore: true)
         }
         let kind = try kind(startingWith: first)
         return Token(kind: kind, span: SourceSpan(start: start, end: position), newlineBefore: newline)
@@ -84,6 +91,7 @@ struct Lexer: Sendable {
             case UInt8(ascii: "/") where byte(1) == UInt8(ascii: "/"): lineComment()
             case UInt8(ascii: "/") where byte(1) == UInt8(ascii: "*"):
                 if try blockComment() { newline = true }
+            case UInt8(ascii: "#") where takesCommandLines && newline: lineComment(markerLength: 1)
             case 0xC2 where byte(1) == 0xA0: position += 2
             case 0xEF where byte(1) == 0xBB && byte(2) == 0xBF: position += 3
             default: return newline
@@ -92,12 +100,12 @@ struct Lexer: Sendable {
         return newline
     }
 
-    private mutating func lineComment() {
+    private mutating func lineComment(markerLength: Int = 2) {
         let start = position
         while let current = byte(), current != 0x0A { position += 1 }
         var end = position
         if bytes[end - 1] == 0x0D { end -= 1 }
-        add(comment: start, end, content: start + 2, end, isLine: true)
+        add(comment: start, end, content: start + markerLength, end, isLine: true)
     }
 
     /// True if the comment contains a line end.

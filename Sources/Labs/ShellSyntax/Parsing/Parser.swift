@@ -17,13 +17,15 @@ package struct Parser {
     /// Whether it has used `arguments` so far.
     var usesArguments = false
     var isExtended = true
+    /// What the loops and variables of command lines have added so far.
+    var expandedBytes = 0
 
     /// The limit on nested brackets, blocks and operators.
     package static let depthLimit = 200
     /// The limit on the length of one input.
     package static let sizeLimit = 65_536
 
-    init(_ text: String) throws(SyntaxDiagnostic) {
+    init(_ text: String, takesCommandLines: Bool = false) throws(SyntaxDiagnostic) {
         guard text.utf8.count <= Self.sizeLimit else {
             throw SyntaxDiagnostic(
                 SourceSpan(start: Self.sizeLimit, end: Self.sizeLimit),
@@ -31,6 +33,7 @@ package struct Parser {
                 remedy: "Split it into smaller inputs.")
         }
         lexer = Lexer(text)
+        lexer.takesCommandLines = takesCommandLines
         token = try lexer.next()
     }
 

@@ -6,6 +6,8 @@ package struct SyntaxDiagnostic: Error, Sendable, Hashable {
     package var remedy: String
     /// The source is valid except for an option that its method does not declare.
     package internal(set) var isUnknownOption = false
+    /// A command line ends inside a quote, a here-document or a loop, or after `\`, `&&` or `|`.
+    package internal(set) var needsMoreLines = false
 
     package init(_ span: SourceSpan, _ message: String, remedy: String = "") {
         self.span = span

@@ -11,4 +11,17 @@ extension Program {
         }
         return names
     }
+
+    /// The declared names and the assigned ones, because assigning to a new name creates a global variable.
+    package var globalNames: Set<String> {
+        var names = declaredNames
+        for statement in statements {
+            if case .expression(let expression) = statement.kind,
+                case .assign(.plain, .name(let name, _), _) = expression.kind
+            {
+                names.insert(name)
+            }
+        }
+        return names
+    }
 }

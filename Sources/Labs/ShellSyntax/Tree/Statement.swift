@@ -46,10 +46,11 @@ package struct SwitchCase: Sendable {
     package var body: [Statement]
 }
 
-/// What mongosh understands in addition to JavaScript.
+/// What the shell understands in addition to JavaScript.
 package enum ShellWord: Sendable, Hashable {
     case use(String)
     case show(String)
+    case commandLine(HostScript)
 }
 
 /// A whole input.

@@ -1,0 +1,139 @@
+/// The programs of a simulated host. Parsing, help, completion and the reference follow from their declarations.
+package enum HostProgram: String, Sendable, CaseIterable {
+    case mongod, mongos, ps, kill, mongosh, exit, ssh, scp
+    case bash, cat, echo, grep, ls, mkdir, chmod, rm, cd, sleep, sudo, openssl
+    case opensslRand = "openssl rand"
+    case docker
+    case dockerRun = "docker run"
+    case dockerExec = "docker exec"
+    case dockerStart = "docker start"
+    case dockerStop = "docker stop"
+    case dockerKill = "docker kill"
+    case dockerRestart = "docker restart"
+    case dockerPs = "docker ps"
+    case dockerLogs = "docker logs"
+    case dockerNetwork = "docker network"
+    case compose = "docker compose"
+    case composeUp = "docker compose up"
+    case composeDown = "docker compose down"
+    case composeExec = "docker compose exec"
+    case composeStart = "docker compose start"
+    case composeStop = "docker compose stop"
+    case composeKill = "docker compose kill"
+    case composeRestart = "docker compose restart"
+    case composePs = "docker compose ps"
+    case composeLogs = "docker compose logs"
+
+    package struct Declaration: Sendable {
+        /// As in a manual page: `[OPTIONAL]`, `REPEATED...`.
+        package let operands: String
+        package let summary: String
+        /// Nil if the program reads its options itself.
+        package let options: [Option]?
+
+        /// - Parameter options: "-d|--detach --name=" is a flag with two names, and an option with a value.
+        init(_ operands: String, _ summary: String, options: String? = "") {
+            self.operands = operands
+            self.summary = summary
+            self.options = options?.split(separator: " ").map { text in
+                Option(names: text.split { "|=".contains($0) }.map { String($0) }, hasValue: text.last == "=")
+            }
+        }
+    }
+
+    package struct Option: Sendable {
+        package let names: [String]
+        package let hasValue: Bool
+    }
+
+    package var declaration: Declaration {
+        switch self {
+        case .mongod: Declaration("[OPTION...]", "Starts a database server in the background.", options: nil)
+        case .mongos: Declaration("[OPTION...]", "Starts a router in the background.", options: nil)
+        case .ps: Declaration("[aux]", "Lists the host's servers with their process ids.", options: "-e -f -a -u -x")
+        case .kill:
+            Declaration(
+                "PID...", "Stops a server cleanly, or at once with -9.",
+                options: "-15|-TERM|-SIGTERM -9|-KILL|-SIGKILL -s=")
+        case .mongosh:
+            Declaration(
+                "[ADDRESS] [FILE...]", "Connects from this host. Runs --eval, files or its input, or stays until exit.",
+                options:
+                    "--host= --port= -u|--username= -p|--password= --authenticationDatabase= --eval= -f|--file= --quiet"
+            )
+        case .exit: Declaration("[CODE]", "Leaves mongosh, another host or a script.")
+        case .ssh: Declaration("HOST [COMMAND...]", "Runs a command on a host, or stays until exit.", options: "-t")
+        case .scp: Declaration("FILE... TARGET", "Copies files. HOST:PATH is on another host.", options: "-p")
+        case .bash: Declaration("[FILE]", "Runs a script, or the text after -c.", options: "-c=")
+        case .cat: Declaration("[FILE...]", "Prints files or a here-document.")
+        case .echo: Declaration("[WORD...]", "Prints its words.", options: nil)
+        case .grep:
+            Declaration("PATTERN [FILE]", "Prints the lines that match.", options: "-i -v -E")
+        case .ls: Declaration("[PATH]", "Lists a directory.", options: "-l -a")
+        case .mkdir: Declaration("DIRECTORY...", "Creates directories.", options: "-p|--parents")
+        case .chmod: Declaration("MODE FILE...", "Sets permissions, such as 400 for a key file.")
+        case .rm: Declaration("PATH...", "Removes files, directories or DIRECTORY/*.", options: "-r|-R -f")
+        case .cd: Declaration("[DIRECTORY]", "Changes the working directory.")
+        case .sleep: Declaration("SECONDS", "Lets virtual time pass.")
+        case .sudo: Declaration("COMMAND...", "Runs the command. There is only one user.")
+        case .opensslRand: Declaration("BYTES", "Prints random bytes for a key file.", options: "-base64 -hex")
+        case .openssl, .docker: Declaration("COMMAND...", "")
+        case .dockerRun:
+            Declaration(
+                "IMAGE [COMMAND...]", "Starts a container of MongoDB's image.",
+                options:
+                    "-d|--detach --name= -h|--hostname= -p|--publish= -v|--volume= -e|--env= --net|--network= --rm -i -t"
+            )
+        case .dockerExec, .composeExec:
+            Declaration(
+                "\(isCompose ? "SERVICE" : "CONTAINER") COMMAND...", "Runs a command in a container.",
+                options: "-i|--interactive -t|--tty" + (isCompose ? " -T" : ""))
+        case .dockerStart, .composeStart: Declaration(containers, "Starts stopped containers.")
+        case .dockerStop, .composeStop: Declaration(containers, "Stops containers cleanly.")
+        case .dockerKill, .composeKill: Declaration(containers, "Stops containers at once.")
+        case .dockerRestart, .composeRestart: Declaration(containers, "Stops and starts containers.")
+        case .dockerPs, .composePs: Declaration("", "Lists containers.", options: "-a|--all")
+        case .dockerLogs, .composeLogs:
+            Declaration(
+                isCompose ? containers : "CONTAINER", "Prints the log so far.", options: "-n|--tail= -f|--follow")
+        case .dockerNetwork: Declaration("WORD...", "Has no effect: all hosts share one network.", options: nil)
+        case .compose: Declaration("COMMAND...", "Works on the services of a Compose file.", options: "-f|--file=")
+        case .composeUp: Declaration(containers, "Creates and starts containers.", options: "-d|--detach --wait")
+        case .composeDown:
+            Declaration(
+                "", "Removes the containers, and with -v their volumes.", options: "-v|--volumes --remove-orphans")
+        }
+    }
+
+    package static let aliases: [String: HostProgram] = ["mongo": .mongosh, "sh": .bash, "docker-compose": .compose]
+
+    /// The words that a command line can start with.
+    package static let names: [String] = (allCases.map(\.rawValue).filter { !$0.contains(" ") } + aliases.keys).sorted()
+
+    /// Also accepts an alias, or a path such as /usr/bin/mongod.
+    package init?(name: String) {
+        let parts = name.split(separator: "/")
+        let base = parts.dropLast().last == "bin" ? String(parts[parts.count - 1]) : name
+        guard let program = Self(rawValue: base) ?? Self.aliases[base] else { return nil }
+        self = program
+    }
+
+    package var subcommands: [String] { Self.subcommandsByName[rawValue] ?? [] }
+
+    private static let subcommandsByName: [String: [String]] = allCases.reduce(into: [:]) { table, program in
+        var words = program.rawValue.split(separator: " ")
+        let last = String(words.removeLast())
+        table[words.joined(separator: " "), default: []].append(last)
+    }
+
+    package var isCompose: Bool { rawValue.hasPrefix(Self.compose.rawValue) }
+
+    package var usage: String { declaration.operands.isEmpty ? rawValue : "\(rawValue) \(declaration.operands)" }
+
+    /// Whether the words after its first operand belong to another command.
+    var takesCommand: Bool { declaration.operands.firstRange(of: "COMMAND") != nil }
+
+    var readsInput: Bool { self == .mongosh || self == .grep || takesCommand }
+
+    private var containers: String { isCompose ? "[SERVICE...]" : "CONTAINER..." }
+}

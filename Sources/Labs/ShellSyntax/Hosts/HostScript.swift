@@ -1,0 +1,108 @@
+/// Command lines for a simulated host, in a small subset of bash.
+///
+/// Loops are unrolled while parsing, so a script is a flat list of commands with literal words.
+package struct HostScript: Sendable, Hashable {
+    package let commands: [HostCommand]
+
+    /// The limit on the commands of a script, with its loops unrolled.
+    package static let maxCommands = 1_000
+    /// The limit on nested loops, and on commands that run other commands, such as `ssh` and scripts.
+    package static let maxDepth = 10
+
+    /// Checks only the syntax; `validate` checks programs and options.
+    package static func parse(
+        _ text: String, variables: [String: String] = [:]
+    ) throws(SyntaxDiagnostic) -> HostScript {
+        var parser = HostParser(scanner: WordScanner(bytes: Array(text.utf8), variables: variables))
+        while parser.scanner.current != nil { try parser.line() }
+        return HostScript(commands: parser.commands)
+    }
+
+    /// Splits a text at white space and removes quotes and backslashes, as Compose does with `command`.
+    package static func words(of text: String) throws(SyntaxDiagnostic) -> [String] {
+        var scanner = WordScanner(bytes: Array(text.utf8), isLiteral: true)
+        var words: [String] = []
+        while true {
+            while scanner.current?.properties.isWhitespace == true || scanner.isAt("\\\n") { scanner.position += 1 }
+            guard scanner.current != nil else { return words }
+            words += try scanner.fields()
+        }
+    }
+
+    /// The inverse of `words(of:)`.
+    package static func joined(_ words: [String]) -> String {
+        words.map { word in
+            let isPlain = word.unicodeScalars.allSatisfy { $0.isNamePart || "-./:,=@".unicodeScalars.contains($0) }
+            if isPlain, !word.isEmpty { return word }
+            return "'" + word.unicodeScalars.map { $0 == "'" ? "'\"'\"'" : String($0) }.joined() + "'"
+        }.joined(separator: " ")
+    }
+
+    /// Throws for the first unsupported program or option, also inside `ssh`, `docker exec` and `bash -c`.
+    package func validate(depth: Int = 0) throws(SyntaxDiagnostic) {
+        var budget = Self.maxCommands
+        try validate(depth: depth, budget: &budget)
+    }
+
+    private func validate(depth: Int, budget: inout Int) throws(SyntaxDiagnostic) {
+        for command in commands {
+            do throws(SyntaxDiagnostic) {
+                budget -= 1
+                guard budget >= 0 else { throw Self.tooLong }
+                guard depth <= Self.maxDepth else { throw Self.tooDeep }
+                let call = try ProgramCall(command.words)
+                if command.link == .pipe, !call.program.readsInput {
+                    throw SyntaxDiagnostic(
+                        unsupported: "A pipe into \(call.program.rawValue)", remedy: "Pipe into mongosh or grep.")
+                }
+                try call.innerScript()?.validate(depth: depth + 1, budget: &budget)
+            } catch {
+                throw SyntaxDiagnostic(command.span, error.message, remedy: error.remedy)
+            }
+        }
+    }
+
+    static let tooLong = SyntaxDiagnostic(
+        message: "This has more than \(maxCommands) commands.", remedy: "Split it into smaller scripts.")
+    static let tooDeep = SyntaxDiagnostic(
+        message: "Commands are nested more than \(maxDepth) levels deep.", remedy: "Does a script call itself?")
+}
+
+extension HostScript {
+    /// A script of one command.
+    package init(words: [String]) { commands = [HostCommand(words: words)] }
+}
+
+package struct HostCommand: Sendable, Hashable {
+    /// How a command follows the previous one.
+    package enum Link: Sendable, Hashable {
+        /// After `;`, `&` or a line end.
+        case sequence
+        case and
+        case pipe
+    }
+
+    package enum Input: Sendable, Hashable {
+        case file(String)
+        case hereDocument(String)
+    }
+
+    package var words: [String] = []
+    package var link: Link = .sequence
+    package var input: Input?
+    /// The file after `>` or `>>`.
+    package var output: String?
+    package var appends = false
+    package var isBackground = false
+    /// Without the body of a here-document.
+    package var span = SourceSpan(start: 0, end: 0)
+}
+
+extension SyntaxDiagnostic {
+    /// Used where only the caller knows the span.
+    init(message: String, remedy: String = "") { self.init(SourceSpan(start: 0, end: 0), message, remedy: remedy) }
+
+    init(unsupported what: String, remedy: String) {
+        self.init(message: "\(what) is not supported on simulated hosts.", remedy: remedy)
+    }
+}

@@ -1,0 +1,122 @@
+import Wording
+
+/// The words of a command, checked against its program's declaration. `./setup.sh` is a call of bash.
+package struct ProgramCall: Sendable {
+    package private(set) var program: HostProgram
+    package private(set) var operands: [String] = []
+    /// The values under each name of an option; a flag has an empty one.
+    private var options: [String: [String]] = [:]
+
+    package init(_ words: [String]) throws(SyntaxDiagnostic) {
+        let name = words.first ?? ""
+        let known = HostProgram(name: name)
+        guard known != nil || name.contains("/") else { throw Self.unknown(name) }
+        program = known ?? .bash
+        try read(words.dropFirst(known == nil ? 0 : 1))
+        while !program.subcommands.isEmpty, !wantsHelp {
+            let name = ([program.rawValue] + operands.prefix(1)).joined(separator: " ")
+            guard let next = HostProgram(rawValue: name), next != program else {
+                throw SyntaxDiagnostic(
+                    unsupported: operands.isEmpty ? "\(name) without a command" : name,
+                    remedy: "Use one of: \(program.subcommands.joined(separator: ", ")).")
+            }
+            program = next
+            try read(operands.dropFirst())
+        }
+        if !wantsHelp { try checkOperands() }
+    }
+
+    package var wantsHelp: Bool { has("--help") }
+
+    package func has(_ option: String) -> Bool { options[option] != nil }
+
+    package func values(of option: String) -> [String] { options[option] ?? [] }
+
+    package subscript(option: String) -> String? { options[option]?.last }
+
+    /// What `sudo`, `ssh`, `docker exec` or `bash -c` runs.
+    package func innerScript(variables: [String: String] = [:]) throws(SyntaxDiagnostic) -> HostScript? {
+        guard !wantsHelp else { return nil }
+        switch program {
+        case .sudo: return HostScript(words: operands)
+        case .dockerExec, .composeExec: return HostScript(words: Array(operands.dropFirst()))
+        case .ssh where operands.count > 1: return try HostScript.parse(operands.dropFirst().joined(separator: " "))
+        case .bash where has("-c"): return try HostScript.parse(self["-c"] ?? "", variables: variables)
+        default: return nil
+        }
+    }
+
+    static func unknown(_ name: String) -> SyntaxDiagnostic {
+        let near = name.utf8.count > 4 ? nearest(name, in: HostProgram.names) : nil
+        return SyntaxDiagnostic(
+            unsupported: "The program \(name)",
+            remedy: (near.map { "Did you mean \($0)? " } ?? "") + "help(\"hosts\") lists the programs.")
+    }
+
+    private mutating func read(_ words: ArraySlice<String>) throws(SyntaxDiagnostic) {
+        operands = []
+        if words == ["--help"], program != .echo {
+            options["--help"] = []
+            return
+        }
+        var rest = words
+        if let declared = program.declaration.options {
+            let takesCommand = program.takesCommand
+            while operands.isEmpty || !takesCommand, let word = rest.popFirst(), word != "--" {
+                if word.hasPrefix("-"), word != "-" {
+                    try readOption(word, of: declared, rest: &rest)
+                } else {
+                    operands.append(word)
+                }
+            }
+        }
+        operands += rest
+    }
+
+    /// Reads `--port 1`, `--port=1`, `-p1` or `-it`.
+    private mutating func readOption(
+        _ word: String, of declared: [HostProgram.Option], rest: inout ArraySlice<String>
+    ) throws(SyntaxDiagnostic) {
+        let known = declared.flatMap(\.names)
+        let whole = String(word.prefix { $0 != "=" })
+        let isWhole = known.contains(whole) || word.hasPrefix("--")
+        var tail = word.dropFirst(isWhole ? whole.count : 1)
+        repeat {
+            let name = isWhole ? whole : "-\(tail.removeFirst())"
+            let option = declared.first { $0.names.contains(name) }
+            guard let option, option.hasValue || !isWhole || tail.isEmpty else {
+                throw SyntaxDiagnostic(
+                    unsupported: "The option \(option == nil ? whole : word) of \(program.rawValue)",
+                    remedy: known.isEmpty ? "Usage: \(program.usage)" : "It takes \(known.joined(separator: ", ")).")
+            }
+            var value = ""
+            if option.hasValue {
+                guard let next = tail.isEmpty ? rest.popFirst() : String(tail.dropFirst(isWhole ? 1 : 0)) else {
+                    throw SyntaxDiagnostic(message: "The option \(name) of \(program.rawValue) needs a value.")
+                }
+                value = next
+                tail = ""
+            }
+            for name in option.names { options[name, default: []].append(value) }
+        } while !tail.isEmpty
+    }
+
+    private func checkOperands() throws(SyntaxDiagnostic) {
+        let declared = program.declaration.operands.split(separator: " ")
+        let usage = "Usage: \(program.usage)"
+        guard operands.count >= declared.count(where: { $0.first != "[" }) else {
+            throw SyntaxDiagnostic(message: "\(program.rawValue): missing operand.", remedy: usage)
+        }
+        if operands.count > declared.count, !declared.contains(where: { $0.contains(".") }) {
+            throw SyntaxDiagnostic(
+                unsupported: "The operand \(operands[declared.count]) of \(program.rawValue)", remedy: usage)
+        }
+        guard [.scp, .cat, .ls, .mkdir, .chmod, .rm, .cd, .bash].contains(program) else { return }
+        for path in operands where path.contains("*") {
+            let isContents = path.split(separator: "/").last == "*" && !path.dropLast().contains("*")
+            guard program == .rm, isContents else {
+                throw SyntaxDiagnostic(unsupported: "The pattern \(path)", remedy: "Name each file.")
+            }
+        }
+    }
+}
