@@ -40,6 +40,8 @@ package struct ShellRules: Sendable, Hashable {
     var scalesLikeMongosh: Bool { behaviour >= 16 }
     /// Whether `cluster.chunks` and similar methods keep the longs that a number would round.
     var keepsLargeLongs: Bool { behaviour >= 18 }
+    /// Whether the text that `wait` returns counts late requests.
+    var reportsLateRequests: Bool { behaviour >= 19 }
     /// Whether `/a/g` is sent as `/a/s`, as in mongosh. The server rejects the flag `g`.
     var translatesGlobalFlag: Bool { behaviour >= 19 }
     /// Whether a Map can stand for a document, as in drivers, to keep the order of numeric field names.

@@ -92,7 +92,7 @@ package struct RingScene: Scene {
 
     /// A running node's last outage, if it began in this step.
     func pastOutage(of member: Member) -> Node.Outage? {
-        member.lastOutage.flatMap { member.process == .running && $0.start >= stepStart ? $0 : nil }
+        member.outages.last.flatMap { member.process == .running && $0.start >= stepStart ? $0 : nil }
     }
 
     var isModulo: Bool { (store.lastRun?.strategy ?? store.strategy) == "ROUND_ROBIN" && ring?.followsPoints == false }

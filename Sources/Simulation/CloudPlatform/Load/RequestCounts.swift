@@ -6,9 +6,11 @@ import TrafficModel
 package struct RequestCounts: Sendable, Hashable {
     package var answered: Int64 = 0
     package var failed: Int64 = 0
+    /// Answers that missed the objective of an elastic run.
+    package var late: Int64 = 0
 
     package static func - (a: Self, b: Self) -> Self {
-        RequestCounts(answered: a.answered &- b.answered, failed: a.failed &- b.failed)
+        RequestCounts(answered: a.answered &- b.answered, failed: a.failed &- b.failed, late: a.late &- b.late)
     }
 }
 
@@ -41,6 +43,7 @@ extension Platform {
         }
         counts.answered += Int64(exactly: (elastic.requests.total - elastic.requests.failed).rounded()) ?? 0
         counts.failed += Int64(exactly: elastic.requests.failed.rounded()) ?? 0
+        counts.late = Int64(exactly: elastic.lateRequests.rounded()) ?? 0
         return counts
     }
 }

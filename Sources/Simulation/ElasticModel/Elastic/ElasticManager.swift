@@ -41,7 +41,7 @@ struct ElasticManager: Sendable {
     var sustainable = 1.0
     var needed = 0
     /// Indexed by node id, and extended on demand.
-    private var queues: [NodeQueue] = []
+    private(set) var queues: [NodeQueue] = []
     var tally = ElasticTally()
     var lastOutcome = NodeQueue.Outcome()
 
@@ -50,7 +50,9 @@ struct ElasticManager: Sendable {
         if node >= queues.count {
             queues += [NodeQueue](repeating: NodeQueue(), count: node + 1 - queues.count)
         }
-        return queues[node].accept(rate, cores: cores, span: span, objective: objective.seconds)
+        let outcome = queues[node].accept(rate, cores: cores, span: span, objective: objective.seconds)
+        queues[node].late += outcome.requests - outcome.withinObjective
+        return outcome
     }
 
     func hash(into trace: inout TraceHash) {

@@ -68,6 +68,9 @@ struct ElasticTally: Sendable {
     /// The fraction of time in which the objective was met.
     var serviceLevelByTime: Double? { seconds > 0 ? secondsWithin / seconds : nil }
 
+    /// The requests that were answered, but missed the objective.
+    var late: Double { requests - failed - within }
+
     var nodeHours: Double { nodes / 3_600 }
 
     func document(price: Double) -> BSONDocument {

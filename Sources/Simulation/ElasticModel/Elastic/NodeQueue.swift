@@ -9,6 +9,8 @@ struct NodeQueue: Sendable, Hashable {
 
     /// The number of waiting requests.
     private(set) var backlog = 0.0
+    /// The requests that have missed the objective so far. Only scenes read it.
+    var late = 0.0
 
     struct Outcome: Sendable {
         var requests = 0.0

@@ -38,8 +38,7 @@ extension ElasticStore {
                 all.failed += rate * span
                 continue
             }
-            let moving = Double(rebalancing.activeMoveCount(of: node.id))
-            let spared = max(0.05, 1 - (NodeLoad.idleCPU + NodeLoad.movingCPU * moving) / 100)
+            let spared = NodeLoad.spareShare(moves: rebalancing.activeMoveCount(of: node.id))
             let outcome = manager.accept(
                 node.id, rate: rate + held.requests, cores: Double(node.cpus) * spared, span: span)
             all.requests += outcome.requests

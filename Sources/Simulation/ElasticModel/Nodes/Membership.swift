@@ -80,7 +80,7 @@ extension ElasticStore {
     mutating func monitorNodes(eventCount: Int) {
         outbox.schedule(.nodeMonitor, at: now + NodeRegistry.monitorInterval)
         for index in nodes.nodes.indices
-        where nodes.nodes[index].isActive && now - nodes.nodes[index].lastHeartbeat >= NodeRegistry.timeout {
+        where nodes.nodes[index].isActive && now - nodes.nodes[index].lastHeartbeat >= nodes.timeout {
             setActive(false, at: index)
         }
         rebalanceAutomatically(eventCount: eventCount + outbox.notices.count)
@@ -98,7 +98,9 @@ extension ElasticStore {
                 ("lastHeartbeat", .date(VirtualDate.ms(node.lastHeartbeat))),
             ])
         reportHealth(wasHealthy)
-        if !active { nodeFailed(node.id, because: "\(node.name) has sent no heartbeat for 30 s") }
+        if !active {
+            nodeFailed(node.id, because: "\(node.name) has sent no heartbeat for \(Int(nodes.timeout.inSeconds)) s")
+        }
         placeEmptyPartitions()
     }
 

@@ -15,7 +15,10 @@ package struct Node: Sendable {
     package struct Outage: Sendable, Equatable {
         /// In virtual microseconds.
         package let start: Int64
+        package let lastHeartbeat: Int64
         package let beganAsPause: Bool
+        /// Nil if the process was only paused.
+        package var killedAt: Int64?
         package var seconds = 0.0
         package var wasRestarted = false
     }
@@ -31,7 +34,8 @@ package struct Node: Sendable {
     package var process = Process.running
     /// Increases when the process changes state, which invalidates its scheduled events.
     var incarnation = 0
-    var lastOutage: Outage?
+    /// The latest ones, oldest first.
+    var outages: [Outage] = []
     /// Whether the monitor considers it alive.
     package var isActive = true
     var lastHeartbeat: Micros
@@ -41,6 +45,8 @@ package struct Node: Sendable {
     var isLeaving = false
     /// Whether a scaler launched it. Its capacity returns to the provider when it leaves.
     var isFromProvider = false
+
+    static let maxOutages = 8
 
     var isRunning: Bool { process == .running }
     /// Whether it can be assigned partitions.

@@ -18,6 +18,9 @@ struct NodeLoad: Sendable {
     static let cachedFraction = 0.2
     /// 10 Gbit/s.
     static let networkBytesPerSecond = 1.25e9
+
+    /// The share of a node's CPU that is left for requests.
+    static func spareShare(moves: Int) -> Double { max(0.05, 1 - (idleCPU + movingCPU * Double(moves)) / 100) }
 }
 
 extension ElasticStore {

@@ -5,8 +5,7 @@ import SimKernel
 package struct NodeRegistry: Sendable {
     static let limit = 64
     static let heartbeatInterval: Micros = .seconds(5 as Int64)
-    /// A node becomes inactive after this long without a heartbeat.
-    static let timeout: Micros = .seconds(30 as Int64)
+    static let defaultTimeout: Micros = .seconds(30 as Int64)
     static let monitorInterval: Micros = .seconds(1 as Int64)
     /// How long a process takes to start.
     static let startTime: Micros = .seconds(5 as Int64)
@@ -15,6 +14,8 @@ package struct NodeRegistry: Sendable {
     package var nodes: [Node] = []
     /// The number of nodes ever added.
     package var joined = 0
+    /// A node becomes inactive after this long without a heartbeat.
+    var timeout = Self.defaultTimeout
     var gossip: Gossip
 
     init(generator: Generator) { gossip = Gossip(generator: generator) }
@@ -66,5 +67,6 @@ package struct NodeRegistry: Sendable {
     func hash(into trace: inout TraceHash) {
         for node in nodes { node.hash(into: &trace) }
         gossip.hash(into: &trace)
+        if timeout != Self.defaultTimeout { trace.combine(timeout) }
     }
 }

@@ -4,6 +4,11 @@ import Signatures
 import SimKernel
 
 private let nodeName = Parameter.string("node")
+private let monitorOptions = [
+    MethodOption(
+        "timeout", .span((NodeRegistry.heartbeatInterval + NodeRegistry.monitorInterval)...Micros.hours(1)),
+        "The silence after which a node counts as inactive.", default: #""30s""#)
+]
 
 extension ElasticStore {
     package static let nodesNamespace = SubsystemNamespace<Self>(
@@ -34,6 +39,12 @@ extension ElasticStore {
         ) { try $0.discovered($1) },
         .reads("health", [], "Shows whether more than half of the nodes are active.") { store, _ in
             .document(store.health)
+        },
+        .writes(
+            "configure", .system, [.options(monitorOptions)], "Changes the monitor's settings.", #"{ timeout: "20s" }"#
+        ) { store, call in
+            store.nodes.timeout = try call.options(0).span("timeout") ?? store.nodes.timeout
+            return ["timeoutSeconds": .double(store.nodes.timeout.inSeconds)]
         },
     ]
 

@@ -40,11 +40,13 @@ extension ElasticStore {
         let before = nodes.nodes[index].process
         nodes.nodes[index].process = process
         nodes.nodes[index].incarnation += 1
-        let new = Node.Outage(start: now, beganAsPause: process == .paused)
-        if var outage = before == .running ? new : nodes.nodes[index].lastOutage {
+        let new = Node.Outage(
+            start: now, lastHeartbeat: nodes.nodes[index].lastHeartbeat, beganAsPause: process == .paused)
+        if var outage = before == .running ? new : nodes.nodes[index].outages.popLast() {
+            if process == .down, outage.killedAt == nil { outage.killedAt = now }
             outage.seconds = (now - outage.start).inSeconds
             if process == .starting { outage.wasRestarted = true }
-            nodes.nodes[index].lastOutage = outage
+            nodes.nodes[index].outages = nodes.nodes[index].outages.suffix(Node.maxOutages - 1) + [outage]
         }
         notify(
             .nodeProcess,

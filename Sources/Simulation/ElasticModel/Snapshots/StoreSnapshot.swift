@@ -14,7 +14,7 @@ package struct StoreSnapshot: Sendable, Equatable {
         package let bytes: Int64
         /// In percent of the average active node.
         package let size: Double
-        package let lastOutage: Node.Outage?
+        package let outages: [Node.Outage]
     }
 
     /// How a node's size is measured.
@@ -67,6 +67,7 @@ package struct StoreSnapshot: Sendable, Equatable {
     package let lastRun: Run?
     package let rumour: Rumour?
 
+    package static let heartbeatSeconds = NodeRegistry.heartbeatInterval.inSeconds
     package static let strategies = PlacementStrategy.allCases.map(\.rawValue)
 }
 
@@ -81,11 +82,11 @@ extension ElasticStore {
                 id: node.id, name: node.name, process: node.process, isActive: node.isActive,
                 isJoining: node.isJoining, isLeaving: node.isLeaving,
                 silentSeconds: (now - node.lastHeartbeat).inSeconds, partitions: held.partitions, bytes: held.bytes,
-                size: 100 * unit.size(of: held) / mean, lastOutage: node.lastOutage)
+                size: 100 * unit.size(of: held) / mean, outages: node.outages)
         }
         return StoreSnapshot(
             members: members, activeCount: nodes.activeCount, neededCount: nodes.needed, isHealthy: nodes.isHealthy,
-            timeoutSeconds: NodeRegistry.timeout.inSeconds, unit: unit, hasData: !data.isEmpty,
+            timeoutSeconds: nodes.timeout.inSeconds, unit: unit, hasData: !data.isEmpty,
             isConfigured: settings != RebalancerSettings(), strategy: settings.strategy.rawValue,
             virtualNodes: settings.virtualNodes,
             imbalance: Spread(nodes.servingIDs.map { unit.size(of: data.totals(of: $0)) }).imbalance,

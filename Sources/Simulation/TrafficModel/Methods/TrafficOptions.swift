@@ -14,7 +14,8 @@ extension ServiceSettings {
                 "servers", .integer(1...Int64(TrafficService.serverLimit)), "How many servers.", default: "1",
                 change: .system),
             MethodOption(
-                "workers", .integer(1...1_000), "Concurrent requests per server.", default: "1",
+                "workers", .integer(1...Int64(TrafficService.workerLimit)), "Concurrent requests per server.",
+                default: "1",
                 change: .scenario("the capacity of a server")),
             MethodOption(
                 "time", .span(1 ... .hours(1)), "The mean time that a request takes.",

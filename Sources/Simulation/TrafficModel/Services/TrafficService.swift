@@ -57,6 +57,7 @@ package struct ServiceSettings: Sendable, Hashable {
 package struct TrafficService: Sendable {
     static let limit = 32
     package static let serverLimit = 64
+    package static let workerLimit = 1_000
 
     package internal(set) var settings: ServiceSettings
     /// Indices into `TrafficWorld.servers`, in order of joining. Removed servers are excluded.

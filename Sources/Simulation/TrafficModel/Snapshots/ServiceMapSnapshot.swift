@@ -21,6 +21,8 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         /// The share of the requests that failed after their retries; nil if none ended.
         package let errorRate: Double?
         package let attemptErrorRate: Double
+        /// The requests that have failed since it started.
+        package let failed: Int
         package let mainFailure: TrafficSnapshot.Failures?
         /// The snapshot's figure of the answers and timeouts.
         package let latencyMs: Double?
@@ -60,6 +62,9 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         package let queued: Int
         package let oldestSeconds: Double
         package let workers: Int
+        /// Its size as configured. Draining servers do not count.
+        package let serverCount: Int
+        package let workersPerServer: Int
         package let receivesMessages: Bool
         /// The service that keeps its sessions.
         package let store: String?
@@ -145,6 +150,7 @@ extension TrafficWorld {
             amplification: 1 + Double(recent.retries) / Double(max(recent.issued, recent.answered + recent.failed, 1)),
             errorRate: recent.success.map { 1 - $0 },
             attemptErrorRate: Double(failedAttempts) / Double(max(recent.attempts, 1)),
+            failed: Int(client.failed),
             mainFailure: failure.map { TrafficSnapshot.Failures(outcome: $0, count: Int(recent[$0])) },
             latencyMs: latency.map { $0 / 1_000 }, breaker: client.breaker?.state.snapshot,
             cache: client.cache.map { cache in
@@ -170,7 +176,8 @@ extension TrafficWorld {
             busy: usage?.workers ?? 0, cpu: usage?.cpu ?? 0,
             queued: own.reduce(Int(service.messages.count)) { $0 + Int($1.queued) },
             oldestSeconds: ages.reduce(oldestMessageAge(of: index) ?? 0, max).inSeconds,
-            workers: own.reduce(0) { $0 + Int($1.workers) }, receivesMessages: receivesMessages(index),
+            workers: own.reduce(0) { $0 + Int($1.workers) }, serverCount: own.count { $0.state != .draining },
+            workersPerServer: service.settings.workers, receivesMessages: receivesMessages(index),
             store: service.store >= 0 ? services[Int(service.store)].settings.name : nil)
     }
 }

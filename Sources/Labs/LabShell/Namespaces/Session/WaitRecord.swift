@@ -29,7 +29,7 @@ extension Machine {
         if waiting.start == nil { waiting.start = world.simulation?.counters }
     }
 
-    func waitSummary() -> String { waiting.start.flatMap { world.simulation?.summary(since: $0) } ?? "" }
+    func waitSummary() -> String { waiting.start.flatMap { world.simulation?.summary(since: $0, rules: rules) } ?? "" }
 }
 
 extension SandboxPointer {
@@ -45,7 +45,7 @@ extension SandboxPointer {
 
     /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 chunks moved`, or `2,927 requests answered, 3 failed`, and
     /// then elections and faults.
-    fileprivate func summary(since start: WaitRecord.Start) -> String {
+    fileprivate func summary(since start: WaitRecord.Start, rules: ShellRules) -> String {
         var parts: [String] = []
         let batches = loadCount("batches") - start.batches
         let failed = loadCount("failed") - start.failed
@@ -58,8 +58,11 @@ extension SandboxPointer {
         }
         let requests = requestCounts - start.requests
         if requests.answered > 0 || requests.failed > 0 {
+            let late =
+                rules.reportsLateRequests && requests.late > 0
+                ? " (\(NumberText.grouped(Double(requests.late))) late)" : ""
             parts.append(
-                "\(plural(Double(requests.answered), "request", "requests")) answered, \(NumberText.grouped(Double(requests.failed))) failed"
+                "\(plural(Double(requests.answered), "request", "requests")) answered\(late), \(NumberText.grouped(Double(requests.failed))) failed"
             )
         }
         let moves = movesText(since: start.moves)

@@ -167,7 +167,7 @@ extension ElasticStore {
         let settings = rebalancing.settings
         guard settings.automatic, !rebalancing.isInProgress, !data.isEmpty, nodes.isHealthy else { return }
         if let last = rebalancing.current, last.status == .failed, let ended = last.endedAt,
-            now - ended <= NodeRegistry.timeout
+            now - ended <= nodes.timeout
         {
             return
         }

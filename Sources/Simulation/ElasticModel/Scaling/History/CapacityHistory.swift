@@ -11,6 +11,9 @@ package struct CapacitySample: Sendable, Equatable {
     /// The capacity of the instances that were ready at the end.
     package internal(set) var capacity = 0.0
     package internal(set) var ready = 0
+    /// For nodes: the lowest capacity that their data let them use, and the most requests that waited.
+    package internal(set) var usableCapacity = 0.0
+    package internal(set) var queued = 0.0
     /// The most instances that were starting, and the highest capacity including them.
     package internal(set) var starting = 0
     package internal(set) var orderedCapacity = 0.0
@@ -42,6 +45,8 @@ package struct CapacitySample: Sendable, Equatable {
         }
         starting = max(starting, later.starting)
         shortfall = max(shortfall, later.shortfall)
+        usableCapacity = min(usableCapacity, later.usableCapacity)
+        queued = max(queued, later.queued)
         requests += later.requests
         failed += later.failed
     }

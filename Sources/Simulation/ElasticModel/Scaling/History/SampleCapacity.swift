@@ -55,6 +55,7 @@ extension ElasticStore {
             sample.add(Double(nodes.nodes[index].cpus) * perCPU, isReady: process == .running)
         }
         for _ in scaling.provider.launches { sample.add(Double(scaling.provider.shape.cpus) * perCPU, isReady: false) }
+        measureUsableCapacity(in: &sample)
         return sample
     }
 }
