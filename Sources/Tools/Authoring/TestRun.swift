@@ -43,6 +43,9 @@ package struct TestRun {
         for (path, texts) in try LabPaths.labs(paths, in: library) {
             guard let texts = try? texts.get(), let update = OutputUpdate(texts, options: options), update.count > 0
             else { continue }
+            if let problem = update.problem {
+                throw PlainError("\(path) is unchanged, because it would not load with the new outputs. \(problem).")
+            }
             // A bundled or packed lab has no file, and an editor may have saved this one meanwhile.
             guard FileManager.default.contents(atPath: path) == Data(texts.lab.utf8),
                 (try? OutputFile.write(update.text, to: path)) != nil

@@ -46,21 +46,24 @@ extension ExpectedOutput {
         return items
     }
 
-    /// Turns `a: ...` and `a: ObjectId('...')` into `a: "..."`.
+    /// Turns `a: ...` and `a: ObjectId('...')` into `a: "..."`, and a `...` for other fields into a field.
     private static func quotingWildcards(_ line: String) -> String {
         guard line.contains("...") else { return line }
         return line.replacing(/\w+\(['"]?\.\.\.['"]?\)/, with: "'...'").replacing(
-            /:\s*\.\.\.(?=\s*(?:[,}]|$))/, with: ": '...'")
+            /:\s*\.\.\.(?=\s*(?:[,}]|$))/, with: ": '...'"
+        ).replacing(/^\.\.\.,?$|([{,])\s*\.\.\.\s*(?=\})/) { "\($0.1 ?? "") '...': 0," }
     }
 
     private static func matches(_ expected: BSONValue, _ actual: BSONValue) -> Bool {
         switch (expected, actual) {
         case (.string("..."), _): true
         case (.string(let pattern), .string(let text)): ExpectedOutput(text: pattern).matchesAsText(text)
+        case (.array(let first), .array(let second)) where first.last == .string("..."):
+            first.dropLast().elementsEqual(second.prefix(first.count - 1), by: matches)
         case (.array(let first), .array(let second)): first.elementsEqual(second, by: matches)
         case (.document(let first), .document(let second)):
-            first.count == second.count
-                && first.allSatisfy { field in second[field.key].map { matches(field.value, $0) } == true }
+            (first.count == second.count || first.contains("..."))
+                && first.allSatisfy { field in field.key == "..." || second[field.key].map { matches(field.value, $0) } == true }
         default:
             expected.isNumber && actual.isNumber
                 ? ResultComparison(actual, expected: expected).isEqual : expected == actual

@@ -5,6 +5,9 @@ package struct ExpectedOutput: Sendable, Hashable {
     /// The line of the `shell` block.
     let line: Int
 
+    /// The text that matches only an empty output.
+    static let nothing: String = "(no output)"
+
     package init(text: String, line: Int = 0) {
         self.text = text
         self.line = line
@@ -14,6 +17,7 @@ package struct ExpectedOutput: Sendable, Hashable {
     func matchesAsText(_ printed: String) -> Bool {
         let parts = Self.tidy(text).split(separator: "...", omittingEmptySubsequences: false).map { Array($0.utf8) }
         let text = Array(Self.tidy(printed).utf8)
+        if text.isEmpty, Self.tidy(self.text) == Self.nothing { return true }
         guard let first = parts.first, let last = parts.last, text.starts(with: first) else { return false }
         guard parts.count > 1 else { return text == first }
         var position = first.count
@@ -24,7 +28,7 @@ package struct ExpectedOutput: Sendable, Hashable {
         return text.count - position >= last.count && text.suffix(last.count).elementsEqual(last)
     }
 
-    private static func tidy(_ text: String) -> String {
+    static func tidy(_ text: String) -> String {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
             var line = line
             while line.last?.isWhitespace == true { line.removeLast() }

@@ -166,7 +166,7 @@ package struct Lesson: Sendable {
 }
 
 extension TrySettings {
-    fileprivate init(solutionOf block: ControlsBlock) {
+    init(solutionOf block: ControlsBlock) {
         self.init(defaultsOf: block)
         chosen = block.controls.map(\.solution)
     }

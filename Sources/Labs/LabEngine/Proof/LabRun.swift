@@ -110,7 +110,7 @@ struct LabRun {
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
             if !shouldStop { results += proof.keeps() + proof.shownBlocks() + proof.defaultTry() }
-            if index == 0 { results += proof.twinOptions() + proof.commandsInCode() }
+            if index == 0 { results += proof.twinOptions() + proof.commandsInCode() + proof.forms() }
             if !shouldStop, let end = ends.first { results += proof.remedies(solvedAt: end) }
         }
         if !shouldStop { results += proof.emptyBlanks() }

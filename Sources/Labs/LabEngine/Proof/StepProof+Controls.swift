@@ -9,6 +9,32 @@ extension StepProof {
         return [result(.controls, settings.input.line(), line: block.line, failure: failure)]
     }
 
+    /// Each form must run without an error, with its `solution` or its defaults, at some point of the step.
+    func forms() -> [ProofResult] {
+        guard step.hasForm else { return [] }
+        var sessions = [entry.beforeControls, entry]
+        for move in step.moves(routes[0]) {
+            var session = sessions[sessions.count - 1]
+            session.playEach([move])
+            sessions.append(session)
+        }
+        return step.nodes.compactMap { node in
+            guard case .form(let form) = node else { return nil }
+            let commands = [form.command(TrySettings(solutionOf: form.block)), form.example]
+            var errors: [String] = []
+            for session in sessions {
+                for command in commands {
+                    var copy = session
+                    guard let error = copy.handle(.command(command)).compactMap(\.failureText).first else { return nil }
+                    errors.append(error)
+                }
+            }
+            let failure = "This form fails with its defaults and with its `solution`: \(errors[0])"
+            let found = result(.controls, Self.shortened(commands[0]), line: form.block.line, failure: failure)
+            return entry.plan.lab.isWritten(for: [0, 10, 0]) ? found : found.asWarning
+        }
+    }
+
     /// Tests a sample of the controls' combinations.
     ///
     /// - Parameter end: The state after the first solution.
