@@ -1,5 +1,8 @@
+import DataFiles
+import Foundation
 package import LabEngine
 import LabFormat
+package import ShellSyntax
 package import SystemIO
 
 /// A session without a lab: a cluster to try commands on.
@@ -14,15 +17,18 @@ package enum ClusterShell {
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
-    package static func session(sandbox: String, seed: UInt64, loading file: DataFile? = nil) throws(PlainError)
+    package static func session(
+        sandbox: String, seed: UInt64, loading file: DataFile? = nil, folder: HostFolder = HostFolder()
+    ) throws(PlainError)
         -> Session
     {
         let text = Lab.freeSource(
             title: "A cluster", frontMatter: "sandbox: \(sandbox)\n\(file?.frontMatter ?? "")", step: "Try commands")
         let parsed = parseLab(text: text, path: path, attached: file.map { [$0.attached] } ?? [])
-        guard let lab = parsed.lab, parsed.isPlayable else {
+        guard var lab = parsed.lab, parsed.isPlayable else {
             throw PlainError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
         }
+        lab.hostFolder = folder
         do throws(SessionError) {
             return try Session(
                 lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed))
@@ -30,6 +36,23 @@ package enum ClusterShell {
             guard case .sandbox(_, let message) = error else { throw PlainError(error.description) }
             throw PlainError(message)
         }
+    }
+
+    /// A session in which the services of a Compose file are up, and what starting them has printed.
+    package static func session(compose path: String, seed: UInt64) throws(PlainError) -> (Session, [Effect]) {
+        let url = URL(filePath: path).standardizedFileURL
+        let reader = HostFolderReader(
+            name: url.deletingLastPathComponent().lastPathComponent, files: LabFiles(besideFile: path))
+        do { try reader.addCompose(url.lastPathComponent) } catch {
+            throw PlainError("\(error.message). \(error.remedy)\(error.remedy.hasSuffix("?") ? "" : ".")")
+        }
+        for project in reader.folder.projects where project.services.isEmpty {
+            throw PlainError((["\(path) has no service to run."] + project.warnings).joined(separator: " "))
+        }
+        var session = try session(sandbox: "{ hosts: [localhost] }", seed: seed, folder: reader.folder)
+        let effects = session.handle(.command("docker compose up -d"))
+        for case .error in effects { throw PlainError(effects.printedText) }
+        return (session, effects)
     }
 
     fileprivate static func holds(_ session: Session) -> Bool { session.plan.lab.path == path }
@@ -55,13 +78,20 @@ extension TypedLine {
 package struct ClusterDisplay: Display {
     let base: any Display
     private let contents: String
+    private let startup: [Effect]
 
-    package init(base: any Display, loaded file: DataFile? = nil) {
-        contents = file?.loadedMessage ?? "This is an empty cluster."
+    /// - Parameter startup: The effects of `docker compose up`.
+    package init(base: any Display, loaded file: DataFile? = nil, startup: [Effect] = []) {
+        contents =
+            startup.isEmpty
+            ? file?.loadedMessage ?? "This is an empty cluster."
+            : "The containers are simulated. List them with docker ps, and connect with mongosh."
+        self.startup = startup
         self.base = base
     }
 
     package func welcome(_ session: Session) throws {
+        if !startup.isEmpty { try base.show(startup, in: session, promptWidth: nil) }
         try base.showLines(
             [
                 "\(contents) Type help for shell commands, or :help for session commands. Nothing is saved."

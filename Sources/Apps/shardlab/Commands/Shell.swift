@@ -23,6 +23,11 @@ struct ShellCommand: ParsableCommand {
             discussion: "A missing password is read from $\(EnvironmentVariable.mongoDBPassword), or asked for."))
     var uri: String?
 
+    @Option(
+        help: ArgumentHelp("Simulate the MongoDB services of a Docker Compose file.", valueName: "file"),
+        completion: .file())
+    var compose: String?
+
     @Option(help: ArgumentHelp("The number of shards.", valueName: "count"))
     var shards = 2
 
@@ -54,6 +59,10 @@ struct ShellCommand: ParsableCommand {
         guard !tier.isEmpty, tier.allSatisfy({ $0.isLetter || $0.isNumber }) else {
             throw ValidationError("--tier must be a size such as M40.")
         }
+        guard compose == nil || uri == nil && loading.load == nil && (shards, replicas, tier) == (2, 3, "M40") else {
+            throw ValidationError(
+                "--compose describes the cluster. Omit --uri, --load, --shards, --replicas and --tier.")
+        }
         guard uri == nil || loading.load == nil else {
             throw ValidationError("--load fills a simulated cluster. For a real one, use mongoimport.")
         }
@@ -82,11 +91,13 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         if let uri { return try run(on: uri) }
         let file = try loading.file()
-        let session = try ClusterShell.session(
-            sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed, loading: file)
+        let sandbox = "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }"
+        let (session, startup) =
+            try compose.map { try ClusterShell.session(compose: $0, seed: seed) }
+            ?? (ClusterShell.session(sandbox: sandbox, seed: seed, loading: file), [])
         let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
         let result = try player.play(
-            PersistedSession(session), ClusterDisplay(base: player.display(RunCall()), loaded: file),
+            PersistedSession(session), ClusterDisplay(base: player.display(RunCall()), loaded: file, startup: startup),
             resumeCommand: "shardlab shell")
         try result.check()
     }

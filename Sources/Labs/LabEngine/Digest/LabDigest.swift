@@ -26,6 +26,7 @@ package enum LabDigest {
                 for fields in records { digest.add("record", fields.flatMap { [$0.key, $0.value] }) }
             }
         }
+        for file in lab.hostFiles.isEmpty ? [] : lab.attachedFiles { digest.add("file", file.path, file.hash) }
         for variable in lab.variables { add(variable, to: &digest) }
         if !lab.cases.isEmpty { digest.add("cases", lab.cases.map(\.id)) }
         add(lab.setup, lab.data, to: &digest)

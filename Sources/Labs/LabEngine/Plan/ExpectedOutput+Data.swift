@@ -63,7 +63,9 @@ extension ExpectedOutput {
         case (.array(let first), .array(let second)): first.elementsEqual(second, by: matches)
         case (.document(let first), .document(let second)):
             (first.count == second.count || first.contains("..."))
-                && first.allSatisfy { field in field.key == "..." || second[field.key].map { matches(field.value, $0) } == true }
+                && first.allSatisfy { field in
+                    field.key == "..." || second[field.key].map { matches(field.value, $0) } == true
+                }
         default:
             expected.isNumber && actual.isNumber
                 ? ResultComparison(actual, expected: expected).isEqual : expected == actual

@@ -54,7 +54,8 @@ package enum OutputPattern {
 
     /// Applies the cheapest edits, as in an edit distance in which a wildcard matches any number of tokens.
     private static func revised(_ pattern: [Substring], _ actual: [Substring], _ values: Substitution) -> String {
-        guard pattern.count * actual.count <= maxComparisons, pattern.contains(where: { $0 == "..." || $0.contains("${") })
+        guard pattern.count * actual.count <= maxComparisons,
+            pattern.contains(where: { $0 == "..." || $0.contains("${") })
         else { return actual.joined() }
         let expanded = pattern.map { tokens(of: values.text(String($0))) }
         var costs = Array(repeating: Array(repeating: 0, count: actual.count + 1), count: pattern.count + 1)

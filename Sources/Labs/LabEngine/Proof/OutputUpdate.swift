@@ -57,7 +57,9 @@ package struct OutputUpdate {
                 for step in session.plan.steps where steps.contains(step.line) {
                     guard (try? session.solveSteps(before: step.number)) != nil else { break }
                     for run in StepProof(entry: session).blockRuns {
-                        if let line = run.expected?.line { runs[line, default: []].append((run, Substitution(session.plan.variables))) }
+                        if let line = run.expected?.line {
+                            runs[line, default: []].append((run, Substitution(session.plan.variables)))
+                        }
                     }
                 }
             }

@@ -21,7 +21,7 @@ extension Lab {
     package var attachedFiles: [AttachedFile] {
         let scripts: [AttachedFile] = (setup + steps.flatMap { $0.setup + $0.given }).compactMap(\.script?.file)
         var paths: Set<String> = []
-        return (allData.map(\.file) + scripts).filter { paths.insert($0.path).inserted }
+        return (allData.map(\.file) + scripts + hostFiles).filter { paths.insert($0.path).inserted }
     }
 
     var allData: [DataEntry] { data + steps.flatMap(\.data) }

@@ -1,3 +1,5 @@
+package import ShellSyntax
+
 /// A parsed lab: front matter, introduction and steps.
 package struct Lab: Sendable, Hashable {
     /// Increases only when a lab written for the previous version needs changes.
@@ -26,6 +28,9 @@ package struct Lab: Sendable, Hashable {
     var minutesPosition: SourcePosition?
     package internal(set) var modes: [Mode] = []
     package internal(set) var sandbox: [SandboxParameter] = []
+    /// What the sandbox's `compose` and `files` provide.
+    package var hostFolder: HostFolder = HostFolder()
+    package internal(set) var hostFiles: [AttachedFile] = []
     /// The shell's initial database; `test` by default.
     package internal(set) var database: String = "test"
     /// Whether a learner earns nothing while they have changed the scenario.

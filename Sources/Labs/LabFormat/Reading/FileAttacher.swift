@@ -74,8 +74,7 @@ struct FileAttacher {
                 .dataFile, at: position, "The lab exceeds the limit of \(limit) data files and scripts",
                 "Use fewer or smaller files")
         } else if file.hash.isEmpty {
-            let problem = file.problem ?? DataProblem("Cannot read `\(file.path)`", "Put it into the lab's folder")
-            findings.report(.dataFile, at: position, problem.message, problem.remedy)
+            findings.report(.dataFile, at: position, file.readProblem.message, file.readProblem.remedy)
         }
         return file
     }

@@ -35,7 +35,8 @@ package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) ->
 
 /// Reads a lab whose data files and scripts were read earlier.
 package func parseLab(text: String, path: String, attached: [AttachedFile], tests: String? = nil) -> ParsedLab {
-    parseLab(bytes: Array(text.utf8), path: path, files: .empty, tests: tests.map { Array($0.utf8) }) { path in
+    let files = LabFiles(paths: attached.map(\.path).sorted()) { _ in nil }
+    return parseLab(bytes: Array(text.utf8), path: path, files: files, tests: tests.map { Array($0.utf8) }) { path in
         attached.first { $0.path == path } ?? AttachedFile(path: path)
     }
 }
@@ -51,6 +52,7 @@ private func parseLab(
         let lab = Document(source, findings: findings).map { document -> Lab in
             var lab = LabReader.read(document, id: LabPath.id(of: path))
             FileAttacher.attach(to: &lab, findings: findings, read: read)
+            lab.attachHostFiles(from: files, findings: findings, read: read)
             switch tests.map({ LabSource.read($0, path: TestFile.path(ofLab: path)) }) {
             case .success(let tests): both = TestFile.read(tests, into: &lab, of: source)
             case .failure(let diagnostic): findings.add(diagnostic)

@@ -1,3 +1,4 @@
+import DataFiles
 import Yams
 
 /// Translates libyaml's errors into diagnostics.
@@ -19,6 +20,19 @@ enum YAMLProblem {
                 .yamlSyntax, at: excerpt.offset + before, "YAML does not allow this character", "Remove it")
         case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded, nil:
             findings.report(.yamlSyntax, at: excerpt.offset, "Invalid YAML", "Write lines of `key: value`")
+        }
+    }
+
+    /// The same for a file that is not a lab.
+    static func problem(_ error: any Error) -> DataProblem {
+        switch error as? YamlError {
+        case .scanner(let context, let problem, let mark, _), .parser(let context, let problem, let mark, _),
+            .composer(let context, let problem, let mark, _):
+            let (_, message, remedy, atContext) = words(for: problem, context: context?.text ?? "")
+            return DataProblem(line: (atContext ? context?.mark ?? mark : mark).line, message, remedy)
+        case .duplicatedKeysInMapping(let names, let context):
+            return DataProblem(line: context.mark.line, "Duplicate key `\(names.first ?? "")`", "Remove one of them")
+        default: return DataProblem("Invalid YAML", "Remove any control characters")
         }
     }
 
