@@ -191,7 +191,7 @@ package struct Sandbox: Sendable {
         }
     }
 
-    private mutating func awaitReply(
+    mutating func awaitReply(
         of operation: OperationID, every interval: Micros, from first: Micros, _ look: (borrowing Sandbox) -> Void
     ) throws(CommandError) -> BSONDocument {
         let deadline = now + Limits.command

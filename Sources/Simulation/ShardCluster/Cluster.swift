@@ -74,6 +74,9 @@ package struct Cluster: Sendable {
     var shardsToRetry: [ShardID] = []
     /// Processes that the learner has started.
     package internal(set) var servers: ServerRegistry
+    var seat: ShellSeat = ShellSeat()
+    /// Increases whenever a process is started, or a member is stopped, reconfigured or asked to step down.
+    package internal(set) var membershipChanges: Int = 0
     /// The databases of replica sets that are not shards yet.
     var independentCatalogs: [ShardID: Catalog] = [:]
     var nextOrphanID: UInt32 = 1
@@ -86,7 +89,9 @@ package struct Cluster: Sendable {
     var hasDefaultCollations = false
     /// The size of all writes so far, from which the growth of the stored data can be estimated.
     package internal(set) var writtenBytes: Int64 = 0
-    package var rules = ClusterRules()
+    package var rules = ClusterRules() {
+        didSet { servers.rules = rules }
+    }
     /// Whether injected faults are left out of the timeline and of summaries, so that only their effects show.
     package var hidesFaults = false
     /// The documents per second that each shard scans for new indexes; nil if createIndexes takes effect at once.

@@ -198,4 +198,14 @@ package struct ClusterRules: Sendable, Hashable {
     var checksCommitQuorum: Bool { behaviour >= 18 }
     /// Whether a client of `pools` finds the members that were added after it was created.
     package var poolsDiscoverMembers: Bool { behaviour >= 18 }
+
+    // MARK: Behaviour 19
+
+    /// Whether hosts have aliases, an address means the process that was started there last, SIGTERM hands over, only an
+    /// empty data directory resyncs a member, and options and connections are checked as on a server.
+    package var runsHostsLikeServers: Bool { behaviour >= 19 }
+    /// Whether members stay in contact although the election timeout is shorter than the heartbeat interval.
+    var keepsContactWithinTimeout: Bool { behaviour >= 19 }
+    /// Whether addShard refuses `maxSize`.
+    var refusesShardMaxSize: Bool { behaviour >= 19 }
 }

@@ -15,7 +15,7 @@ import Testing
             #"servers.start("a", "mongod -f /m.conf"); servers.start("b", "mongod --noauth \\\n  --port 27020")"#)
         #expect(bench.run("servers.list().map(p => p.port)") == "[ 27017, 27020 ]")
         #expect(bench.run(#"servers.start("c", "mongod --noauth --auth")"#).contains("auth is not allowed when noauth"))
-        #expect(bench.run("db.shutdownServer()").contains("servers.stop"))
+        #expect(bench.run("connect('a').shutdownServer(); servers.list()[0].state == 'stopped'") == "true")
     }
 
     @Test func aSetWithoutShardingIsFoundFromItsSeeds() throws {

@@ -67,6 +67,15 @@ struct SandboxPointer {
 
     func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
 
+    var shellSeat: ShellSeat {
+        get { sandbox.pointee.shellSeat }
+        nonmutating set { sandbox.pointee.shellSeat = newValue }
+    }
+
+    func markShell(at node: String?) { sandbox.pointee.markShell(at: node) }
+
+    func admitShell(to node: String, isLoopback: Bool) { sandbox.pointee.admitShell(to: node, isLoopback: isLoopback) }
+
     func setLastRace(_ report: RaceReport?) { sandbox.pointee.lastRace = report }
 
     func setShellMemory(_ bytes: Int) { sandbox.pointee.setMemory(shell: Int64(bytes)) }

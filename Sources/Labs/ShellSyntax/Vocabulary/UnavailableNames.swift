@@ -18,8 +18,6 @@ package enum UnavailableNames {
     }
 
     private static let encryption = "Encrypted fields are not supported."
-    private static let readPreference = "It is obsolete: use db.getMongo().setReadPref(\"primaryPreferred\")."
-    private static let secondaryInfo = "It was renamed to printSecondaryReplicationInfo."
 
     private static func needs(_ command: String) -> String {
         "It needs the command \(command), which the sandbox does not have. On a real cluster, use runCommand."
@@ -41,7 +39,6 @@ package enum UnavailableNames {
     private static let connection: Reasons = [
         "getClientEncryption getKeyVault": encryption,
         "setCausalConsistency isCausalConsistency": "Use startSession({ causalConsistency: true }), as in mongosh.",
-        "setSlaveOk": readPreference,
         "connect use show": "Call the global function of that name.",
     ]
 
@@ -51,8 +48,6 @@ package enum UnavailableNames {
         "getLogComponents setLogLevel": "Simulated servers have no log levels.",
         "cloneDatabase cloneCollection copyDatabase": "MongoDB has removed its command: copy with $out or $merge.",
         "getLastError getLastErrorObj": "MongoDB has removed its command: writes report their own errors.",
-        "printSlaveReplicationInfo": secondaryInfo,
-        "setSlaveOk": readPreference,
         "createEncryptedCollection": encryption,
         "sql": "It needs Atlas Data Federation.",
     ]
@@ -80,7 +75,6 @@ package enum UnavailableNames {
     private static let methods: [String: Reasons] = [
         "database": database, "collection": collection, "explainable": collection, "cursor": cursor, "sh": sharding,
         "mongo": connection, "Mongo": connection,
-        "rs": ["slaveOk": readPreference, "printSlaveReplicationInfo": secondaryInfo],
         "bulk": ["getOperations toJSON toString": "Batches are not recorded: execute() returns the counts."],
     ]
 }

@@ -1,7 +1,7 @@
 import BSON
-import QueryLanguage
-import ShardCluster
-import SimKernel
+package import QueryLanguage
+package import ShardCluster
+package import SimKernel
 
 extension Sandbox {
     /// Calls a method of `servers`: processes on the hosts of a sandbox whose cluster is built manually.
@@ -13,7 +13,7 @@ extension Sandbox {
         }
         let arguments = ServerArguments(method: method, values: values)
         switch method {
-        case "servers.hosts": return .array(configuration.hosts.map { .string($0) })
+        case "servers.hosts": return .array(cluster.servers.hosts.map { .string($0) })
         case "servers.list": return .array(cluster.serverDocuments.map { .document($0) })
         case "servers.log":
             return .array(try cluster.serverLog(arguments.text(0, "a process")).map { .string($0) })
@@ -23,20 +23,53 @@ extension Sandbox {
         case "servers.start": return try start(arguments)
         case "servers.stop":
             let name = try arguments.text(0, "a process")
-            try cluster.stopServer(name)
-            cluster.noteServerCall("stop \(name)")
+            let index = try cluster.server(named: name)
+            guard cluster.servers.processes[index].state != .stopped else {
+                throw .badValue("\(cluster.servers.processes[index].name) is not running.")
+            }
+            stopServer(index, signal: .term, calledAs: name)
             return ["ok": 1]
         default: throw .commandNotFound("no such method: '\(method)'")
         }
     }
 
+    /// Changes files, containers or processes. If `change` throws, nothing changes.
+    ///
+    /// - Parameter call: Describes the change for the trace.
+    package mutating func changeHosts<Result>(
+        _ call: String, _ change: (inout Cluster) throws(CommandError) -> Result
+    ) throws(CommandError) -> Result {
+        var changed = cluster
+        let result = try change(&changed)
+        changed.noteServerCall(call)
+        cluster = changed
+        return result
+    }
+
+    /// Sends a signal, and waits until the process has ended.
+    package mutating func stopServer(_ index: Int, signal: ProcessSignal, calledAs name: String? = nil) {
+        let handOver = cluster.signalServer(index, signal)
+        cluster.noteServerCall("stop \(name ?? cluster.servers.processes[index].name)")
+        if let handOver { _ = try? awaitReply(of: handOver, every: .max, from: .max) { _ in } }
+    }
+
+    package var shellSeat: ShellSeat {
+        get { cluster.shellSeat }
+        set { cluster.shellSeat = newValue }
+    }
+
+    package mutating func markShell(at node: String?) { cluster.markShell(at: node) }
+
+    package mutating func admitShell(to node: String, isLoopback: Bool) {
+        if cluster.servers.isInUse { cluster.admitShell(to: node, isLoopback: isLoopback) }
+    }
+
     private mutating func write(_ arguments: ServerArguments) throws(CommandError) -> BSONValue {
         let path = try arguments.text(1, "a path")
         let text = try arguments.text(2, "the file's text")
-        var changed = cluster
-        for host in try arguments.hosts() { try changed.putFile(text, as: path, on: host) }
-        changed.noteServerCall("write \(path) \(text)")
-        cluster = changed
+        try changeHosts("write \(path) \(text)") { (cluster) throws(CommandError) in
+            for host in try arguments.hosts() { try cluster.putFile(text, as: path, on: host) }
+        }
         return ["ok": 1]
     }
 
@@ -48,14 +81,16 @@ extension Sandbox {
         cluster.noteServerCall("start \(host) \(line)")
         advance(to: now + Self.startingTime)
         let process = cluster.servers.processes[index]
-        return [
+        var reply: BSONDocument = [
             "ok": 1, "process": .string(process.name), "pid": .int32(Int32(process.pid)),
             "listening": .bool(process.isListening),
         ]
+        if let notice = process.notices.first { reply.append("note", .string(notice)) }
+        return .document(reply)
     }
 
     /// A process on an empty disk is up after about a second.
-    private static let startingTime: Micros = .seconds(1)
+    package static let startingTime: Micros = .seconds(1)
 }
 
 /// The arguments of a call to a method of `servers`.

@@ -97,6 +97,7 @@ package struct ErrorCode: Sendable {
     package static let ambiguousIndexKeyPattern = ErrorCode(181, "AmbiguousIndexKeyPattern")
     package static let primarySteppedDown = ErrorCode(189, "PrimarySteppedDown")
     package static let invalidIndexSpecificationOption = ErrorCode(197, "InvalidIndexSpecificationOption")
+    package static let shardingStateNotInitialized = ErrorCode(203, "ShardingStateNotInitialized")
     package static let incompleteTransactionHistory = ErrorCode(217, "IncompleteTransactionHistory")
     package static let queryFeatureNotAllowed = ErrorCode(224, "QueryFeatureNotAllowed")
     package static let transactionTooOld = ErrorCode(225, "TransactionTooOld")

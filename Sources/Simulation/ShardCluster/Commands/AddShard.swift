@@ -18,7 +18,7 @@ extension Cluster {
     /// one.
     mutating func addShard(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         if servers.isInUse { return try addStartedSet(request) }
-        let arguments = try CommandArguments(request, fields: ["name", "maxSize"])
+        let arguments = try addShardArguments(request)
         let set = try arguments.subject()
         if set.contains("/") || set.contains(":") || isNode(set) { return try addRunningSet(set, arguments) }
         guard Self.isSetName(set) else { throw .badValue("Invalid replica set name: '\(set)'") }
@@ -36,6 +36,13 @@ extension Cluster {
         let operation = operations.open(.addingShard(AddShardRequest(replicaSet: set, shard: name, began: now)))
         events.schedule(.replicaSetReady(operation), at: now + CommandCosts.replicaSetStart + CommandCosts.addShard)
         return .waiting(operation)
+    }
+
+    func addShardArguments(_ request: CommandRequest) throws(CommandError) -> CommandArguments {
+        if rules.refusesShardMaxSize, request.document.contains("maxSize") {
+            throw .invalidOptions("addShard no longer supports maxSize field")
+        }
+        return try CommandArguments(request, fields: ["name", "maxSize"])
     }
 
     /// Runs once the set has a primary: the config servers add it as a shard.

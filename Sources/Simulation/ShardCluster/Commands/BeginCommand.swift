@@ -31,6 +31,7 @@ extension Cluster {
             guard let definition = request.definition else { throw UnavailableCommands.error(for: request) }
             try definition.check(request)
             try authorize(request)
+            if servers.isInUse { try requireShardServers(for: request) }
             if request.database == "local" { try checkUseOfLocal(request) }
             if definition.traits.contains(.refusesViews) { try requireNoView(try request.namespace()) }
             let generic = GenericFields(request.document)

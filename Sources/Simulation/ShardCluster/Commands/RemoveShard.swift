@@ -28,10 +28,8 @@ extension Cluster {
         let remaining = remaining(on: id)
         let reply: BSONDocument = [
             "msg": "draining started successfully", "state": "started", "shard": .string(self[id].name),
-            "note": .string(Self.note), "dbsToMove": .array(remaining.databases.map(BSONValue.string)),
-            "collectionsToMove": .array(remaining.collections.map(BSONValue.string)),
         ]
-        return .reply(success(reply), latency: CommandCosts.removeShard)
+        return .reply(success(remaining.appended(to: reply)), latency: CommandCosts.removeShard)
     }
 
     private func requireNoZoneDepends(on id: ShardID) throws(CommandError) {
@@ -49,17 +47,19 @@ extension Cluster {
             "jumboChunks": .int64(Int64(remaining.jumbo)),
         ]
         let reply: BSONDocument = [
-            "msg": "draining ongoing", "state": "ongoing", "remaining": .document(counts), "note": .string(Self.note),
-            "dbsToMove": .array(remaining.databases.map(BSONValue.string)),
-            "collectionsToMove": .array(remaining.collections.map(BSONValue.string)),
+            "msg": "draining ongoing", "state": "ongoing", "remaining": .document(counts),
         ]
-        return .reply(success(reply), latency: CommandCosts.catalogRead)
+        return .reply(success(remaining.appended(to: reply)), latency: CommandCosts.catalogRead)
     }
 
-    private mutating func completeRemoval(of id: ShardID) -> CommandOutcome {
+    mutating func markRemoved(_ id: ShardID) {
         shards[id.slot].state = .removed
         shards[id.slot].collections = NamespaceMap()
         shards[id.slot].orphans = []
+    }
+
+    private mutating func completeRemoval(of id: ShardID) -> CommandOutcome {
+        markRemoved(id)
         logConfigChange("removeShard", "", details: ["shard": .string(self[id].name)])
         let reply: BSONDocument = [
             "msg": "removeshard completed successfully", "state": "completed", "shard": .string(self[id].name),
@@ -77,6 +77,14 @@ extension Cluster {
         var databases: [String] = []
         /// Unsharded collections, whether they were moved here or belong to one of `databases`.
         var collections: [String] = []
+
+        fileprivate func appended(to reply: BSONDocument) -> BSONDocument {
+            var reply = reply
+            if !databases.isEmpty || !collections.isEmpty { reply.append("note", .string(Cluster.note)) }
+            reply.append("dbsToMove", .array(databases.map(BSONValue.string)))
+            reply.append("collectionsToMove", .array(collections.map(BSONValue.string)))
+            return reply
+        }
     }
 
     func remaining(on id: ShardID) -> Remaining {

@@ -5,7 +5,7 @@ struct ShardSeeds: Sendable {
     let text: String
     /// Nil for a single host.
     let set: String?
-    let hosts: [String]
+    var hosts: [String]
     /// The name wanted for the shard.
     let name: String?
 

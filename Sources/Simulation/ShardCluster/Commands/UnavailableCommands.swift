@@ -48,7 +48,7 @@ enum UnavailableCommands {
             + "killAllSessionsByPattern lockInfo! logRotate! mapReduce mapreduce planCacheClear planCacheClearFilters "
             + "planCacheListFilters planCacheSetFilter removeQuerySettings! rotateCertificates! rotateFTDC! "
             + "setFeatureCompatibilityVersion! setIndexCommitQuorum setProfilingFilterGlobally setQuerySettings! "
-            + "setUserWriteBlockMode shutdown! splitVector startRecordingTraffic stopRecordingTraffic "
+            + "setUserWriteBlockMode splitVector startRecordingTraffic stopRecordingTraffic "
             + "validateDBMetadata waitForFailPoint!")
 
     private static let onRouters = table(

@@ -11,7 +11,12 @@ extension Cluster {
             }
             return self[set].remove(member)
         }
-        scheduleElectionTimer(of: member, in: set)
+        guard contactInterval(configuration.settings) < configuration.settings.heartbeatInterval else {
+            return scheduleElectionTimer(of: member, in: set)
+        }
+        // The last heartbeats may be older than the new timeout.
+        scheduleHeartbeats(of: member, in: set, after: 0)
+        setElectionTimer(of: member, in: set, to: now + configuration.settings.electionTimeout)
     }
 
     /// Schedules the end of an initial sync, by the size of the set's data.
@@ -25,7 +30,9 @@ extension Cluster {
 
     /// Completes an initial sync, or retries later if the member is down or has no sync source.
     mutating func endInitialSync(of member: Int, in set: SetRef) {
-        guard case .startingUp(let start) = self[set, member].role else { return }
+        guard self[set].members.indices.contains(member), case .startingUp(let start) = self[set, member].role else {
+            return
+        }
         switch set {
         case .shard(let shard):
             guard self[set, member].isResponsive, initialSyncSource(of: member, on: shard) != nil else {
@@ -75,6 +82,11 @@ extension Cluster {
         guard !self[set, member].isDown else { return }
         self[set].admit(member, in: configuration.version.term, at: now)
         resetElectionState(of: member, in: set)
+        if self[set, member].hasStaleFiles, case .shard(let shard) = set {
+            let history = self[shard].history.id
+            self[set].follow(history, member)
+            return self[set].markTooStale(member, keepsFiles: true)
+        }
         if !self[set, member].isArbiter { startInitialSync(of: member, in: set) }
     }
 }

@@ -31,7 +31,7 @@ extension Cluster {
         var election = ElectionState(
             frozenUntil: previous.frozenUntil, candidate: previous.candidate, participant: previous.participant)
         for other in self[set].members.indices {
-            let heard = max(0, now - Micros(generator.below(UInt64(max(1, settings.heartbeatInterval)))))
+            let heard = max(0, now - Micros(generator.below(UInt64(max(1, contactInterval(settings))))))
             var peer = newPeer(other, of: member, in: set, isUp: !self[set, other].isDown, lastAnswer: heard)
             peer.lastRequest = heard
             election.peers.append(peer)
@@ -43,7 +43,7 @@ extension Cluster {
             election.electionDue = heard + settings.electionTimeout + electionJitter(in: set)
         }
         self[set].resetElectionState(of: member, to: election)
-        let first = Micros(generator.below(UInt64(max(1, settings.heartbeatInterval))))
+        let first = Micros(generator.below(UInt64(max(1, contactInterval(settings)))))
         scheduleHeartbeats(of: member, in: set, after: first)
         scheduleElectionTimer(of: member, in: set)
     }

@@ -36,7 +36,10 @@ extension Cluster {
     mutating func scheduleElectionTimer(of member: Int, in set: SetRef) {
         guard read(set, { $0.isDisturbed }), let due = nextDue(of: member, in: set), due != .max else { return }
         if let pending = self[set, member].election.timerDue, pending <= due { return }
-        let time = max(due, now)
+        setElectionTimer(of: member, in: set, to: max(due, now))
+    }
+
+    mutating func setElectionTimer(of member: Int, in set: SetRef, to time: Micros) {
         write(set) { $0.setTimer(of: member, to: time) }
         schedule(.timer(set, UInt8(member), round: round(of: set)), after: time - now)
     }

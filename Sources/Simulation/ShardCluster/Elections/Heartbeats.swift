@@ -11,10 +11,20 @@ extension Cluster {
     /// Sends a member's heartbeats at the end of its heartbeat interval.
     mutating func sendHeartbeats(of member: Int, in set: SetRef, round: UInt32) {
         guard isCurrentRound(round, of: set), self[set, member].sendsHeartbeats(at: now) else { return }
-        scheduleHeartbeats(of: member, in: set, after: read(set) { $0.settings(of: member).heartbeatInterval })
+        scheduleHeartbeats(of: member, in: set, after: contactInterval(read(set) { $0.settings(of: member) }))
         guard !self[set, member].isPaused else { return }
         sendHeartbeatsToAll(member, in: set)
         if read(set, { $0.primary }) == member { settle(set) }
+    }
+
+    /// On a server, replication also keeps members in contact, twice per election timeout. More heartbeats stand in for
+    /// that where the regular ones would come too late.
+    func contactInterval(_ settings: SetSettings) -> Micros {
+        let margin: Micros = .milliseconds(100)
+        guard rules.keepsContactWithinTimeout, settings.electionTimeout < settings.heartbeatInterval + margin else {
+            return settings.heartbeatInterval
+        }
+        return min(settings.heartbeatInterval, max(margin, settings.electionTimeout / 2))
     }
 
     /// Schedules the next round of heartbeats, which replaces a pending one.

@@ -16,11 +16,14 @@ extension Cluster {
     /// Starts a process on its old data files; `processUp` follows when they are open.
     mutating func restart(_ member: Int, in set: SetRef) {
         disturb(set)
+        membershipChanges += 1
         schedule(.processUp(set, UInt8(member)), after: ElectionTimes.processStart)
     }
 
     /// Finishes the startup of a process, which has now loaded its configuration.
     mutating func processUp(_ member: Int, in set: SetRef) {
+        // The process may have been stopped again meanwhile.
+        if servers.isInUse, rules.runsHostsLikeServers, process(of: member, in: set)?.isListening != true { return }
         guard self[set, member].isDown else { return }
         self[set].start(member, at: now)
         addToTimeline(.memberUp, set, member)

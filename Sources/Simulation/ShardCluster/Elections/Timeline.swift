@@ -53,6 +53,12 @@ package struct Timeline: Sendable, Hashable {
         entries.append(entry)
     }
 
+    /// Also removes the faults, which may name the set's members.
+    mutating func removeEntries(of set: SetRef) {
+        entries = PersistentArray(entries.filter { $0.set != set && $0.set != nil })
+        leaders.removeAll { $0.set == set }
+    }
+
     /// The primary of a set before the oldest entry: its first member, unless earlier entries were dropped.
     package func firstPrimary(of set: SetRef) -> Int? {
         guard let known = leaders.first(where: { $0.set == set }) else { return 0 }
@@ -80,6 +86,10 @@ package struct Timeline: Sendable, Hashable {
 
 extension Cluster {
     mutating func addToTimeline(_ kind: TimelineEntry.Kind, _ set: SetRef? = nil, _ member: Int? = nil) {
+        switch kind {
+        case .initiated, .reconfigured, .memberDown: membershipChanges += 1
+        default: break
+        }
         switch kind {
         case .faultBegan where hidesFaults, .faultEnded where hidesFaults: break
         default: timeline.append(TimelineEntry(time: now, set: set, member: member, kind: kind))

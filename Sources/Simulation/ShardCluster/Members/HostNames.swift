@@ -17,6 +17,8 @@ enum HostNames {
     /// "host:port" without the port.
     static func host(of address: String) -> String { String(address.prefix { $0 != ":" }) }
 
+    static func port(of address: String) -> Int? { Int(address.drop { $0 != ":" }.dropFirst()) }
+
     static func isLocal(_ address: String) -> Bool { ["localhost", "127.0.0.1"].contains(host(of: address)) }
 
     /// Replaces `localhost` in an address with `host`, so that other hosts can reach it.

@@ -29,6 +29,8 @@ package struct Member: Sendable, Hashable {
     package internal(set) var tier: String?
     /// Stopped by SIGSTOP: the process does not respond, and later continues where it was.
     package internal(set) var isPaused = false
+    /// It fell off the oplog on a host, where only an empty data directory makes it sync again.
+    var hasStaleFiles: Bool = false
     package internal(set) var ballot = Ballot()
     /// The version of the configuration that it uses.
     package internal(set) var installed = SetConfiguration.Version(term: 1, number: 1)

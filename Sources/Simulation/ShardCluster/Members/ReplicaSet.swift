@@ -16,6 +16,8 @@ package struct ReplicaSet: Sendable, Hashable {
     package private(set) var members: [Member]
     /// Its elections and replication are simulated event by event; see `Cluster.disturb`.
     package private(set) var isDisturbed = false
+    /// Whether the data files of a member were ever removed.
+    private(set) var hasLostData: Bool = false
     /// `settings.replicaSetId`.
     package let id: ObjectID
 
@@ -199,6 +201,18 @@ extension ReplicaSet {
             members[member].isArbiter ? .arbiter : hasData ? .secondary(syncSource: nil) : .startingUp(since: now)
     }
 
+    /// A member that is down loses its data.
+    mutating func wipe(_ member: Int) {
+        hasLostData = true
+        members[member].applied = .none
+        members[member].durable = .none
+        members[member].hasStaleFiles = false
+        members[member].replication = ReplicationState()
+        for other in members.indices where members[other].replication.known.indices.contains(member) {
+            members[other].replication.known[member] = .none
+        }
+    }
+
     mutating func pause(_ member: Int) { members[member].isPaused = true }
 
     mutating func resume(_ member: Int) {
@@ -347,7 +361,7 @@ extension ReplicaSet {
 extension ReplicaSet {
     /// All members that are up apply an entry at once, as in a calm set.
     mutating func advance(to point: OpTime) {
-        for index in members.indices {
+        for index in members.indices where !members[index].hasStaleFiles {
             if case .down = members[index].role { continue }
             members[index].applied = point
             members[index].durable = point
@@ -402,6 +416,7 @@ extension ReplicaSet {
     mutating func apply(upTo point: OpTime, of history: HistoryID, at member: Int) {
         members[member].applied = point
         members[member].durable = point
+        members[member].hasStaleFiles = false
         follow(history, member)
     }
 
@@ -424,7 +439,10 @@ extension ReplicaSet {
 
     mutating func learnCommitPoint(_ point: OpTime, at member: Int) { members[member].replication.committed = point }
 
-    mutating func markTooStale(_ member: Int) { members[member].role = .recovering }
+    mutating func markTooStale(_ member: Int, keepsFiles: Bool) {
+        members[member].role = .recovering
+        members[member].hasStaleFiles = keepsFiles
+    }
 
     mutating func startRollback(of member: Int, at now: Micros) { members[member].role = .rollback(since: now) }
 

@@ -65,8 +65,9 @@ extension ReplicaSet {
 
     package var configVersion: Int { configuration.version.number }
 
-    /// Whether a reconfiguration was forced lately. As the server's manual warns, Raft's guarantees then do not hold.
-    var wasForced: Bool { configurations.contains { $0.version.term < 0 } }
+    /// Whether a reconfiguration was forced lately, or data files were removed.
+    /// As the server's manual warns, Raft's guarantees then do not hold.
+    var wasForced: Bool { hasLostData || configurations.contains { $0.version.term < 0 } }
 
     /// The configuration that a member uses.
     package func configuration(of member: Int) -> SetConfiguration {

@@ -31,7 +31,11 @@ extension Cluster {
             tierUpdate?.isInProgress != true
         else { return false }
         if case .secondary = self[shard, member].role {
-            shards[shard.slot].replicaSet.markTooStale(member)
+            shards[shard.slot].replicaSet.markTooStale(
+                member, keepsFiles: servers.isInUse && rules.runsHostsLikeServers)
+            if let process = place(.member(.shard(shard), member)) {
+                note("Too stale to catch up. Entering maintenance mode", process)
+            }
             addToTimeline(.tooStale, .shard(shard), member)
         }
         return true

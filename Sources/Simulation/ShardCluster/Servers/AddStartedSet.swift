@@ -5,9 +5,14 @@ import SimKernel
 extension Cluster {
     /// addShard of a manually started replica set, with the checks of the config servers' primary.
     mutating func addStartedSet(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(request, fields: ["name", "maxSize"])
-        let seeds = try ShardSeeds(arguments.subject(), named: arguments.string("name"))
-        if let local = seeds.hosts.first(where: HostNames.isLocal) {
+        let arguments = try addShardArguments(request)
+        var seeds = try ShardSeeds(arguments.subject(), named: arguments.string("name"))
+        // If the router finds its config servers on localhost, so does the cluster find its shards.
+        if rules.runsHostsLikeServers, let router = server(at: request.node).map({ servers.processes[$0] }),
+            router.line.configHosts.allSatisfy(HostNames.isLocal)
+        {
+            seeds.hosts = seeds.hosts.map { HostNames.resolved($0, on: router.host) }
+        } else if let local = seeds.hosts.first(where: HostNames.isLocal) {
             throw .invalidOptions(
                 "Can't use localhost as a shard since all shards need to communicate. Either use all shards and "
                     + "configdbs in localhost or all in actual IPs. host: \(local) isLocalHost:1")
@@ -65,7 +70,7 @@ extension Cluster {
     }
 
     private func standaloneError(_ host: String) -> CommandError {
-        guard let found = servers.processes.first(where: { $0.name == host }), found.isListening else {
+        guard let found = servers.process(at: host), found.isListening else {
             return .unreachableShard(host)
         }
         if found.line.program == .mongos { return .illegalOperation("cannot add a mongos as a shard") }
@@ -79,7 +84,7 @@ extension Cluster {
     private func setFound(_ name: String, by hosts: [String]) -> SetRef? {
         guard let config = server(at: .config) else { return nil }
         for host in hosts {
-            guard let found = servers.processes.first(where: { $0.name == host }),
+            guard let found = servers.process(at: host),
                 case .member(let set, _) = found.place, self[set].name == name,
                 isOpen(host, to: config), let primary = self[set].primary,
                 isOpen(self[set, primary].host, to: config)

@@ -2,7 +2,7 @@ extension Cluster {
     /// Attaches a process to a member, unless it is missing or has the wrong role or set name.
     mutating func attachProcess(to member: Int, in set: SetRef) {
         let host = self[set, member].host
-        guard let index = servers.processes.firstIndex(where: { $0.name == host }), fits(index, in: set) else {
+        guard let index = servers.index(at: host), fits(index, in: set) else {
             return self[set].markMissing(member, at: now)
         }
         servers.processes[index].place = .member(set, member)
@@ -14,6 +14,9 @@ extension Cluster {
         guard servers.isInUse else { return }
         for member in self[set].members.indices where process(of: member, in: set) == nil {
             attachProcess(to: member, in: set)
+            if rules.runsHostsLikeServers, self[set, member].isDown, process(of: member, in: set) != nil {
+                restart(member, in: set)
+            }
         }
     }
 
@@ -21,13 +24,31 @@ extension Cluster {
     mutating func joinExpectedSet(_ index: Int) {
         let sets = [SetRef.config] + shards.map { .shard($0.id) }
         for set in sets where fits(index, in: set) {
-            let name = servers.processes[index].name
-            guard let member = self[set].members.firstIndex(where: { $0.host == name && $0.isConfigured }) else {
-                continue
-            }
-            servers.processes[index].place = .member(set, member)
-            return
+            if takePlace(index, in: set) != nil { return }
         }
+    }
+
+    /// Lets empty processes join that were started while no member was running.
+    mutating func admitWaitingProcesses(to set: SetRef) {
+        for index in servers.processes.indices where fits(index, in: set) {
+            if let member = takePlace(index, in: set) { restart(.member(set, member)) }
+        }
+    }
+
+    private mutating func takePlace(_ index: Int, in set: SetRef) -> Int? {
+        let own = servers.index(at: servers.processes[index].name)
+        guard let member = self[set].members.firstIndex(where: { $0.isConfigured && servers.index(at: $0.host) == own })
+        else { return nil }
+        if rules.runsHostsLikeServers {
+            // An empty process learns the configuration from a running member.
+            guard servers.members(of: set).contains(where: { servers.processes[$0].isListening }) else { return nil }
+            if let old = place(.member(set, member)) {
+                servers.processes[old].place = nil
+                self[set].wipe(member)
+            }
+        }
+        servers.processes[index].place = .member(set, member)
+        return member
     }
 
     /// Whether a process has the set's name and role, belongs to no set yet, and can authenticate with the members.

@@ -8,6 +8,16 @@ extension Cluster {
         var request = given
         guard let index = server(at: request.node) else { return refuse(Self.connectionRefused) }
         request.client = connection(of: request.client, to: index)
+        let login = clients.users(of: request.client)
+        defer {
+            // A driver that is connected to a set logs in to each member.
+            if rules.runsHostsLikeServers, clients.users(of: request.client) != login {
+                let users = clients.users(of: request.client)
+                for other in processes(behind: request.node) {
+                    clients[connection(of: given.client, to: other)].users = users
+                }
+            }
+        }
         switch request.node {
         case .server(let index): return begin(request, onUninitiated: index)
         case .primary(let shard), .member(let shard, _):
@@ -19,7 +29,7 @@ extension Cluster {
     }
 
     /// The ID of a client's connection to a process. A retried command already has one.
-    private func connection(of client: ClientID, to index: Int) -> ClientID {
+    func connection(of client: ClientID, to index: Int) -> ClientID {
         guard (0..<Self.clients).contains(client.number) else { return client }
         return ClientID((1 + client.number) * Self.clients + Int32(index))
     }
@@ -66,8 +76,20 @@ extension Cluster {
     private static let standaloneStoresNothing = CommandError.commandNotSupported(
         "A mongod without --replSet keeps no data in this sandbox: start it with --replSet, or talk to a router")
 
+    /// Refuses a router's command if it needs a shard whose primary was restarted without `--shardsvr`.
+    func requireShardServers(for request: CommandRequest) throws(CommandError) {
+        guard request.isOnRouter, rules.runsHostsLikeServers, let target = request.definition?.target else { return }
+        let plain = activeShards.filter { self[$0].replicaSet.primary != nil && !isShardServer(.primary($0)) }
+        guard !plain.isEmpty, let name = try? request.namespace() else { return }
+        let needed = catalog.collections[name].map { shards(of: target, request, in: $0.table) } ?? owners(of: name)
+        guard needed.contains(where: plain.contains) else { return }
+        throw CommandError(
+            .shardingStateNotInitialized,
+            "Cannot accept sharding commands if sharding state has not been initialized with a shardIdentity document")
+    }
+
     /// Whether a node has access control.
-    func requiresLogin(_ node: NodeAddress) -> Bool {
+    package func requiresLogin(_ node: NodeAddress) -> Bool {
         guard servers.isInUse else { return topology.authorization }
         return server(at: node).map { servers.processes[$0].line.auth } ?? false
     }

@@ -10,24 +10,10 @@ struct ConfigurationFile {
     private let program: ServerProgram
     /// Options with their values; a flag has none.
     private(set) var options: [(name: String, value: String?)] = []
-
-    /// Maps each setting that takes a value to its command-line option.
-    private static let values: [String: String] = [
-        "net.bindIp": "bind_ip", "net.maxIncomingConnections": "maxConns", "net.port": "port",
-        "processManagement.pidFilePath": "pidfilepath", "replication.localPingThresholdMs": "localThreshold",
-        "replication.oplogSizeMB": "oplogSize", "replication.replSetName": "replSet",
-        "security.clusterAuthMode": "clusterAuthMode", "security.keyFile": "keyFile", "sharding.configDB": "configdb",
-        "storage.dbPath": "dbpath", "storage.engine": "storageEngine",
-        "storage.wiredTiger.engineConfig.cacheSizeGB": "wiredTigerCacheSizeGB", "systemLog.path": "logpath",
-    ]
-    /// Maps each boolean setting to its command-line flag.
-    private static let flags: [String: String] = [
-        "net.bindIpAll": "bind_ip_all", "net.ipv6": "ipv6", "processManagement.fork": "fork",
-        "storage.directoryPerDB": "directoryperdb", "systemLog.logAppend": "logappend", "systemLog.quiet": "quiet",
-    ]
+    private(set) var ignored: [String] = []
 
     /// - Throws: the message that the program prints before it exits.
-    init(_ text: String, of program: ServerProgram) throws(CommandError) {
+    init(_ text: String, of program: ServerProgram, known: [ServerOption]) throws(CommandError) {
         self.program = program
         var seen: [String] = []
         for (setting, value) in try Self.settings(text, program) {
@@ -35,27 +21,33 @@ struct ConfigurationFile {
                 throw .badOptions("Error parsing YAML config: duplicate key: \(setting)", program)
             }
             seen.append(setting)
-            try add(setting, value)
+            if let option = known.first(where: { $0.matches(setting: setting) }) {
+                try add(option, setting, value)
+            } else {
+                try add(setting, value)
+            }
         }
     }
 
-    private mutating func add(_ setting: String, _ value: String) throws(CommandError) {
-        if let name = Self.flags[setting], ServerOption.named(name, of: program) != nil {
+    private mutating func add(_ option: ServerOption, _ setting: String, _ value: String) throws(CommandError) {
+        guard option.support != .unavailable else { throw .unavailableOption(setting) }
+        if option.support == .ignored { ignored.append(setting) }
+        if option.kind == .flag {
             guard ["true", "false"].contains(value) else {
                 throw .badOptions("Expected boolean switch but found string: \(value) for option: \(setting)", program)
             }
-            if value == "true" { options.append((name, nil)) }
+            if value == "true" { options.append((option.name, nil)) }
             return
         }
-        if let name = Self.values[setting], let option = ServerOption.named(name, of: program) {
-            guard option.kind != .number || (option.takesFraction ? Double(value) != nil : Int(value) != nil) else {
-                let type = option.takesFraction ? "double" : "int"
-                throw .badOptions(
-                    "Error parsing option \"\(setting)\" as \(type): Did not consume whole string.", program)
-            }
-            options.append((name, value))
-            return
+        guard option.kind != .number || (option.takesFraction ? Double(value) != nil : Int(value) != nil) else {
+            let type = option.takesFraction ? "double" : "int"
+            throw .badOptions("Error parsing option \"\(setting)\" as \(type): Did not consume whole string.", program)
         }
+        options.append((option.name, value))
+    }
+
+    /// Adds a setting whose value decides which option it stands for.
+    private mutating func add(_ setting: String, _ value: String) throws(CommandError) {
         switch setting {
         case "sharding.clusterRole" where program == .mongod:
             guard ["configsvr", "shardsvr"].contains(value) else {
@@ -71,6 +63,7 @@ struct ConfigurationFile {
             guard ["file", "syslog"].contains(value) else {
                 throw .serverFailed("BadValue: systemLog.destination expects one of 'syslog' or 'file'")
             }
+            if value == "syslog" { options.append((value, nil)) }
         case _ where setting.hasPrefix("setParameter."):
             options.append(("setParameter", "\(setting.dropFirst("setParameter.".count))=\(value)"))
         default: throw .badOptions("Unrecognized option: \(setting)", program)

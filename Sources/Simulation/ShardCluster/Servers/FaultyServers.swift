@@ -6,7 +6,9 @@ extension Cluster {
     }
 
     mutating func serverStarted(_ node: NodeID) {
-        guard let index = server(of: node), servers.processes[index].state == .stopped else { return }
+        guard let index = server(of: node), servers.processes[index].state == .stopped, servers.isListed(index) else {
+            return
+        }
         servers.processes[index].state = .running
         servers.processes[index].pid = servers.takePID()
         servers.processes[index].startedAt = now

@@ -26,7 +26,7 @@ extension Cluster {
         }
         if isConfig { try requireConfigServers(configuration) }
         try requireRole(own.line.role, isConfig: isConfig)
-        guard let initiator = configuration.entries.firstIndex(where: { $0.host == own.name }) else {
+        guard let initiator = configuration.entries.firstIndex(where: { isAddress($0.host, of: index) }) else {
             throw .invalidReplicaSetConfig(
                 "No host described in new configuration with {version: \(configuration.version), term: 0} for replica "
                     + "set \(name) maps to this node")
@@ -49,6 +49,10 @@ extension Cluster {
             ] : ["ok": 1]
         if isConfig { reply.append("lastCommittedOpTime", .timestamp(clock.latest)) }
         return reply
+    }
+
+    private func isAddress(_ address: String, of index: Int) -> Bool {
+        address == servers.processes[index].name || servers.index(at: address) == index
     }
 
     /// Parses a first configuration, and reports every failed check as InvalidReplicaSetConfig.
@@ -94,7 +98,9 @@ extension Cluster {
             throw .invalidReplicaSetConfig(
                 "Nodes being used for config servers must be started with the --configsvr flag")
         }
-        guard isConfig, !configServers.members.isEmpty else { return }
+        guard isConfig, !configServers.members.isEmpty,
+            !configServers.hasLostData || !servers.members(of: .config).isEmpty
+        else { return }
         throw .commandNotSupported(
             "This sandbox has one set of config servers, \(configServers.name), which already exists. Add members "
                 + "with rs.add, or undo.")
@@ -104,14 +110,17 @@ extension Cluster {
     private func requireReachableEmptyMembers(for configuration: ConfigurationDocument, by index: Int)
         throws(CommandError)
     {
-        let own = servers.processes[index]
+        let found = configuration.entries.compactMap { servers.index(at: $0.host) }
+        guard Set(found).count == found.count else {
+            throw .invalidReplicaSetConfig("Several hosts in the new configuration map to the same node")
+        }
         var failures: [String] = []
-        for entry in configuration.entries where entry.host != own.name {
+        for entry in configuration.entries where !isAddress(entry.host, of: index) {
             if let refusal = refusal(of: entry.host, by: index) {
                 failures.append("\(entry.host) failed with \(refusal)")
                 continue
             }
-            guard let other = servers.processes.first(where: { $0.name == entry.host }) else { continue }
+            guard let other = servers.process(at: entry.host) else { continue }
             guard other.line.program == .mongod else {
                 failures.append("\(entry.host) failed with no such command: 'replSetHeartbeat'")
                 continue
@@ -140,13 +149,20 @@ extension Cluster {
     private mutating func begin(
         _ configuration: ConfigurationDocument, initiator: Int, isConfig: Bool, oplogBytes: Int64?
     ) throws(CommandError) {
+        guard shards.count < ServerRegistry.setLimit else {
+            throw .badValue("A sandbox can initiate at most \(ServerRegistry.setLimit) replica sets.")
+        }
+        if isConfig, configServers.hasLostData { try discardLostCluster() }
         let first = OpTime(timestamp: clock.tick(at: now), term: 0)
         let replicaSet = ReplicaSet(
             initiated: configuration, by: initiator, tier: topology.tier,
             id: configuration.replicaSetID ?? clock.objectID(at: now), at: now, first: first)
         let set: SetRef
         if isConfig {
+            // Pending events of earlier config servers must not reach the new ones.
+            let round = round(of: .config)
             configServers = replicaSet
+            configServers.disturbance.round = round
             set = .config
         } else {
             let id = ShardID(shards.count)

@@ -6,13 +6,12 @@ extension Cluster {
     func refusal(of given: String, by index: Int) -> String? {
         let own = servers.processes[index]
         let address = HostNames.resolved(given, on: own.host)
-        let host = HostNames.host(of: address)
-        guard servers.hosts.contains(host) else {
+        guard let host = servers.host(named: HostNames.host(of: address)) else {
             return "Error connecting to \(address) :: caused by :: Could not find address for \(address): "
                 + "SocketException: onInvoke :: caused by :: Host not found (authoritative)"
         }
-        guard let other = servers.processes.first(where: { $0.name == address }), other.isListening,
-            other.host == own.host || other.line.listens(asHost: other.host)
+        guard let other = servers.process(at: address), other.isListening,
+            other.host == own.host || servers.listens(other, onLoopback: false)
         else {
             let port = address.drop { $0 != ":" }
             return "Error connecting to \(address) (\(servers.address(of: host))\(port)) :: caused by :: onInvoke :: "

@@ -6,7 +6,7 @@ extension Cluster {
         if text == "config", !configServers.members.isEmpty { return .config }
         if text == "mongos" { return defaultNode }
         if let shard = shardID(named: text) { return .primary(shard) }
-        return servers.hosts.contains(String(text.prefix { $0 != ":" })) ? .nowhere : nil
+        return servers.host(named: HostNames.host(of: text)) != nil ? .nowhere : nil
     }
 
     /// The address of a process as part of the cluster.
@@ -27,11 +27,25 @@ extension Cluster {
         case .server(let index): return index
         case .router(let router): return place(.router(router))
         case .member(let shard, let member): return place(.member(.shard(shard), member))
-        case .primary(let shard):
-            return self[shard].replicaSet.primary.flatMap { place(.member(.shard(shard), $0)) }
+        case .primary(let shard): return server(for: .shard(shard))
         case .configMember(let member): return place(.member(.config, member))
-        case .config: return configServers.primary.flatMap { place(.member(.config, $0)) }
+        case .config: return server(for: .config)
         case .nowhere: return nil
+        }
+    }
+
+    /// The primary of a set. During an election, a driver stays connected through any other member.
+    private func server(for set: SetRef) -> Int? {
+        if let primary = self[set].primary { return place(.member(set, primary)) }
+        return rules.runsHostsLikeServers ? servers.members(of: set).first { servers.processes[$0].isListening } : nil
+    }
+
+    /// The processes that a connection to an address may use over time.
+    func processes(behind node: NodeAddress) -> [Int] {
+        switch node {
+        case .primary(let shard): servers.members(of: .shard(shard))
+        case .config: servers.members(of: .config)
+        default: server(at: node).map { [$0] } ?? []
         }
     }
 

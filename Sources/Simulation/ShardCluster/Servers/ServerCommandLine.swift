@@ -32,16 +32,22 @@ package struct ServerCommandLine: Sendable, Hashable {
     /// The server parameter `enableLocalhostAuthBypass`.
     let hasLocalhostException: Bool
     private let oplogSize: String?
+    let cacheSizeGB: Double?
+    let logPath: String?
+    let pidFile: String?
+    package let forks: Bool
+    /// The options and settings that have no effect here, as they were written.
+    let ignoredOptions: [String]
 
     /// - Parameter file: The text of a file on the host; nil if there is none.
     /// - Throws: the message that the program prints before it exits.
-    init(_ text: String, file: (String) -> String?) throws(CommandError) {
+    init(_ text: String, rules: ClusterRules, file: (String) -> String?) throws(CommandError) {
         let words = try ServerOptionReader.words(text)
         guard let first = words.first else { throw .serverFailed("The command line is empty.") }
         guard let program = ServerProgram(rawValue: first.split(separator: "/").last.map(String.init) ?? first) else {
             throw .serverFailed("bash: \(first): command not found")
         }
-        let options = try ServerOptionReader(program, Array(words.dropFirst()), file: file)
+        let options = try ServerOptionReader(program, Array(words.dropFirst()), rules: rules, file: file)
         self.text = text
         self.program = program
         role = try Self.role(options)
@@ -55,6 +61,11 @@ package struct ServerCommandLine: Sendable, Hashable {
         allowsMultipleArbiters = ["true", "1"].contains(options.parameter("allowMultipleArbiters"))
         hasLocalhostException = !["false", "0"].contains(options.parameter("enableLocalhostAuthBypass"))
         oplogSize = options["oplogSize"]
+        cacheSizeGB = options["wiredTigerCacheSizeGB"].flatMap { Double($0) }
+        logPath = options["logpath"]
+        pidFile = options["pidfilepath"]
+        forks = options.has("fork")
+        ignoredOptions = options.ignored
         if options.has("bind_ip_all"), options.has("bind_ip") {
             throw .badOptions("BadValue: net.bindIp is not allowed when net.bindIpAll is specified", program)
         }
@@ -63,6 +74,14 @@ package struct ServerCommandLine: Sendable, Hashable {
             throw .badOptions("BadValue: \(setting) is not allowed when noauth is specified", program)
         }
         (configSet, configHosts) = try Self.configServers(options)
+        guard rules.runsHostsLikeServers else { return }
+        if forks, logPath == nil, !options.has("syslog") {
+            throw .badOptions("BadValue: --fork has to be used with --logpath or --syslog", program)
+        }
+        if auth, keyFile == nil, replicaSet != nil {
+            throw .badOptions(
+                "BadValue: security.keyFile is required when authorization is enabled with replica sets", program)
+        }
     }
 
     private static func role(_ options: ServerOptionReader) throws(CommandError) -> Role {
@@ -101,7 +120,7 @@ package struct ServerCommandLine: Sendable, Hashable {
         }
         throw .serverFailed(
             "BadValue: Cannot start a \(flag) as a standalone server. Please use the option --replSet to start the "
-                + "node as a replica set.")
+                + "node as a replica set.", exit: 2)
     }
 
     private static func configServers(_ options: ServerOptionReader) throws(CommandError) -> (String, [String]) {
@@ -131,10 +150,5 @@ package struct ServerCommandLine: Sendable, Hashable {
             throw .badOptions("BadValue: bad --oplogSize, arg must be greater than 0,found: \(megabytes)", program)
         }
         return Int64(megabytes) << 20
-    }
-
-    /// Whether other hosts can connect, not only localhost.
-    func listens(asHost host: String) -> Bool {
-        bindsAll || binds.contains { ["*", "0.0.0.0", "::", host].contains($0) }
     }
 }

@@ -4,7 +4,7 @@ import SimKernel
 
 extension Cluster {
     /// All started processes, for `servers.list()`.
-    package var serverDocuments: [BSONDocument] { servers.processes.map(document(of:)) }
+    package var serverDocuments: [BSONDocument] { servers.listed.map(document(of:)) }
 
     private func document(of process: ServerProcess) -> BSONDocument {
         var document: BSONDocument = [
@@ -49,12 +49,15 @@ extension Cluster {
     /// Writes a file to a host, with permissions for the server processes only.
     package mutating func putFile(_ text: String, as path: String, on host: String) throws(CommandError) {
         try requireHost(host)
-        try servers.put(text, as: path, on: host)
+        guard path.hasPrefix("/"), !path.hasSuffix("/"), path.utf8.count <= ServerRegistry.maxPathBytes else {
+            throw .badValue("\"\(path)\" is not a valid file path. Use an absolute path, such as /etc/mongo.key.")
+        }
+        try servers.put(.text(text), at: HostPath(path, on: host), isPrivate: true)
     }
 
     package func file(_ path: String, on host: String) throws(CommandError) -> String {
         try requireHost(host)
-        guard let text = servers.file(path, on: host) else {
+        guard let text = servers.text(at: HostPath(path, on: host, from: HostPath.home)) else {
             throw .badValue("cat: \(path): No such file or directory")
         }
         return text

@@ -4,6 +4,8 @@ import QueryLanguage
 struct ServerOptionReader {
     let program: ServerProgram
     private var values: [(name: String, value: String)] = []
+    private let known: [ServerOption]
+    private(set) var ignored: [String] = []
 
     /// Options that may be repeated.
     private static let repeatable = ["setParameter", "v", "verbose"]
@@ -11,9 +13,10 @@ struct ServerOptionReader {
     /// - Parameter file: The text of a file on the host; nil if there is none.
     /// - Throws: the program's message for an unknown, repeated, misplaced or incomplete option.
     init(
-        _ program: ServerProgram, _ words: [String], file: (String) -> String?
+        _ program: ServerProgram, _ words: [String], rules: ClusterRules, file: (String) -> String?
     ) throws(CommandError) {
         self.program = program
+        known = ServerOption.all(of: program, under: rules)
         var index = 0
         while index < words.count {
             let word = words[index]
@@ -24,10 +27,12 @@ struct ServerOptionReader {
             }
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
             let name = parts[0] == "-f" ? "config" : String(parts[0].drop { $0 == "-" })
-            let isWellFormed = parts[0].hasPrefix("--") || ["-f", "-v"].contains(parts[0])
-            guard let option = ServerOption.named(name, of: program), isWellFormed else {
+            let isWellFormed = parts[0].hasPrefix("--") || parts[0] == "-f" || name.allSatisfy { $0 == "v" }
+            guard let option = known.first(where: { $0.matches(name: name) }), isWellFormed else {
                 throw .badCommandLine("unrecognised option '\(parts[0])'", program)
             }
+            guard option.support != .unavailable else { throw .unavailableOption(parts[0]) }
+            if option.support == .ignored { ignored.append(parts[0]) }
             var value = parts.count == 2 ? parts[1] : nil
             if option.kind == .flag {
                 guard value == nil else {
@@ -54,7 +59,9 @@ struct ServerOptionReader {
             throw .badOptions("Error opening config file '\(path)': No such file or directory", program)
         }
         let given = values.map(\.name)
-        for (name, value) in try ConfigurationFile(text, of: program).options where !given.contains(name) {
+        let file = try ConfigurationFile(text, of: program, known: known)
+        ignored += file.ignored
+        for (name, value) in file.options where !given.contains(name) {
             values.append((name, value ?? ""))
         }
     }
@@ -80,6 +87,14 @@ struct ServerOptionReader {
     subscript(name: String) -> String? { values.first { $0.name == name }?.value }
 
     static let lengthLimit = 4_096
+
+    /// The inverse of `words`.
+    static func line(of words: [String]) -> String {
+        words.map { word in
+            guard word.isEmpty || word.contains(where: { $0.isWhitespace || "'\"".contains($0) }) else { return word }
+            return "'" + word.split(separator: "'", omittingEmptySubsequences: false).joined(separator: #"'"'"'"#) + "'"
+        }.joined(separator: " ")
+    }
 
     /// Splits at spaces outside of quotes. A backslash at the end of a line continues it.
     static func words(_ text: String) throws(CommandError) -> [String] {
@@ -120,6 +135,10 @@ extension CommandError {
     static func badOptions(_ what: String, _ program: ServerProgram) -> CommandError {
         CommandError(
             code: 2, codeName: "badOptions", message: what + "\ntry '\(program.rawValue) --help' for more information")
+    }
+
+    static func unavailableOption(_ name: String) -> CommandError {
+        serverFailed("\(name) is valid in MongoDB, but the sandbox does not support it.")
     }
 
     /// The last log line of a program that exits at startup.

@@ -1,66 +1,50 @@
-import QueryLanguage
+import BSON
 package import SimKernel
 
 /// The hosts of a cluster that the learner builds, with their files and processes.
 package struct ServerRegistry: Sendable, Hashable {
-    /// In the order of the sandbox's configuration.
-    package let hosts: [String]
+    /// In the order of the sandbox's configuration, then the containers.
+    package internal(set) var hosts: [String]
     /// Ordered by first start. Stopped processes stay in the list, with their data.
     package internal(set) var processes: [ServerProcess] = []
-    private(set) var files: [HostFile] = []
+    package internal(set) var containers: [Container] = []
+    var files: [HostFile] = []
+    /// The names by which all hosts reach `localhost`, in lower case.
+    var localNames: [String] = ["host.docker.internal"]
+    var rules: ClusterRules = ClusterRules()
     private var nextPID = 1_001
 
-    struct HostFile: Sendable, Hashable {
-        let host: String
-        let path: String
-        var text: String
-    }
-
     static let processLimit = 64
-    static let fileLimit = 128
-    static let fileBytes = 4_096
+    /// Includes the sets that have lost their data.
+    static let setLimit: Int = 256
 
     package init(hosts: [String]) { self.hosts = hosts }
 
     /// Whether the learner builds the cluster on hosts; false in a ready-made cluster.
     package var isInUse: Bool { !hosts.isEmpty }
 
-    func file(_ path: String, on host: String) -> String? {
-        files.first { $0.host == host && $0.path == path }?.text
-    }
-
-    mutating func put(_ text: String, as path: String, on host: String) throws(CommandError) {
-        guard path.hasPrefix("/"), path.count > 1, !path.hasSuffix("/"), path.utf8.count <= 200 else {
-            throw .badValue("\"\(path)\" is not a valid file path. Use an absolute path, such as /etc/mongo.key.")
-        }
-        guard text.utf8.count <= Self.fileBytes else {
-            throw .badValue("\(path) is larger than the limit of \(Self.fileBytes) bytes.")
-        }
-        if let index = files.firstIndex(where: { $0.host == host && $0.path == path }) {
-            files[index].text = text
-            return
-        }
-        guard files.count < Self.fileLimit else {
-            throw .badValue("The hosts of a sandbox can have at most \(Self.fileLimit) files.")
-        }
-        files.append(HostFile(host: host, path: path, text: text))
-    }
-
     mutating func takePID() -> Int {
         defer { nextPID += 1 }
         return nextPID
     }
 
-    /// The process given by "host:port", or by a host with exactly one.
-    func index(of text: String) -> Int? {
-        if let exact = processes.firstIndex(where: { $0.name == text }) { return exact }
-        let there = processes.indices.filter { processes[$0].host == text }
-        return there.count == 1 ? there[0] : nil
+    /// The processes, running or not, whose data belong to a set.
+    func members(of set: SetRef) -> [Int] {
+        processes.indices.filter { if case .member(set, _) = processes[$0].place { true } else { false } }
     }
 
     /// Adds the files and processes to a hash. A ready-made cluster has none, so its hash is unaffected.
     func hash(into trace: inout TraceHash) {
-        for file in files { for text in [file.host, file.path, file.text] { trace.combine(bytes: text.utf8) } }
+        for file in files {
+            for text in [file.location.host, file.location.path] { trace.combine(bytes: text.utf8) }
+            switch file.content {
+            case .text(let text): trace.combine(bytes: text.utf8)
+            case .documents(_, let bytes): trace.combine(Int64(bytes))
+            case .directory: break
+            }
+            if !file.isPrivate { trace.combine(1 as Int64) }
+        }
+        for container in containers { trace.combine(bytes: container.name.utf8) }
         for process in processes {
             trace.combine(bytes: process.name.utf8)
             trace.combine(bytes: process.line.text.utf8)
@@ -68,11 +52,6 @@ package struct ServerRegistry: Sendable, Hashable {
             trace.combine(process.state == .running ? 1 : process.state == .stopped ? 2 : 3 as Int64)
             trace.combine(process.place == nil ? 0 : 1 as Int64)
         }
-    }
-
-    /// A host's IP address, for messages.
-    func address(of host: String) -> String {
-        host.contains { $0 != "." && !$0.isNumber } ? "10.0.0.\(10 + (hosts.firstIndex(of: host) ?? 0))" : host
     }
 }
 
@@ -91,7 +70,7 @@ package struct ServerProcess: Sendable, Hashable {
         case router(Int)
     }
 
-    package let host: String
+    package internal(set) var host: String
     package internal(set) var line: ServerCommandLine
     package internal(set) var pid: Int
     package internal(set) var startedAt: Micros
@@ -99,6 +78,11 @@ package struct ServerProcess: Sendable, Hashable {
     package internal(set) var place: Place?
     /// The content of its key file when it started.
     var key: String?
+    /// Where its data files are; nil for a mongos, and once they are removed.
+    var data: HostPath?
+    var logFile: HostPath?
+    /// What to tell the learner about its last start.
+    package internal(set) var notices: [String] = []
     /// The newest lines, oldest first.
     package private(set) var log: [String] = []
 

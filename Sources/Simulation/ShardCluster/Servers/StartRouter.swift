@@ -36,8 +36,7 @@ extension Cluster {
                 if refusal == Self.noKey { reason = "Unauthorized: Command find requires authentication" }
                 continue
             }
-            let address = HostNames.resolved(host, on: servers.processes[index].host)
-            let found = servers.processes.first { $0.name == address }
+            let found = servers.process(at: host, from: servers.processes[index].host)
             if case .member(.config, _)? = found?.place { return nil }
         }
         return reason

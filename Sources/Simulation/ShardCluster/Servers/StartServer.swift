@@ -8,66 +8,114 @@ extension Cluster {
     /// - Throws: the message that the program prints before it exits; BadValue (2) for an unknown host.
     package mutating func startServer(_ text: String, on host: String) throws(CommandError) -> Int {
         try requireHost(host)
-        let line = try ServerCommandLine(text) { path in servers.file(path, on: host) }
-        if rules.appliesOplogSize { _ = try line.oplogBytes() }
-        let key = try line.keyFile.map { path throws(CommandError) in try readKey(path, on: host) }
-        try requireFree(line, on: host)
-        let index: Int
-        if let old = servers.processes.firstIndex(where: { $0.host == host && holdsData(of: $0, line) }) {
-            try requireSameSet(old, line)
-            servers.processes[old].line = line
-            servers.processes[old].key = key
-            servers.processes[old].pid = servers.takePID()
-            servers.processes[old].startedAt = now
-            servers.processes[old].state = .running
-            index = old
-        } else {
-            guard servers.processes.count < ServerRegistry.processLimit else {
-                throw .badValue("A sandbox runs at most \(ServerRegistry.processLimit) processes.")
-            }
-            servers.processes.append(
-                ServerProcess(host: host, line: line, pid: servers.takePID(), startedAt: now, key: key))
-            index = servers.processes.count - 1
+        let line = try ServerCommandLine(text, rules: rules) {
+            servers.text(at: HostPath($0, on: host, from: HostPath.home))
         }
+        return try start(line, on: host, in: HostPath.home)
+    }
+
+    /// Starts a process from a typed line, which also needs its directories to exist and its key file to be private.
+    package mutating func startServer(words: [String], on host: String, in directory: String) throws(CommandError)
+        -> Int
+    {
+        func path(_ text: String) -> HostPath { HostPath(text, on: host, from: directory) }
+        try requireHost(host)
+        let line = try ServerCommandLine(ServerOptionReader.line(of: words), rules: rules) {
+            servers.text(at: path($0))
+        }
+        if let log = line.logPath.map(path), log.parent.path != "/dev", (try? servers.requireWritable(log)) == nil {
+            throw .serverFailed(
+                "FileNotOpen: Can't initialize rotatable log file :: caused by :: Failed to open \(log.path)")
+        }
+        if let key = line.keyFile.map(path), servers.exists(key), !servers.isPrivate(key) {
+            throw .serverFailed("InvalidPath: permissions on \(key.path) are too open")
+        }
+        if line.program == .mongod, !servers.isDirectory(path(line.dbPath)) {
+            throw .serverFailed(
+                "NonExistentPath: Data directory \(line.dbPath) not found. Create the missing directory or specify another "
+                    + "path using (1) the --dbpath command line option, or (2) by adding the 'storage.dbPath' option in the "
+                    + "configuration file.", exit: 100)
+        }
+        let index = try start(line, on: host, in: directory)
+        if let file = line.pidFile { try servers.put(.text("\(servers.processes[index].pid)\n"), at: path(file)) }
+        return index
+    }
+
+    private mutating func start(_ line: ServerCommandLine, on host: String, in directory: String) throws(CommandError)
+        -> Int
+    {
+        func path(_ text: String) -> HostPath { HostPath(text, on: host, from: directory) }
+        if rules.appliesOplogSize { _ = try line.oplogBytes() }
+        let key = try line.keyFile.map { file throws(CommandError) in try readKey(at: path(file)) }
+        let data = line.program == .mongod ? servers.location(of: path(line.dbPath)) : nil
+        try requireFree(line, data, on: host)
+        let ignored = line.ignoredOptions.filter { name in
+            !servers.processes.contains { $0.line.ignoredOptions.contains(name) }
+        }
+        let index = try slot(for: line, data, on: host)
+        var process = servers.processes[index]
+        process.host = host
+        process.line = line
+        process.key = key
+        process.data = data
+        process.logFile = line.logPath.map { servers.location(of: path($0)) }
+        process.notices = ignored.isEmpty ? [] : ["No effect in the sandbox: \(ignored.joined(separator: ", "))."]
+        process.pid = servers.takePID()
+        process.startedAt = now
+        process.state = .running
+        servers.processes[index] = process
+        membershipChanges += 1
         begin(server: index)
         return index
+    }
+
+    /// The entry of `processes` that has the same data, or else the same address and no data, or else a new one.
+    private mutating func slot(for line: ServerCommandLine, _ data: HostPath?, on host: String) throws(CommandError)
+        -> Int
+    {
+        if data != nil, let old = servers.processes.firstIndex(where: { $0.data == data }) {
+            try requireSameSet(old, line, on: host)
+            return old
+        }
+        let empty = servers.processes.firstIndex {
+            $0.data == nil && $0.host == host && $0.line.port == line.port && $0.line.program == line.program
+        }
+        if let empty { return empty }
+        guard servers.processes.count < ServerRegistry.processLimit else {
+            throw .badValue("A sandbox runs at most \(ServerRegistry.processLimit) processes.")
+        }
+        servers.processes.append(ServerProcess(host: host, line: line, pid: 0, startedAt: now))
+        return servers.processes.count - 1
     }
 
     func requireHost(_ host: String) throws(CommandError) {
         guard servers.isInUse else {
             throw .badValue("This sandbox has a ready-made cluster and no hosts to start servers on.")
         }
-        guard servers.hosts.contains(host) else {
+        guard servers.host(named: host) == host else {
             throw .badValue("There is no host \"\(host)\". The hosts are \(servers.hosts.joined(separator: ", ")).")
         }
     }
 
-    private func holdsData(of process: ServerProcess, _ line: ServerCommandLine) -> Bool {
-        guard process.line.program == line.program else { return false }
-        return line.program == .mongod ? process.line.dbPath == line.dbPath : process.line.port == line.port
-    }
-
     /// Checks that the port and the data directory are not in use.
-    private func requireFree(_ line: ServerCommandLine, on host: String) throws(CommandError) {
-        for other in servers.processes where other.host == host && other.state != .stopped {
-            if line.program == .mongod, other.line.program == .mongod, other.line.dbPath == line.dbPath {
-                throw .serverFailed(
-                    "DBPathInUse: Unable to lock the lock file: \(line.dbPath)/mongod.lock (Resource temporarily "
-                        + "unavailable). Another mongod instance is already running on the \(line.dbPath) directory",
-                    exit: 100)
-            }
-            if other.line.port == line.port {
-                throw .serverFailed(
-                    "Error setting up listener: SocketException: Address already in use (port \(line.port))", exit: 48)
-            }
+    private func requireFree(_ line: ServerCommandLine, _ data: HostPath?, on host: String) throws(CommandError) {
+        if data != nil, servers.processes.contains(where: { $0.data == data && $0.state != .stopped }) {
+            throw .serverFailed(
+                "DBPathInUse: Unable to lock the lock file: \(line.dbPath)/mongod.lock (Resource temporarily "
+                    + "unavailable). Another mongod instance is already running on the \(line.dbPath) directory",
+                exit: 100)
+        }
+        if servers.isTaken(line.port, on: host) {
+            throw .serverFailed(
+                "Error setting up listener: SocketException: Address already in use (port \(line.port))", exit: 48)
         }
     }
 
     /// Checks that the data belong to the set of the command line.
-    private func requireSameSet(_ index: Int, _ line: ServerCommandLine) throws(CommandError) {
+    private func requireSameSet(_ index: Int, _ line: ServerCommandLine, on host: String) throws(CommandError) {
         let old = servers.processes[index]
         guard case .member(let set, _) = old.place else { return }
-        guard line.port == old.line.port else {
+        guard line.port == old.line.port, host == old.host else {
             throw .badValue(
                 "\(old.name) is in the configuration of \(self[set].name). Start it on port \(old.line.port) again.")
         }
@@ -86,8 +134,9 @@ extension Cluster {
     }
 
     /// The content of a key file without whitespace.
-    private func readKey(_ path: String, on host: String) throws(CommandError) -> String {
-        guard let text = servers.file(path, on: host) else {
+    func readKey(at file: HostPath) throws(CommandError) -> String {
+        let path = file.path
+        guard let text = servers.text(at: file) else {
             throw .serverFailed("InvalidPath: Error reading file \(path): No such file or directory")
         }
         let letters = text.filter { !$0.isWhitespace }
@@ -123,39 +172,18 @@ extension Cluster {
             note("Heartbeat to \(servers.processes[other].name) failed: \(refusal)", index)
         } else {
             restart(.member(set, member))
+            if rules.runsHostsLikeServers { admitWaitingProcesses(to: set) }
         }
     }
 
     /// Another running member of a process's set, or the process itself if there is none.
     private func peerInSet(of index: Int, _ set: SetRef) -> Int? {
-        servers.processes.indices.first { other in
-            guard other != index, servers.processes[other].isListening,
-                case .member(set, _) = servers.processes[other].place
-            else { return false }
-            return true
-        } ?? index
+        servers.members(of: set).first { $0 != index && servers.processes[$0].isListening } ?? index
     }
 
-    /// Ends a process, as SIGTERM does.
-    ///
-    /// - Throws: BadValue (2) if no process runs there.
-    package mutating func stopServer(_ text: String) throws(CommandError) {
-        let index = try server(named: text)
-        guard servers.processes[index].state != .stopped else {
-            throw .badValue("\(servers.processes[index].name) is not running.")
-        }
-        note("Received signal SIGTERM, shutting down", index)
-        servers.processes[index].state = .stopped
-        switch servers.processes[index].place {
-        case .member(let set, let member): kill(member, in: set)
-        case .router(let router): routers[router].isDown = true
-        case nil: break
-        }
-    }
-
-    func server(named text: String) throws(CommandError) -> Int {
+    package func server(named text: String) throws(CommandError) -> Int {
         guard let index = servers.index(of: text) else {
-            let known = servers.processes.map(\.name).joined(separator: ", ")
+            let known = servers.listed.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no process \"\(text)\". "
                     + (known.isEmpty ? "None has been started." : "There are \(known)."))

@@ -19,6 +19,11 @@ package struct HostSnapshot: Sendable, Equatable {
         case other(String)
     }
 
+    /// How the key of a process, or the key file of a host without one, compares with those of most others.
+    package enum Key: Sendable, Equatable {
+        case shared, different, missing
+    }
+
     package let host: String
     /// The path of the last file that was copied to the host.
     package let file: String?
@@ -29,16 +34,49 @@ package struct HostSnapshot: Sendable, Equatable {
     package var replicaSet: String?
     /// The name of its shard, once the set has been added to the cluster.
     package var shard: String?
+    /// Nil if no key is expected here.
+    package var key: Key?
+    package var hasShell: Bool = false
 }
 
 extension Cluster {
     /// Snapshots of all processes and empty hosts, in the order of the hosts.
     package var hostSnapshots: [HostSnapshot] {
-        servers.hosts.flatMap { host -> [HostSnapshot] in
-            let empty = HostSnapshot(host: host, file: servers.files.last { $0.host == host }?.path)
-            let processes = servers.processes.filter { $0.host == host }
-            return processes.isEmpty ? [empty] : processes.map { snapshot(of: $0, on: empty) }
+        let listed = servers.listed
+        let local =
+            listed.contains { $0.host == ServerRegistry.localhost } || servers.hosts == [ServerRegistry.localhost]
+        let hosts = servers.hosts.filter { $0 != ServerRegistry.localhost } + (local ? [ServerRegistry.localhost] : [])
+        let shell = shellProcess.map { servers.processes[$0].pid }
+        let keyFiles = hosts.map(keyFile(on:))
+        let keys = listed.filter { $0.state != .stopped }.compactMap(\.key) + keyFiles.compactMap(\.self)
+        let counts = Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
+        let usual = keys.max { counts[$0, default: 0] < counts[$1, default: 0] }
+        return zip(hosts, keyFiles).flatMap { host, key -> [HostSnapshot] in
+            let file = servers.files.last { $0.location.host == host && servers.text(at: $0.location) != nil }
+            var empty = HostSnapshot(host: host, file: file?.location.path)
+            empty.key = key.map { $0 == usual ? .shared : .different }
+            let processes = listed.filter { $0.host == host }
+            // A container without a server has only run a client.
+            if processes.isEmpty { return servers.container(host) == nil ? [empty] : [] }
+            return processes.map { process in
+                var snapshot = snapshot(of: process, on: empty)
+                snapshot.hasShell = process.pid == shell
+                if usual != nil, process.state != .stopped {
+                    snapshot.key = process.key == nil ? .missing : process.key == usual ? .shared : .different
+                }
+                return snapshot
+            }
         }
+    }
+
+    /// The key in the newest file of a host that is named like a key file.
+    private func keyFile(on host: String) -> String? {
+        let file = servers.files.last { file in
+            guard file.location.host == host else { return false }
+            let name = file.location.name.lowercased()
+            return name.hasSuffix("key") || name.hasSuffix("keyfile")
+        }
+        return file.flatMap { try? readKey(at: $0.location) }
     }
 
     private func snapshot(of process: ServerProcess, on host: HostSnapshot) -> HostSnapshot {
@@ -59,7 +97,7 @@ extension Cluster {
         case (.waitingForConfig, _): return .waiting
         case (.running, .member(let set, let index)):
             let member = self[set, index]
-            if member.isDown { return .stopped }
+            if member.isDown { return .other("STARTUP") }
             if member.isPrimary { return .primary }
             if case .secondary = member.role { return .secondary }
             return .other(member.role.state.name)

@@ -63,7 +63,7 @@ extension Cluster {
         guard rules.readsLocalhostAuthBypass, servers.isInUse, let process = server(at: request.node) else {
             return true
         }
-        return servers.processes[process].line.hasLocalhostException
+        return servers.processes[process].line.hasLocalhostException && !seat.remoteProcesses.contains(process)
     }
 
     /// Whether the command is a usersInfo for the client's own user, which needs no privilege.

@@ -58,9 +58,11 @@ private let connectionShortcuts: [Method] = [
     },
 ]
 
+private let oldNames: [Method] = [secondaryOk("setSlaveOk", of: "db.getMongo()")].since(19)
+
 let mongoTable = MemberTable(
     "mongo", "The connection that `db.getMongo()` returns",
-    connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14))
+    connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14) + oldNames)
 
 /// A separate connection, such as `Mongo("shard-01")`.
 let connectionTable = MemberTable(
@@ -78,4 +80,4 @@ let connectionTable = MemberTable(
             return try machine.object(.connection(link))
         }
         return try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
-    }, connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14))
+    }, connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14) + oldNames)

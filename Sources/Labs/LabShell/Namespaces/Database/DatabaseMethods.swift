@@ -231,4 +231,5 @@ let databaseTable = MemberTable(
         databaseConsistency, shutdownServer,
     ]).map(
         \.checkingOptions) + (serverReports + [secondaryOk("setSecondaryOk", of: "db")]).since(14)
+        + oldReplicationNames(of: "db", slaveOk: "setSlaveOk")
         + profilerMethods.since(17))

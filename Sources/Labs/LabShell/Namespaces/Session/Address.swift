@@ -7,6 +7,9 @@ struct Address {
     /// The replica set whose primary to connect to.
     var replicaSet: String?
     var options = ConnectionOptions()
+    var login: Login?
+    /// The database of the user who logs in.
+    var authSource: String = "admin"
 
     /// - Parameters:
     ///   - knowsSets: false for inputs that were recorded when every address named one node.
@@ -17,15 +20,22 @@ struct Address {
     ) throws(Interruption) {
         let scheme: String? = ["mongodb://", "mongodb+srv://"].first { text.hasPrefix($0) }
         var rest: Substring = text.dropFirst(scheme?.count ?? 0)
+        var source: String?
         if let question = rest.firstIndex(of: "?") {
             let query: Substring = rest[rest.index(after: question)...]
             options = try ConnectionOptions(query: query, at: span, ignore: ignore)
             if knowsSets, Self.option("directconnection", in: query) != "true" {
                 replicaSet = Self.option("replicaset", in: query)
             }
+            source = Self.option("authsource", in: query)
             rest = rest[..<question]
         }
-        if let user = rest.lastIndex(of: "@") { rest = rest[rest.index(after: user)...] }
+        if let user = rest.lastIndex(of: "@") {
+            let name = rest[..<user].prefix { $0 != ":" }
+            login = Login(
+                user: Self.percentDecoded(name), password: Self.percentDecoded(rest[name.endIndex..<user].dropFirst()))
+            rest = rest[rest.index(after: user)...]
+        }
         var (first, second): (Substring, Substring) = Self.split(rest)
         if knowsSets, scheme == nil, second.contains(where: { ".:,".contains($0) }) {
             replicaSet = String(first)
@@ -35,6 +45,7 @@ struct Address {
             knowsSets && first.contains(where: { $0 != "," })
             ? first.split(separator: ",").map(String.init) : [String(first)]
         if !second.isEmpty { database = String(second) }
+        authSource = source ?? (second.isEmpty ? authSource : database)
     }
 
     /// The address of a real server. Its driver checks the options, and knows more of them.
@@ -43,6 +54,17 @@ struct Address {
     }
 
     private init() {}
+
+    private static func percentDecoded(_ text: Substring) -> String {
+        let parts = text.split(separator: "%", omittingEmptySubsequences: false)
+        var bytes = Array(parts[0].utf8)
+        for part in parts.dropFirst() {
+            let byte = UInt8(part.prefix(2), radix: 16)
+            bytes.append(byte ?? UInt8(ascii: "%"))
+            bytes += part.dropFirst(byte == nil ? 0 : 2).utf8
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
 
     private static func split(_ text: Substring) -> (Substring, Substring) {
         let head: Substring = text.prefix { $0 != "/" }

@@ -20,6 +20,7 @@ extension Machine {
         default: return false
         }
         connection = state.client.connection
+        world.simulation?.markShell(at: connection.node)
         return true
     }
 
@@ -38,7 +39,7 @@ extension Machine {
         }
     }
 
-    private mutating func address(_ text: String, at span: SourceSpan) throws(Interruption) -> Address {
+    mutating func address(_ text: String, at span: SourceSpan) throws(Interruption) -> Address {
         try Address(text, knowsSets: connectsLikeDrivers, at: span) { (problem) throws(Interruption) in
             try ignore(problem)
         }
@@ -51,7 +52,18 @@ extension Machine {
         if let cluster = world.remote { return try connect(to: text, on: cluster, at: span) }
         let address = try address(text, at: span)
         let node = try simulation(for: "connect", at: span).discover(address, at: span)
+        try admit(address, on: node, at: span)
         return (numbered(Connection(node: node, options: address.options)), address.database)
+    }
+
+    /// A connection from JavaScript counts as local. Its login is used where the node has access control.
+    private mutating func admit(_ address: Address, on node: String?, at span: SourceSpan) throws(Interruption) {
+        guard world.rules.cluster.runsHostsLikeServers, let sandbox = world.simulation else { return }
+        if let node { sandbox.admitShell(to: node, isLoopback: true) }
+        guard let login = address.login,
+            sandbox.cluster.requiresLogin(node.flatMap(sandbox.cluster.address(of:)) ?? sandbox.cluster.defaultNode)
+        else { return }
+        try logIn(login, of: address, on: node, at: span)
     }
 
     /// Opens the connection for `Mongo(...)`. If the address is a single node, a failure is reported as a ping error.
@@ -62,6 +74,7 @@ extension Machine {
         }
         let link = numbered(Connection(node: address.hosts.first, options: address.options))
         try ping(link, at: span)
+        try admit(address, on: link.node, at: span)
         return link
     }
 }
@@ -70,7 +83,7 @@ extension SandboxPointer {
     private var isBuiltManually: Bool { cluster.servers.isInUse }
 
     /// Tries the seed hosts in turn, as a driver does. Returns the node for commands; nil for the first router.
-    fileprivate func discover(_ address: Address, at span: SourceSpan) throws(Interruption) -> String? {
+    func discover(_ address: Address, at span: SourceSpan) throws(Interruption) -> String? {
         var failure: ShellError?
         for host in address.hosts {
             do throws(ShellError) {

@@ -1,5 +1,6 @@
 import BSON
 import CloudPlatform
+import ShardCluster
 import Signatures
 import Wording
 
@@ -34,12 +35,12 @@ extension Machine {
         return try reply([("replSetReconfig", .document(configuration))], on: "admin", call)
     }
 
-    /// Sends a configuration as the next version; a forced one keeps its own.
+    /// Sends a configuration as the next version; a forced one keeps its own, if it has one.
     fileprivate mutating func install(
         _ given: BSONDocument, options: BSONDocument, _ call: Call
     ) throws(Interruption) -> Value {
         var new = given
-        if options["force"]?.truthy != true {
+        if options["force"]?.truthy != true || new["version"] == nil && world.rules.cluster.runsHostsLikeServers {
             new["version"] = .int64((try configuration(call)["version"]?.int64 ?? 0) + 1)
         }
         var command: [(String, BSONValue)] = [("replSetReconfig", .document(new))]
@@ -105,7 +106,8 @@ extension Machine {
 
 private let changing: [Method] = [
     Method(
-        "initiate", [.document("config").optional], .writes, "Initiates a replica set.", example: "rs.initiate()"
+        "initiate", [.document("config").optional, .any("ignored").optional], .writes, "Initiates a replica set.",
+        example: "rs.initiate()", before: (19, [.document("config").optional])
     ) { machine, call in
         let given = try machine.bsonDocument(call[0], at: call.span)
         return try machine.reply([("replSetInitiate", .document(given))], on: "admin", call)
@@ -193,6 +195,19 @@ func replicationReports(of owner: String) -> [Method] {
     ]
 }
 
+/// The names of the old `mongo` shell, which many tutorials use.
+func oldReplicationNames(of owner: String, slaveOk: String) -> [Method] {
+    [
+        secondaryOk(slaveOk, of: owner),
+        Method(
+            "printSlaveReplicationInfo", [], .reads, "The old name of printSecondaryReplicationInfo.",
+            example: "\(owner).printSlaveReplicationInfo()"
+        ) {
+            machine, call in .string(try machine.secondaryReplicationInfo(call))
+        },
+    ].since(19)
+}
+
 let replicaSetTable = namespace(
     "rs", "The replica set of the connection, as in mongosh: `db = connect(\"shard-01-a\")` connects to a member",
-    reading + replicationReports(of: "rs") + changing)
+    reading + replicationReports(of: "rs") + changing + oldReplicationNames(of: "rs", slaveOk: "slaveOk"))

@@ -19,6 +19,11 @@ extension CommandTable {
         CommandDefinition(
             "profile", requires: .onDatabase(["enableProfiler"]), help: "configure the profiler and the slow query log"
         ) { try $0.profile($1) },
+        CommandDefinition(
+            "shutdown", scope: .admin, requires: .onCluster(["shutdown"]),
+            traits: [.needsNoReplicaSet, .refusesWriteConcern],
+            help: "end a process on a host"
+        ) { try $0.shutdownCommand($1) },
     ]
 }
 
@@ -35,7 +40,7 @@ extension Cluster {
         }
         text += " --port \(host(of: node).drop { $0 != ":" }.dropFirst()) --bind_ip_all"
         if topology.authorization { text += " --keyFile /etc/mongodb.key" }
-        return try ServerCommandLine(text) { _ in nil }
+        return try ServerCommandLine(text, rules: rules) { _ in nil }
     }
 
     /// - Throws: OperationFailed (96) for an unknown log.
@@ -84,7 +89,9 @@ extension ServerCommandLine {
             parsed.append("sharding", ["configDB": .string(configSet + "/" + configHosts.joined(separator: ","))])
         } else {
             if role != .plain { parsed.append("sharding", ["clusterRole": role == .config ? "configsvr" : "shardsvr"]) }
-            parsed.append("storage", ["dbPath": .string(dbPath)])
+            var storage: BSONDocument = ["dbPath": .string(dbPath)]
+            if let cacheSizeGB { storage.append("wiredTiger", ["engineConfig": ["cacheSizeGB": .double(cacheSizeGB)]]) }
+            parsed.append("storage", .document(storage))
         }
         let words = (try? ServerOptionReader.words(text)) ?? []
         return ["argv": .array(words.map(BSONValue.string)), "parsed": .document(parsed)]

@@ -27,6 +27,15 @@ extension Cluster {
         if !own.isArbiter {
             reply.append("lastStableRecoveryTimestamp", .timestamp(stableCheckpoint(of: me, in: set)))
         }
+        if own.isTooStale { reply.append("tooStale", true) }
+        if case .startingUp(let start) = own.role {
+            reply.append(
+                "initialSyncStatus",
+                [
+                    "initialSyncStart": .date(VirtualDate.ms(start)),
+                    "totalInitialSyncElapsedMillis": .int64((now - start) / 1_000),
+                ])
+        }
         if let metrics = own.election.candidate {
             reply.append("electionCandidateMetrics", .document(document(of: metrics, in: set)))
         }

@@ -9,6 +9,8 @@ package struct AwaitedStepDown: Sendable {
     let waitUntil: Micros
     let stepDownUntil: Micros
     let force: Bool
+    /// The process that shuts down afterwards.
+    var endingServer: Int?
 }
 
 extension Cluster {
@@ -43,6 +45,12 @@ extension Cluster {
     /// Checks whether a waiting step-down can finish.
     mutating func pollStepDown(_ operation: OperationID) {
         guard case .steppingDown(let asked) = operations[operation] else { return }
+        let mayFinish = hasSuccessor(asked) || now >= asked.waitUntil && asked.force
+        if let server = asked.endingServer, mayFinish || !self[asked.set, asked.member].isPrimary {
+            if self[asked.set, asked.member].isPrimary { finishStepDown(asked) }
+            endServer(server, by: .term)
+            return answer(operation, CommandError.closedByShutdown.reply, latency: CommandCosts.roundTrip)
+        }
         guard self[asked.set, asked.member].isPrimary else {
             let error = CommandError(
                 .primarySteppedDown,
@@ -50,7 +58,7 @@ extension Cluster {
                     + "down for other reasons")
             return answer(operation, error.reply)
         }
-        if hasSuccessor(asked) || now >= asked.waitUntil && asked.force {
+        if mayFinish {
             finishStepDown(asked)
             return answer(operation, success(), latency: CommandCosts.roundTrip)
         }
@@ -86,7 +94,8 @@ extension Cluster {
     private mutating func finishStepDown(_ asked: AwaitedStepDown) {
         let set = asked.set
         self[set].freeze(asked.member, until: asked.stepDownUntil)
-        stepDown(asked.member, in: set, because: "replSetStepDown")
+        stepDown(asked.member, in: set, because: asked.endingServer == nil ? "replSetStepDown" : "shutdown")
+        membershipChanges += 1
         handOff(from: asked.member, in: set)
     }
 }

@@ -1,0 +1,72 @@
+import BSON
+import ShardCluster
+import ShellSyntax
+
+struct Login {
+    var user: String
+    var password: String
+    /// Nil for the default of the address.
+    var database: String?
+}
+
+extension Machine {
+    /// Connects as a program on a host does. Unlike `connect`, it starts logged out, and its host decides which names it
+    /// knows, which interfaces it reaches, and whether the localhost exception applies.
+    mutating func openClient(
+        _ text: String, from origin: String, login: Login? = nil, at span: SourceSpan
+    ) throws(Interruption) -> (connection: Connection, database: String) {
+        let sandbox = try simulation(for: "mongosh", at: span)
+        var address = try address(text, at: span)
+        let seeds = address.hosts
+        let routes = seeds.map { sandbox.cluster.route(to: $0, from: origin) }
+        address.hosts = routes.map { $0.process ?? ServerRegistry.disconnected }
+        guard case .open(let process, let isLoopback)? = routes.first(where: { $0.process != nil }) else {
+            throw .error(routes[0].error(for: seeds[0], at: span))
+        }
+        address.hosts[0] = process
+        let node = try sandbox.discover(address, at: span) ?? process
+        if node != process {
+            // A driver goes on with the names in the set's configuration.
+            let hello = sandbox.run(["hello": 1], database: "admin", on: process)
+            let members = hello["hosts"]?.array?.compactMap(\.string) ?? []
+            let found = members.map { sandbox.cluster.route(to: $0, from: origin) }
+            if members.count > 1, found.allSatisfy({ $0.process == nil }) {
+                throw .error(found[0].error(for: members[0], at: span))
+            }
+        }
+        sandbox.shellSeat = ShellSeat()
+        sandbox.admitShell(to: node, isLoopback: isLoopback)
+        if let login = login ?? address.login { try logIn(login, of: address, on: node, at: span) }
+        sandbox.markShell(at: node)
+        return (numbered(Connection(node: node, options: address.options)), address.database)
+    }
+
+    mutating func logIn(_ login: Login, of address: Address, on node: String?, at span: SourceSpan) throws(Interruption)
+    {
+        try step(1_000, at: span)
+        let reply = world.logIn(
+            login.user, password: login.password, database: login.database ?? address.authSource, on: node)
+        guard reply["ok"]?.truthy == true else { throw .error(ShellError(server: reply, at: span)) }
+    }
+}
+
+extension ClientRoute {
+    fileprivate var process: String? {
+        if case .open(let process, _) = self { process } else { nil }
+    }
+
+    fileprivate func error(for address: String, at span: SourceSpan) -> ShellError {
+        let isUnknown = self == .unknownHost || self == .insideDocker
+        let remedy =
+            switch self {
+            case .unknownHost: "servers.hosts() shows the hosts."
+            case .insideDocker:
+                "Only containers know this name. Use docker exec, or connect directly to a published port."
+            case .notBound: "The process runs, but does not listen on this address. See its --bind_ip."
+            case .noProcess, .open: "No process listens there. servers.list() shows what is running."
+            }
+        let message =
+            isUnknown ? "getaddrinfo ENOTFOUND \(address.prefix { $0 != ":" })." : "connect ECONNREFUSED \(address)."
+        return ShellError("MongoNetworkError", message, at: span, remedy: remedy)
+    }
+}

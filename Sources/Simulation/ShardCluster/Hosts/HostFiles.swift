@@ -1,0 +1,191 @@
+package import BSON
+package import QueryLanguage
+
+struct HostFile: Sendable, Hashable {
+    enum Content: Sendable, Hashable {
+        case text(String)
+        /// A file of mongodump.
+        case documents([BSONDocument], bytes: Int)
+        case directory
+    }
+
+    var location: HostPath
+    var content: Content
+    var isPrivate: Bool = false
+}
+
+extension ServerRegistry {
+    static let fileLimit: Int = 1_024
+    static let fileBytes: Int = 65_536
+    static let maxPathBytes: Int = 200
+    package static let maxDumpBytes: Int = 16 << 20
+
+    private static let systemDirectories: [String] = [HostPath.home, "/data", "/etc", "/tmp", "/var/lib", "/var/log"]
+    private static let imageDirectories: [String] = ["/data/configdb", "/data/db", "/var/log/mongodb"]
+    fileprivate static let lockFile: String = "mongod.lock"
+    fileprivate static let dataFiles: [String] = [
+        "WiredTiger", "WiredTiger.wt", "_mdb_catalog.wt", "journal", lockFile,
+    ]
+
+    /// The size of all files of mongodump.
+    package var dumpBytes: Int {
+        files.reduce(0) { if case .documents(_, let bytes) = $1.content { $0 + bytes } else { $0 } }
+    }
+
+    /// Where a path is stored, which for a container's mount is on another host.
+    func location(of path: HostPath) -> HostPath {
+        let mounts = (container(path.host)?.mounts ?? []).filter { $0.target.contains(path) }
+        return mounts.last.map { $0.source.appending(path.relative(to: $0.target)) } ?? path
+    }
+
+    fileprivate func file(at path: HostPath) -> HostFile? {
+        let location = location(of: path)
+        return files.first { $0.location == location }
+    }
+
+    /// The text of a file, which may be a process's log or PID file.
+    package func text(at path: HostPath) -> String? {
+        let location = location(of: path)
+        if let process = processes.last(where: { $0.logFile == location }) {
+            return process.log.map { $0 + "\n" }.joined()
+        }
+        guard case .text(let text)? = file(at: path)?.content else { return nil }
+        return text
+    }
+
+    package func documents(at path: HostPath) -> [BSONDocument]? {
+        guard case .documents(let documents, _)? = file(at: path)?.content else { return nil }
+        return documents
+    }
+
+    package func isPrivate(_ path: HostPath) -> Bool { file(at: path)?.isPrivate ?? false }
+
+    package func exists(_ path: HostPath) -> Bool { path.path == "/" || entries(of: path.parent).contains(path.name) }
+
+    package func isDirectory(_ path: HostPath) -> Bool {
+        if let file = file(at: path) { return file.content == .directory }
+        return builtInPaths(on: path.host).contains(path) || !entries(of: path).isEmpty
+    }
+
+    /// The sorted names in a directory.
+    package func entries(of directory: HostPath) -> [String] {
+        func names(of paths: [HostPath], in parent: HostPath) -> [String] {
+            paths.filter(parent.contains).compactMap { $0.relative(to: parent).split(separator: "/").first }
+                .map { String($0) }
+        }
+        let location = location(of: directory)
+        let data = processes.compactMap(\.data)
+        var found = Set(names(of: files.map(\.location) + data + processes.compactMap(\.logFile), in: location))
+        found.formUnion(names(of: builtInPaths(on: directory.host), in: directory))
+        if data.contains(location) { found.formUnion(Self.dataFiles) }
+        return found.sorted()
+    }
+
+    private func builtInPaths(on host: String) -> [HostPath] {
+        let mounts = container(host)?.mounts.map(\.target)
+        let paths = Self.systemDirectories + (mounts == nil ? [] : Self.imageDirectories)
+        return paths.map { HostPath($0, on: host) } + (mounts ?? [])
+    }
+
+    /// Creates or replaces a file. Its directories exist from then on.
+    mutating func put(_ content: HostFile.Content, at path: HostPath, isPrivate: Bool? = nil) throws(CommandError) {
+        guard path.path.utf8.count <= Self.maxPathBytes else { throw .badValue("File name too long") }
+        if case .text(let text) = content, text.utf8.count > Self.fileBytes {
+            throw .badValue("\(path.path) is larger than the limit of \(Self.fileBytes) bytes.")
+        }
+        if case .documents(_, let bytes) = content, dumpBytes + bytes > Self.maxDumpBytes { throw .dumpsTooLarge }
+        let file = HostFile(
+            location: location(of: path), content: content, isPrivate: isPrivate ?? self.isPrivate(path))
+        if let index = files.firstIndex(where: { $0.location == file.location }) {
+            files[index] = file
+            return
+        }
+        guard files.count < Self.fileLimit else {
+            throw .badValue("The hosts of a sandbox can have at most \(Self.fileLimit) files.")
+        }
+        files.append(file)
+    }
+
+    func requireWritable(_ path: HostPath) throws(CommandError) {
+        guard isDirectory(path.parent) else { throw .noSuchFile }
+        guard !isDirectory(path) else { throw .badValue("Is a directory") }
+    }
+}
+
+/// The errors have the operating system's words, without the path.
+extension Cluster {
+    /// - Parameter isPrivate: Nil keeps the mode of an existing file, and lets everyone read a new one.
+    package mutating func writeFile(_ text: String, at path: HostPath, isPrivate: Bool? = nil) throws(CommandError) {
+        try servers.requireWritable(path)
+        try servers.put(.text(text), at: path, isPrivate: isPrivate)
+    }
+
+    package mutating func writeDump(_ documents: [BSONDocument], at path: HostPath) throws(CommandError) {
+        try makeDirectory(path.parent, withParents: true)
+        try servers.requireWritable(path)
+        try servers.put(.documents(documents, bytes: documents.reduce(0) { $0 + $1.bytes.count }), at: path)
+    }
+
+    package mutating func makeDirectory(_ path: HostPath, withParents: Bool) throws(CommandError) {
+        if withParents, servers.isDirectory(path) { return }
+        guard !servers.exists(path) else { throw .badValue("File exists") }
+        guard withParents || servers.isDirectory(path.parent) else { throw .noSuchFile }
+        let location = servers.location(of: path)
+        guard !servers.files.contains(where: { $0.content != .directory && $0.location.contains(location) }) else {
+            throw .badValue("Not a directory")
+        }
+        try servers.put(.directory, at: path)
+    }
+
+    package mutating func setPrivate(_ isPrivate: Bool, at path: HostPath) throws(CommandError) {
+        guard servers.exists(path) else { throw .noSuchFile }
+        if let file = servers.file(at: path) { try servers.put(file.content, at: path, isPrivate: isPrivate) }
+    }
+
+    /// Copies a file or a directory, into `destination` if that is a directory.
+    package mutating func copyFiles(from source: HostPath, to destination: HostPath) throws(CommandError) {
+        let target = servers.isDirectory(destination) ? destination.appending(source.name) : destination
+        guard servers.exists(source), servers.isDirectory(target.parent) else { throw .noSuchFile }
+        if let text = servers.text(at: source) {
+            return try writeFile(text, at: target, isPrivate: servers.isPrivate(source))
+        }
+        guard dataOwners(at: source).isEmpty else { throw .badValue("The sandbox cannot copy a server's data files") }
+        if servers.isDirectory(source) { try makeDirectory(target, withParents: true) }
+        let root = servers.location(of: source)
+        for file in servers.files where root.contains(file.location) {
+            try servers.put(
+                file.content, at: target.appending(file.location.relative(to: root)), isPrivate: file.isPrivate)
+        }
+    }
+
+    /// Removes a file or a directory with everything in it, including the data of servers.
+    package mutating func removeFiles(at path: HostPath, keepsDirectory: Bool = false) throws(CommandError) {
+        guard keepsDirectory ? servers.isDirectory(path) : servers.exists(path) else { throw .noSuchFile }
+        erase(path)
+        try makeDirectory(keepsDirectory ? path : path.parent, withParents: true)
+    }
+
+    mutating func erase(_ path: HostPath) {
+        for index in dataOwners(at: path) { wipeData(of: index) }
+        let root = servers.location(of: path)
+        servers.files.removeAll { root.contains($0.location) }
+        for index in servers.processes.indices where servers.processes[index].logFile.map(root.contains) == true {
+            servers.processes[index].logFile = nil
+        }
+    }
+
+    /// The processes that have data files at or below a path.
+    private func dataOwners(at path: HostPath) -> [Int] {
+        let root = servers.location(of: path)
+        let isDataFile = ServerRegistry.dataFiles.contains(root.name) && root.name != ServerRegistry.lockFile
+        return servers.processes.indices.filter { index in
+            servers.processes[index].data.map { root.contains($0) || isDataFile && $0 == root.parent } ?? false
+        }
+    }
+}
+
+extension CommandError {
+    fileprivate static let noSuchFile: CommandError = .badValue("No such file or directory")
+    package static let dumpsTooLarge: CommandError = .badValue(
+        "The dumps of a sandbox can have at most \(ServerRegistry.maxDumpBytes >> 20) MiB in all.")
+}
