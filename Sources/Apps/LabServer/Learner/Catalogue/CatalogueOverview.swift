@@ -77,7 +77,37 @@ struct CatalogueOverview {
         if let resumed = recent.lazy.filter(\.isCurrent).compactMap(resumption).first { return resumed }
         let last = recent.first?.attempt.header
         let current = last.flatMap { section(of: $0.lab, course: $0.course) }
+        if !isLimitedToClasses, classes.allSatisfy({ $0.next(after: last?.lab) == nil }) {
+            for section in [current].compactMap(\.self) + sections {
+                guard let first = section.next(after: nil), missingPrerequisites(of: first.id).isEmpty else { continue }
+                return .start(first, in: section)
+            }
+        }
         return next(after: last?.lab, in: current).map { .start($0.lab, in: $0.section) }
+    }
+
+    /// Each lab once, as its class or its first course lists it.
+    var labs: [ListedLab] {
+        var seen: Set<String> = []
+        return (classes.flatMap(\.labs) + sections.flatMap(\.labs)).filter { seen.insert($0.id).inserted }
+    }
+
+    /// The unfinished labs that a lab builds on.
+    func missingPrerequisites(of lab: String) -> [ListedLab] {
+        let names = catalogue.labs[lab]?.prerequisites.map(\.name) ?? []
+        return labs.filter { names.contains($0.id) && !$0.isDone }
+    }
+
+    /// The labs that have every word of a query. Those with all of them in their title come first.
+    func labs(matching query: String) -> [ListedLab] {
+        let words = query.lowercased().split { !$0.isLetter && !$0.isNumber }
+        func matches(_ text: String) -> Bool { !words.isEmpty && words.allSatisfy(text.lowercased().contains) }
+        let found = labs.filter { listed in
+            guard let lab = catalogue.labs[listed.id] else { return false }
+            let topics = lab.tags + lab.concepts.map(\.term) + lab.summary.commands.map(\.text)
+            return matches(([lab.id, listed.title, lab.description ?? ""] + topics).joined(separator: " "))
+        }
+        return found.filter { matches($0.title) } + found.filter { !matches($0.title) }
     }
 
     /// The named course if it has the lab; otherwise the first one that has it, preferably an unfinished one.

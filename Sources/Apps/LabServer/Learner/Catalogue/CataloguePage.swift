@@ -4,6 +4,7 @@ import LabHosting
 import LabMarkup
 import LabViews
 import Storage
+import Wording
 
 /// The home page: the lab to do next, the labs of the learner's classes, and the courses.
 struct CataloguePage {
@@ -12,6 +13,9 @@ struct CataloguePage {
     let memberships: [Membership]
     /// Shown to newcomers, who have to save it before they need it.
     let personalLink: PersonalLink?
+    var query = ""
+
+    static let maxQueryLength = 200
 
     func markup() -> String {
         SiteFrame.page(
@@ -19,10 +23,43 @@ struct CataloguePage {
             """
             \(heading)
             \(personalLink?.card)
-            \(suggestion)
-            \(overview.classes.compactMap(section))
-            \(courses)
+            \(query.isEmpty ? contents : results)
             """)
+    }
+
+    private var contents: Markup { "\(suggestion)\(searchForm)\(overview.classes.compactMap(section))\(courses)" }
+
+    private var searchForm: Markup {
+        """
+        <form class="lab-search" role="search" action="\(url: "/")">
+          <input type="search" name="q" value="\(query)" maxlength="\(Self.maxQueryLength)" aria-label="Search the labs"
+            placeholder="A topic or a command, such as failover">
+          <button>Search</button>
+        </form>
+        """
+    }
+
+    private var results: Markup {
+        let labs = overview.labs(matching: query)
+        return """
+            \(searchForm)
+            <section class="course found">
+              <div class="course-head">
+                <h2>\(labs.isEmpty ? "No labs" : counted(labs.count, "lab")) found</h2>
+                <a href="\(url: "/")">Show all labs</a>
+              </div>
+              \(labs.isEmpty ? "<p class=\"story\">Try fewer or shorter words.</p>" : LabCards.grid(labs))
+            </section>
+            """
+    }
+
+    /// Drops an opening such as "New to queries? Start with [this lab](...)." once that lab is done.
+    private func story(of course: Course?) -> String {
+        let story = course?.description ?? course?.story ?? ""
+        guard let end = story.firstRange(of: ". ")?.upperBound, story[..<end].contains("? "),
+            overview.labs.contains(where: { $0.isDone && story[..<end].contains("/\($0.id).md)") })
+        else { return story }
+        return String(story[end...])
     }
 
     private var heading: Markup {
@@ -99,7 +136,7 @@ struct CataloguePage {
             course.map { "<a href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
             ?? "\(section.title)"
         let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
-        let (subtitle, story) = (course?.subtitle ?? "", course?.description ?? course?.story ?? "")
+        let (subtitle, story) = (course?.subtitle ?? "", story(of: course))
         return """
             <section class="course\(if: isPath, " path")\(if: isCompact, " further")">
               <div class="course-head">

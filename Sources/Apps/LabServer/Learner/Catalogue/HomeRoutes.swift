@@ -28,9 +28,11 @@ struct HomeRoutes: Sendable {
         let memberships = try context.account.memberships.filter(visitor.follows)
         // The staff often show this page on a projector.
         let ownLink = visitor.learnerView == nil ? context.personalLink : nil
+        let query = String((request.query["q"] ?? "").unicodeScalars.prefix(CataloguePage.maxQueryLength))
         return try await respond(to: context) { overview in
             let link = overview.isNewcomer ? ownLink : nil
-            let page = CataloguePage(overview: overview, visitor: visitor, memberships: memberships, personalLink: link)
+            let page = CataloguePage(
+                overview: overview, visitor: visitor, memberships: memberships, personalLink: link, query: query)
             return link == nil ? .page(page.markup()) : .secretPage(page.markup())
         }
     }

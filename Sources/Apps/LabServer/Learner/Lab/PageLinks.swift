@@ -18,6 +18,11 @@ final class PageLinks {
         self.page = page
     }
 
+    var missingPrerequisites: [ListedLab] {
+        let lab = page.live.session.plan.lab
+        return lab.prerequisites.isEmpty ? [] : overview?.missingPrerequisites(of: lab.id) ?? []
+    }
+
     /// Nil if the link cannot be followed from here.
     func address(of target: LinkTarget) -> String? {
         let plan = page.live.session.plan
