@@ -101,6 +101,15 @@ package final class Canvas {
         texts = visibleTexts
     }
 
+    /// A + or a −. The step has asked for it, so it is offered even if a solution uses the same method.
+    func stepper(_ key: String, _ command: SceneCommand, at centre: Point, isPlus: Bool) {
+        let id = ids.make(key)
+        parts.append(Part(id: id, name: key, label: command.title, ink: nil, commands: [command], isStepper: true))
+        markup += "<a id=\"\(id)\" class=\"part stepper\" href=\"#menu-\(id)\" aria-label=\"\(command.title)\">"
+        roundButton(at: centre, isPlus: isPlus, ink: .accent)
+        markup += "</a>"
+    }
+
     /// A group that opens a menu of commands. Parts cannot be nested; an inner one becomes a plain group.
     package func part(
         _ key: String, name: String? = nil, label: String, ink: Ink? = nil, commands: [SceneCommand],
@@ -230,10 +239,10 @@ package struct DrawnText: Sendable, Hashable {
 
 extension Canvas {
     /// A plus or a minus in a circle.
-    func roundButton(at centre: Point, isPlus: Bool) {
-        circle(centre, radius: 12, .outline, .rule)
+    func roundButton(at centre: Point, isPlus: Bool, ink: Ink? = nil) {
+        circle(centre, radius: 12, .outline, ink ?? .rule)
         let across = Path.line(centre.moved(-5, 0), centre.moved(5, 0))
-        stroke(isPlus ? across + .line(centre.moved(0, -5), centre.moved(0, 5)) : across, .text)
+        stroke(isPlus ? across + .line(centre.moved(0, -5), centre.moved(0, 5)) : across, ink ?? .text)
     }
 }
 

@@ -22,15 +22,18 @@ package struct AccountScene: Scene {
     private let snapshot: CloudSnapshot
     /// The `owner` tag of the learner's hosts, if `parts` has `owner/TEAM`.
     private let team: String?
+    /// The learner's address, if `parts` has one.
+    private let learner: CIDRBlock?
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.cloudSubjects }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.cloudSnapshot(sandbox.cluster, names: focus.names)
+        learner = focus.names.lazy.compactMap { CIDRBlock($0) }.first
         team = focus.names.first { $0.hasPrefix("owner/") }.map { String($0.dropFirst("owner/".count)) }
     }
 
-    package var extraParts: [String] { team.map { ["owner/" + $0] } ?? [] }
+    package var extraParts: [String] { [team.map { "owner/" + $0 }, learner?.addressText].compactMap(\.self) }
 
     private func isOwn(_ host: CloudSnapshot.Host) -> Bool {
         team.map { team in host.tags.allSatisfy { !$0.hasPrefix("owner: ") || $0 == "owner: " + team } } ?? true
@@ -115,11 +118,15 @@ package struct AccountScene: Scene {
                     ]))
         }
         for key in project.apiKeys {
-            let role = (key.roles.first ?? "").split(separator: "_").dropFirst().joined(separator: " ").lowercased()
+            let roles = key.roles.map {
+                "role: " + $0.split(separator: "_").dropFirst().joined(separator: " ").lowercased()
+            }
+            let lines =
+                roles.count > 2 ? [roles[0], "and \(roles.count - 1) more roles"] : roles + ["id: " + key.publicKey]
             let readsData = key.roles.contains { $0 == "GROUP_OWNER" || $0.hasPrefix("GROUP_DATA") }
             items.append(
                 Item(
-                    name: "API key", lines: ["role: " + role, "id: " + key.publicKey],
+                    name: "API key", lines: Array(lines.prefix(2)),
                     risk: readsData ? "can get at the data" : nil,
                     commands: [
                         SceneCommand(
@@ -128,7 +135,7 @@ package struct AccountScene: Scene {
                     ]))
         }
         for block in project.accessList {
-            let owner = snapshot.owner(of: block)
+            let owner = snapshot.owner(of: block, learner: learner)
             items.append(
                 Item(
                     name: "Access list entry", lines: [block.description] + (owner.map { ["admits " + $0] } ?? []),

@@ -8,7 +8,9 @@ extension CloudScene {
         switch station {
         case .firewall: return snapshot.firewall?.rules.contains { $0.source != learner }
         case .accessList:
-            return snapshot.project?.accessList.contains { $0 != learner && snapshot.owner(of: $0) == nil }
+            return snapshot.project?.accessList.contains {
+                $0 != learner && snapshot.owner(of: $0, learner: learner) == nil
+            }
         default: return nil
         }
     }
@@ -59,9 +61,11 @@ extension CloudScene {
 
 extension CloudSnapshot {
     /// Whose address this is; nil if it is a range, or a stranger's.
-    func owner(of block: CIDRBlock) -> String? {
+    func owner(of block: CIDRBlock, learner: CIDRBlock?) -> String? {
         guard block.isAddress else { return nil }
-        if CIDRBlock.workstations.contains(where: { $0.contains(block) }) { return "your machine" }
+        if learner.map({ $0 == block }) ?? CIDRBlock.workstations.contains(where: { $0.contains(block) }) {
+            return "your machine"
+        }
         return allHosts.first { $0.address == block.addressText }?.name
     }
 }

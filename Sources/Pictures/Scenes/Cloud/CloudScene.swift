@@ -22,6 +22,9 @@ package struct CloudScene: Scene {
     let isOnlySSH: Bool
     /// The part `leaked/PASSWORD`.
     let leak: String?
+    let hidesReasons: Bool
+
+    private static let noReasons = "no-reasons"
 
     var stations: [CloudStation] { isOnlySSH ? [.firewall, .host] : CloudStation.allCases }
 
@@ -32,6 +35,7 @@ package struct CloudScene: Scene {
         func planned(_ position: Int) -> String? { focus.names.dropFirst(position).first }
         isOnlySSH = planned(4) == "ssh"
         leak = focus.names.first { $0.hasPrefix("leaked/") }
+        hidesReasons = focus.names.contains(Self.noReasons)
         learner = planned(3).flatMap { CIDRBlock($0) }
         hostName = snapshot.host?.name ?? planned(0) ?? "load-host"
         projectName = snapshot.project?.name ?? planned(1) ?? "my-project"
@@ -41,7 +45,7 @@ package struct CloudScene: Scene {
     /// The whole path is drawn from the first step on, so a step may name stations that only later steps create.
     package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
-    package var extraParts: [String] { learner.map { [$0.addressText, leak ?? "ssh"] } ?? [] }
+    package var extraParts: [String] { learner.map { [$0.addressText, leak ?? "ssh", Self.noReasons] } ?? [] }
 
     package var captionIsFailure: Bool { intrusion != nil }
 

@@ -32,8 +32,11 @@ extension CloudScene {
     var obstacle: Obstacle? { stations.lazy.compactMap(obstacle(at:)).first }
 
     func obstacle(at station: CloudStation) -> Obstacle? {
-        func missing(_ reason: String) -> Obstacle { Obstacle(station: station, reason: reason) }
-        func refusal(_ reason: String) -> Obstacle { Obstacle(station: station, reason: reason, isRefusal: true) }
+        func shown(_ reason: String) -> String { hidesReasons ? "the script's error says more" : reason }
+        func missing(_ reason: String) -> Obstacle { Obstacle(station: station, reason: shown(reason)) }
+        func refusal(_ reason: String) -> Obstacle {
+            Obstacle(station: station, reason: shown(reason), isRefusal: true)
+        }
         let mistake = snapshot.script?.mistake
         switch station {
         case .firewall:
@@ -104,7 +107,7 @@ extension CloudScene {
         case .accessList:
             return (snapshot.project?.accessList ?? []).flatMap { block -> [(text: String, ink: Ink)] in
                 let line: (String, Ink) = (source(block), block.isAddress ? .text : .warning)
-                guard learner != nil, let owner = snapshot.owner(of: block) else { return [line] }
+                guard learner != nil, let owner = snapshot.owner(of: block, learner: learner) else { return [line] }
                 return [line, ("(\(owner))", owner == hostName ? .dim : .warning)]
             }
         case .login:

@@ -10,6 +10,8 @@ package struct Part: Sendable, Hashable {
     package let commands: [SceneCommand]
     /// What dropping it on another part runs, by the name of that part.
     package var drops: [String: SceneCommand] = [:]
+    /// Whether it is a + or a −, whose only command runs at a click.
+    package var isStepper = false
 }
 
 /// An entry in the menu of a part.

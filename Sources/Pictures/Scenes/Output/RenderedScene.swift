@@ -8,6 +8,8 @@ package struct RenderOptions: Sendable {
     package var isInteractive = false
     /// False for an earlier state of the sandbox, to which no command can apply.
     package var hasMenus = true
+    /// Whether boxes have + and −, which act on `present`.
+    package var allowsResizing = true
     /// A thumbnail has no headlines, and no text but names.
     package var isThumbnail = false
     /// The scale extents of the playback, if the scene is one of its frames.
@@ -17,6 +19,8 @@ package struct RenderOptions: Sendable {
     package var showsGoalFigures = true
     /// The scene after the step's solution.
     package var target: (any Scene)?
+    /// The scene of the sandbox on which commands run, while another moment or a copy is drawn.
+    package var present: (any Scene)?
     /// Menus leave out commands that call one of these methods, such as "sh.addShard".
     package var hiddenMethods: [String] = []
 

@@ -6,6 +6,7 @@ import Wording
 extension RingScene {
     package var caption: String {
         guard !store.members.isEmpty else { return "The store has no nodes yet." }
+        if let caption = rows?.caption { return caption }
         if aspect == .partitions, let ring { return PartitionRows(scene: self, ring: ring).caption }
         if let ring { return caption(of: ring) }
         return aspect == .gossip ? gossipCaption : heartbeatCaption

@@ -2,13 +2,14 @@ import CloudPlatform
 import ElasticModel
 package import LabSandbox
 import LabViews
+import SimKernel
 import Wording
 
 /// The nodes of the elastic store: their data on a hash ring or as numbered tiles, their heartbeats, or their gossip.
 package struct RingScene: Scene {
     /// What is drawn. A step chooses one by naming it in `parts`.
     enum Aspect: String, Sendable {
-        case data, partitions, heartbeats, gossip
+        case data, partitions, heartbeats, gossip, load, timeline
     }
 
     typealias Member = StoreSnapshot.Member
@@ -27,6 +28,8 @@ package struct RingScene: Scene {
     let ownRun: StoreSnapshot.Run?
     /// Whether the last rebalance only prepares for the removal that the step measures.
     let isPreparing: Bool
+    private var load: NodeLoads?
+    private var timeline: HeartbeatTimeline?
     private let isAboutRemovals: Bool
     private let stepStart: Int64
 
@@ -41,19 +44,26 @@ package struct RingScene: Scene {
         isPreparing = isAboutRemovals && store.lastRun?.isRemoval == false
         ownRun = isPreparing ? nil : store.lastRun.flatMap { $0.isInProgress || $0.start >= focus.start ? $0 : nil }
         aspect = focus.names.lazy.compactMap(Aspect.init).first ?? Self.aspect(for: store)
-        ring = aspect == .data || aspect == .partitions ? sandbox.platform.elastic.ringSnapshot() : nil
-        let known = store.members.map(\.name) + [Self.removalsPart]
+        ring = [.data, .partitions, .load].contains(aspect) ? sandbox.platform.elastic.ringSnapshot() : nil
+        if aspect == .load {
+            load = NodeLoads(
+                store: store, traffic: sandbox.platform.elastic.nodeTraffic, moves: ring?.moves?.underWay ?? [])
+        }
+        if aspect == .timeline { timeline = HeartbeatTimeline(store, now: sandbox.now.inSeconds, focus: focus) }
+        let known = store.members.map(\.name) + [Self.removalsPart] + (timeline?.machineParts ?? [])
         planned = Array(focus.missing(from: known).filter { Aspect(rawValue: $0) == nil }.prefix(2))
     }
 
-    package var extraParts: [String] { [aspect.rawValue, Self.removalsPart] }
+    package var extraParts: [String] { [aspect.rawValue, Self.removalsPart] + (timeline?.machineParts ?? []) }
+
+    var rows: (any NodeRows)? { load ?? timeline }
 
     private static func aspect(for store: StoreSnapshot) -> Aspect {
         if store.rumour?.isSpreading == true { return .gossip }
         return store.hasData || store.isConfigured ? .data : .heartbeats
     }
 
-    package var extents: [Scale: Double] { [.nodeSize: largest] }
+    package var extents: [Scale: Double] { rows?.extents ?? [.nodeSize: largest] }
 
     package func draw(on canvas: Canvas, target: RingScene?) {
         guard !store.members.isEmpty else {
@@ -61,8 +71,10 @@ package struct RingScene: Scene {
                 canvas.placeholder("The store has no nodes yet.")
             }
         }
+        if let timeline { return timeline.draw(on: canvas) }
         guard let ring else { return NodeCircle(scene: self, layout: canvas.layout).draw(on: canvas) }
         if aspect == .partitions { return PartitionRows(scene: self, ring: ring).draw(on: canvas) }
+        if let load, canvas.isNarrow { return load.draw(on: canvas) }
         if isModulo {
             PartitionRows(scene: self, ring: ring).drawGrid(on: canvas)
         } else {
@@ -72,6 +84,7 @@ package struct RingScene: Scene {
             )
             .draw(on: canvas)
         }
+        if let load { return load.draw(on: canvas) }
         let extent: Double = canvas.extent(of: .nodeSize, needed: largest)
         NodeBars(scene: self, ring: ring, target: target?.store, extent: extent, layout: canvas.layout).draw(on: canvas)
         if isAboutRemovals { return drawLegend(on: canvas) }
@@ -104,6 +117,7 @@ package struct RingScene: Scene {
 
     package var headlines: [Headline] {
         guard !store.members.isEmpty else { return [] }
+        if let rows { return rows.headlines }
         if aspect == .gossip, let rumour = store.rumour {
             let others = store.members.count - 1
             return [
@@ -140,6 +154,7 @@ package struct RingScene: Scene {
     }
 
     package var level: Level? {
+        if let load { return load.level }
         if aspect == .gossip, let rumour = store.rumour {
             return Level("Nodes that know \(name(of: rumour.newcomer))", Double(rumour.knownBy.count), measure: "known")
         }
@@ -150,18 +165,19 @@ package struct RingScene: Scene {
     }
 
     package var tables: [SceneTable] {
+        if let rows { return [rows.table] }
         var columns = ["node", "state"]
         switch aspect {
-        case .data, .partitions: columns += ["partitions", "data", "of the average"]
-        case .heartbeats: columns += ["last heartbeat"]
+        case .data, .partitions, .load: columns += ["partitions", "data", "of the average"]
+        case .heartbeats, .timeline: columns += ["last heartbeat"]
         case .gossip: columns += ["news"]
         }
         let rows: [[String]] = store.members.map { member in
             let head = [member.name, member.state]
             switch aspect {
-            case .data, .partitions:
+            case .data, .partitions, .load:
                 return head + ["\(member.partitions)", Figure.bytes(member.bytes), Figure.percent(member.size / 100)]
-            case .heartbeats: return head + ["\(member.silence) ago"]
+            case .heartbeats, .timeline: return head + ["\(member.silence) ago"]
             case .gossip: return head + [gossipStatus(at: member)]
             }
         }
@@ -194,6 +210,15 @@ package struct RingScene: Scene {
         let text = counted(hidden.count, "more node")
         return failing > 0 ? ("\(text), \(failing) of them not running", .failure) : (text, .dim)
     }
+}
+
+/// A view with a row for each node, and with figures of its own.
+protocol NodeRows {
+    /// Nil if the scene's usual caption applies.
+    var caption: String? { get }
+    var headlines: [Headline] { get }
+    var table: SceneTable { get }
+    var extents: [Scale: Double] { get }
 }
 
 extension Ink {

@@ -38,7 +38,7 @@ extension DemandChart {
         var marked: [(action: ScalingSnapshot.Action, place: Point)] = []
         for action in lane.actions where action.time >= scene.window.lowerBound {
             let before = lane.state.samples.last { $0.end.inSeconds <= action.time } ?? lane.state.current
-            let place = Point(x(action.time), y(before.capacity))
+            let place = Point(x(action.time), y(lane.capacity(of: before)))
             if let last = marked.last, abs(place.x - last.place.x) < 15, abs(place.y - last.place.y) < 15 { continue }
             marked.append((action, place))
         }
@@ -76,6 +76,16 @@ extension DemandChart {
         func label(_ text: String, _ points: [Point], _ style: TextStyle, _ ink: Ink, anchor: Anchor = .middle) {
             guard !labels.canvas.texts.contains(where: { $0.text == text }) else { return }
             labels.place(text, at: points, style, ink, anchor: anchor)
+        }
+        if let top = shape.queue.min(by: { $0.y < $1.y }), let queued = shape.columns.map(\.sample.queued).max() {
+            let places = [0.0, -40, -80].map { Point(top.x + $0, min(top.y, plot.maxY - 4) - 10) }
+            label("queue: up to \(Figure.grouped(queued.rounded()))", places, .bold, .failure)
+        }
+        if shape.lane.showsUsable {
+            let text = labels.canvas.pick(
+                "solid: usable capacity; dashed: with nodes that fill or send data counted in full",
+                narrow: "solid: usable")
+            labels.canvas.textIfFree(text, at: Point(plot.x + 4, plot.y - 15), .small, shape.lane.ink)
         }
         label("too few \(shape.lane.state.noun)s", shape.missingLabels, .bold, .failure)
         label("demand", shape.demandLabels, .bold, .text)

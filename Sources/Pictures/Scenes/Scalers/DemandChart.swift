@@ -43,12 +43,15 @@ struct DemandChart {
         if isWasteful { canvas.fill(shapes[0].unused, .tinted, .warning) }
         for shape in shapes {
             canvas.fill(shape.expectedShortfall, .wash, .warning)
+            canvas.fill(shape.unusable, .wash, shape.lane.ink)
+            if !shape.queue.isEmpty { canvas.fill(.polygon(shape.queue), .shade, .failure) }
             canvas.fill(shape.starting, .hatched, shape.lane.ink)
             canvas.fill(shape.missing, .shade, .failure)
             canvas.fill(shape.failures, .solid, .failure)
         }
         for shape in shapes {
             canvas.stroke(.line(shape.expected), .dim, .dashed)
+            canvas.stroke(.line(shape.installed), shape.lane.ink, .dashed, width: 1.2)
             canvas.stroke(.line(shape.planned), shape.lane.ink, .dashed)
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
@@ -64,7 +67,9 @@ struct DemandChart {
         var labels = ChartLabels(canvas, plot: plot)
         labels.avoid(line: [Point(plot.x, plot.maxY), Point(plot.maxX, plot.maxY)])
         for shape in shapes {
-            for line in [shape.demand, shape.stairs, shape.expected, shape.planned] { labels.avoid(line: line) }
+            for line in [shape.demand, shape.stairs, shape.expected, shape.planned, shape.installed] {
+                labels.avoid(line: line)
+            }
             labels.avoid(shape.startingBoxes)
         }
         for shape in shapes {

@@ -43,25 +43,45 @@ struct LaneShapes {
             defer { left = right }
             return Column(
                 sample: sample, left: left, right: right, demand: chart.y(sample.demand),
-                capacity: chart.y(sample.capacity) + offset)
+                capacity: chart.y(lane.capacity(of: sample)) + offset)
         }
     }
 
     var demand: [Point] { Self.thinned(curve(columns[...])) }
     var stairs: [Point] { steps(columns[...]) }
 
+    /// The capacity of the running nodes if none were filling or moving data; empty unless the usable one is drawn.
+    var installed: [Point] {
+        guard lane.showsUsable else { return [] }
+        return Self.thinned(
+            columns.flatMap { column in [column.left, column.right].map { Point($0, chart.y(column.sample.capacity)) } }
+        )
+    }
+
+    /// The waiting requests, at the bottom of the plot. Full queues reach a third of the capacity's height.
+    var queue: [Point] {
+        guard lane.showsUsable, columns.contains(where: { $0.sample.queued >= 1 }) else { return [] }
+        let ends = [columns[columns.count - 1].right, columns[0].left].map { Point($0, chart.plot.maxY) }
+        return Self.thinned(columns.map { Point($0.middle, chart.y($0.sample.queued / 30)) }) + ends
+    }
+
     var levels: [Stair] {
         var levels: [Stair] = []
         for column in columns {
             if levels.last?.count != column.sample.ready {
-                let start = Point(column.left, column.capacity)
-                levels.append(Stair(start: start, width: 0, count: column.sample.ready, isShort: isShort(column)))
+                let start = Point(column.left, lane.showsUsable ? chart.y(column.sample.capacity) : column.capacity)
+                levels.append(
+                    Stair(
+                        start: start, width: 0, count: column.sample.ready,
+                        isShort: isShort(column) && !lane.showsUsable))
             }
             levels[levels.count - 1].width += column.right - column.left
         }
         levels[levels.count - 1].width += chart.plot.maxX - columns[columns.count - 1].right
         return levels
     }
+
+    var unusable: Path { lane.showsUsable ? .polygon(installed + stairs.reversed()) : Path() }
 
     var unused: Path { gaps { $0.demand > $0.capacity } }
 
@@ -150,7 +170,7 @@ struct LaneShapes {
     // MARK: Geometry
 
     func isShort(_ column: Column) -> Bool {
-        column.demand < column.capacity && column.sample.demand > column.sample.capacity
+        column.demand < column.capacity && column.sample.demand > lane.capacity(of: column.sample)
     }
 
     func runs(where test: (Column) -> Bool) -> [ArraySlice<Column>] { columns.split { !test($0) } }

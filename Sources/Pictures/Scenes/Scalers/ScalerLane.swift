@@ -6,6 +6,8 @@ import SimKernel
 struct ScalerLane: Sendable, Equatable {
     let state: ScalingSnapshot
     let index: Int
+    /// Whether capacity is what the data lets the nodes use.
+    let showsUsable: Bool
     /// Future times, the demand that the running loads will cause, and the counts of a schedule if there is one.
     let times: [Double]
     let expectedDemand: [Double]
@@ -13,8 +15,9 @@ struct ScalerLane: Sendable, Equatable {
 
     private static let forecastPoints = 192
 
-    init(_ state: ScalingSnapshot, index: Int, future: ClosedRange<Double>, _ platform: Platform) {
+    init(_ state: ScalingSnapshot, index: Int, showsUsable: Bool, future: ClosedRange<Double>, _ platform: Platform) {
         (self.state, self.index) = (state, index)
+        self.showsUsable = showsUsable && state.target == .nodes
         let step = (future.upperBound - future.lowerBound) / Double(Self.forecastPoints)
         times = step > 0 ? (0...Self.forecastPoints).map { future.lowerBound + step * Double($0) } : []
         expectedDemand = platform.expectedDemand(on: state.target, at: times)
@@ -24,6 +27,8 @@ struct ScalerLane: Sendable, Equatable {
     var ink: Ink { .owner(index) }
     var name: String { state.scaler?.name ?? state.target.subject }
     var actions: [ScalingSnapshot.Action] { state.scaler?.actions ?? [] }
+
+    func capacity(of sample: CapacitySample) -> Double { showsUsable ? sample.usableCapacity : sample.capacity }
 
     /// The capacity of one instance, on average.
     var unitCapacity: Double {

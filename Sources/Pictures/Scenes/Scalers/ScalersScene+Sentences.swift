@@ -1,6 +1,7 @@
 import CloudPlatform
 import ElasticModel
 import LabViews
+import SimKernel
 import Wording
 
 extension ScalersScene {
@@ -16,6 +17,7 @@ extension ScalersScene {
             return lane.failureSentence(isOnly: lanes.count == 1)
         }
         if let alert = alerts.last(where: { $0.end == nil }) { return "The alert \(alert.name) is firing." }
+        if let summary = lane.runSummary { return summary }
         if state.current.starting > 0 {
             return
                 "\(counted(state.current.starting, "new \(noun) is", plural: "new \(noun)s are")) starting, and cannot take requests yet."
@@ -53,9 +55,24 @@ extension ScalerLane {
     /// Such as "the demand is 100 req/s, and 3 servers can handle 60".
     var balance: String {
         let supply =
-            "\(counted(state.current.ready, state.noun)) can handle \(Figure.grouped(state.current.capacity.rounded()))"
+            "\(counted(state.current.ready, state.noun)) can handle \(Figure.grouped(capacity(of: state.current).rounded()))"
         guard state.current.demand >= 0.5 else { return "there is no load; \(supply) \(state.unit)" }
         return "the demand is \(Figure.grouped(state.current.demand.rounded())) \(state.unit), and \(supply)"
+    }
+
+    /// Nil unless an elastic run has ended.
+    fileprivate var runSummary: String? {
+        guard let level = state.run?.serviceLevel, state.current.demand < 0.5 else { return nil }
+        let result = "The load has ended, with \(ScalersScene.percent(level)) answered in time."
+        let late = state.samples.filter {
+            $0.hasFailures && $0.end.inSeconds > state.since && $0.demand > capacity(of: $0)
+        }
+        guard let worst = late.max(by: { $0.demand - capacity(of: $0) < $1.demand - capacity(of: $1) }) else {
+            return result
+        }
+        return
+            "\(result) At \(ScalersScene.clock(worst.end.inSeconds)), \(counted(worst.ready, state.noun)) could handle only "
+            + "\(Figure.grouped(capacity(of: worst).rounded())) of \(Figure.grouped(worst.demand.rounded())) req/s."
     }
 
     fileprivate var sizeSentence: String {
@@ -70,7 +87,7 @@ extension ScalerLane {
     func failureSentence(isOnly: Bool) -> String {
         guard state.countsRequests else { return "The \(state.noun)s are overloaded: \(balance)." }
         let problem = "Requests\(place(isOnly: isOnly)) \(state.run == nil ? "fail" : "are late")"
-        if state.current.demand > 0.9 * state.current.capacity { return "\(problem): \(balance)." }
+        if state.current.demand > 0.9 * capacity(of: state.current) { return "\(problem): \(balance)." }
         let cause = state.run == nil ? "many are still waiting in the queues" : "some nodes are overloaded or down"
         return "\(problem) although the capacity is enough: \(cause)."
     }
@@ -95,7 +112,8 @@ extension ScalerLane {
         if added > 0, earlier.current.starting > 0 {
             let subject = counted(added, "new \(state.noun) is", plural: "new \(state.noun)s are")
             let capacity = Figure.grouped(state.current.capacity.rounded())
-            events.append(SceneEvent("\(subject) ready\(place), and the capacity rises to \(capacity) \(state.unit)."))
+            let effect = showsUsable ? "but without data yet" : "and the capacity rises to \(capacity) \(state.unit)"
+            events.append(SceneEvent("\(subject) ready\(place), \(effect)."))
         }
         if earlier.isFailing, !state.isFailing, state.current.demand >= 0.5 {
             let result = state.countsRequests ? "Requests\(place) are answered in time again" : "The overload is over"

@@ -25,6 +25,7 @@ package struct ScalersScene: Scene {
     let alerts: [AlertPeriod]
     let test: StressVerdict?
 
+    private static let usablePart = "usable"
     private static let maxLanes = 2
     /// Lengths of the axis in minutes. It grows in steps, so that the picture does not shift all the time.
     private static let spans: [Double] = [
@@ -47,10 +48,12 @@ package struct ScalersScene: Scene {
         let needed = (shown.map(\.horizon) + [now]).reduce(start, max) - start
         let window = start...start + 60 * (Self.spans.first { $0 * 60 >= needed } ?? needed / 60)
         lanes = shown.enumerated().map {
-            ScalerLane($1, index: $0, future: now...max(now, window.upperBound), platform)
+            ScalerLane(
+                $1, index: $0, showsUsable: focus.names.contains(Self.usablePart),
+                future: now...max(now, window.upperBound), platform)
         }
         (hiddenCount, hiddenFailing) = (hidden.count, hidden.count(where: \.isFailing))
-        planned = focus.missing(from: scaled.map(\.name) + all.map(\.subject))
+        planned = focus.missing(from: scaled.map(\.name) + all.map(\.subject) + [Self.usablePart])
         self.now = now
         self.window = window
         stepStart = max(focus.start, 0).inSeconds
@@ -59,7 +62,7 @@ package struct ScalersScene: Scene {
     }
 
     /// A target can be drawn before it has a scaler.
-    package var extraParts: [String] { lanes.map { $0.state.target.subject } }
+    package var extraParts: [String] { lanes.map { $0.state.target.subject } + [Self.usablePart] }
 
     /// The first targets of one kind, preferring failing ones.
     private static func selection(of snapshots: [ScalingSnapshot]) -> [ScalingSnapshot] {
@@ -146,7 +149,9 @@ package struct ScalersScene: Scene {
     package var tables: [SceneTable] {
         let targets: [[String]] = lanes.map { lane in
             let (state, current) = (lane.state, lane.state.current)
-            let figures = [current.demand, current.capacity, state.failed].map { Figure.decimal($0, places: 0) }
+            let figures = [current.demand, lane.capacity(of: current), state.failed].map {
+                Figure.decimal($0, places: 0)
+            }
             let scaler =
                 state.scaler.map { "\($0.name), \(plainWords($0.policy)), \($0.minimum) to \($0.maximum)" } ?? "none"
             return [state.target.subject, scaler, "\(current.ready)", "\(current.starting)"] + figures
@@ -171,7 +176,7 @@ package struct ScalersScene: Scene {
     }
 
     /// Rounded down, so that "100 %" is only shown for exactly 100 %.
-    private static func percent(_ share: Double) -> String {
+    static func percent(_ share: Double) -> String {
         "\(Figure.decimal((share * 1_000 + 1e-3).rounded(.down) / 10, places: 1)) %"
     }
 }

@@ -23,17 +23,21 @@ struct MapBox {
     private var detail = ""
     private var gauge: Gauge?
     private var isDown = false
+    private(set) var stepper: SizeStepper?
+    private(set) var backlog = 0
     /// Further names for the spotlight.
     private var names: [String] = []
     private var commands: [SceneCommand] = []
 
     private static let cacheCells = 10
 
-    init(_ node: MapGraph.Node, in scene: ServicesScene) {
+    init(_ node: MapGraph.Node, in scene: ServicesScene, steppers: [SizeStepper] = []) {
         switch node {
         case .clients(let clients): describe(clients, figure: scene.map.figure)
         case .cache(let cache, let call): describe(cache, of: call)
-        case .service(let service): describe(service, in: scene)
+        case .service(let service):
+            describe(service, in: scene)
+            stepper = steppers.first { $0.service == service.name }
         case .balancer(let balancer):
             key = "balancer-" + balancer.name
             titles = [balancer.name]
@@ -87,7 +91,11 @@ struct MapBox {
         let isStrained = service.trouble != nil || service.hasBacklog || service.busy >= 0.9
         health = isStrained ? .strained : .fine
         if scene.isAtFault(service) { health = scene.isCoveredByRetries(service) ? .strained : .failing }
+        let lost = scene.lostMessages(of: service)
+        if lost > 0 { health = .failing }
+        backlog = service.hasBacklog ? service.queued : 0
         let lines = [
+            lost > 0 ? "\(Figure.whole(lost)) lost" : nil,
             service.trouble, service.hasBacklog ? "\(Figure.whole(service.queued)) queued" : nil,
             service.hasBacklog && !service.waitsForCalls
                 ? "oldest \(Figure.span(seconds: service.oldestSeconds))" : nil,
@@ -102,6 +110,16 @@ struct MapBox {
 
     func draw(in box: Rect, on canvas: Canvas) {
         let label = ([titles[0], state, detail].filter { !$0.isEmpty }).joined(separator: ", ")
+        let hasStepperBelow = box.height >= 56 + SizeStepper.height
+        var content = self
+        var area = box.inset(box.width < 110 ? 6 : 9, 0)
+        if let stepper, hasStepperBelow {
+            content.titles = [stepper.service]
+            area.height -= SizeStepper.height
+        } else if let stepper {
+            content.titles = ["\(stepper.service), \(stepper.text)", stepper.shortTitle]
+            area.width -= SizeStepper.width
+        }
         canvas.named(names) {
             canvas.part(key, name: titles.last, label: label, commands: commands) {
                 switch health {
@@ -110,10 +128,14 @@ struct MapBox {
                 case .fine where isCache: canvas.rect(box, .tinted, .owner(1), radius: 9, key: "box")
                 case .fine: canvas.rect(box, gauge == nil ? .outline : .tinted, .rule, radius: 9, key: "box")
                 }
-                let area = box.inset(box.width < 110 ? 6 : 9, 0)
-                if box.height >= 56 { drawTall(in: area, on: canvas) } else { drawFlat(in: area, on: canvas) }
+                if area.height >= 56 {
+                    content.drawTall(in: area, on: canvas)
+                } else {
+                    content.drawFlat(in: area, on: canvas)
+                }
             }
         }
+        stepper?.draw(in: box, isBelow: hasStepperBelow, on: canvas)
     }
 
     private var isCache: Bool { if case .entries = gauge { true } else { false } }

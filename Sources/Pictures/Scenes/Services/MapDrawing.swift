@@ -8,6 +8,7 @@ struct MapDrawing {
     private let layout: MapLayout
     private let boxes: [(content: MapBox, box: Rect)]
     private let links: [(link: MapGraph.Link, route: [Point])]
+    private let queues: [(dot: Point, ink: Ink)]
     /// The boxes and points of the links, which labels must not cover.
     private let obstacles: [Rect]
     /// The rate at which a link has its full width.
@@ -21,13 +22,27 @@ struct MapDrawing {
         self.graph = graph
         var bounds = canvas.bounds
         if scene.keyPanel != nil { bounds.height -= KeyPanel.height(on: canvas) }
-        let layout = MapLayout(graph, in: bounds, on: canvas)
+        let options = canvas.options
+        let present = options.present as? ServicesScene ?? scene
+        let steppers = options.isInteractive && options.allowsResizing ? present.steppers : []
+        let layout = MapLayout(graph, in: bounds, hasSteppers: !steppers.isEmpty, on: canvas)
         self.layout = layout
-        boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene), $0.box) }
+        boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene, steppers: steppers), $0.box) }
         links = graph.links.map { ($0, layout.route(of: $0)) }.filter { $0.1.count > 1 }
             .sorted { $0.0.health.rawValue < $1.0.health.rawValue }
-        obstacles = boxes.map(\.box) + links.flatMap { layout.samples(of: $0.route) }.map { Rect(centre: $0, 7, 7) }
+        queues = canvas.isNarrow ? [] : boxes.filter { $0.content.stepper != nil }.flatMap(Self.queue)
+        obstacles =
+            boxes.map(\.box) + queues.map { Rect(centre: $0.dot, 8, 8) }
+            + links.flatMap { layout.samples(of: $0.route) }.map { Rect(centre: $0, 7, 7) }
         maxRate = canvas.extent(of: .throughput, needed: graph.links.map(\.rate).reduce(scene.fullRate, max))
+    }
+
+    /// In front of a box that can be resized, a column of dots for each tripling of its backlog.
+    private static func queue(_ content: MapBox, _ box: Rect) -> [(dot: Point, ink: Ink)] {
+        let columns = [1, 10, 30, 100, 300].count { content.backlog >= $0 }
+        return (0..<3 * columns).map {
+            (box.left.moved(-7 - 8 * Double($0 / 3), 8 * Double($0 % 3 - 1)), content.health.ink)
+        }
     }
 
     /// Links in trouble are drawn on top of the others, and their labels are placed first.
@@ -35,6 +50,7 @@ struct MapDrawing {
         for (link, route) in links {
             canvas.named(link.names) { canvas.group("link-\(link.from)-\(link.to)") { draw(link, along: route) } }
         }
+        for (dot, ink) in queues { canvas.circle(dot, radius: 3.3, .solid, ink) }
         for (content, box) in boxes { content.draw(in: box, on: canvas) }
         for (link, route) in links.reversed() { canvas.named(link.names) { drawLabel(of: link, along: route) } }
         drawTimeSpan()

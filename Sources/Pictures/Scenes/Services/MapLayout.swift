@@ -10,20 +10,22 @@ struct MapLayout {
     /// The distance between a link and a box that it passes, or a corner of a box at which it ends.
     private static let clearance = 16.0
 
-    init(_ graph: MapGraph, in bounds: Rect, on canvas: Canvas) {
+    init(_ graph: MapGraph, in bounds: Rect, hasSteppers: Bool, on canvas: Canvas) {
         self.bounds = bounds
         self.graph = graph
         isNarrow = canvas.isNarrow
         let area = transposed(bounds).inset(0, canvas.pick(4, narrow: 2))
+        let extra = hasSteppers ? SizeStepper.height : 0
         let count = Double(graph.layers.count)
         let gap = canvas.pick(
-            min(140, count > 4 ? 290 / count : 330 / count), narrow: count > 4 || bounds != canvas.bounds ? 19 : 25)
+            min(140, count > 4 ? 290 / count : 330 / count) - extra / 3,
+            narrow: count > 4 || bounds != canvas.bounds ? 19 : 25)
         let columns = area.columns(graph.layers.count, gap: gap, maxWidth: canvas.pick(144, narrow: 62))
         let widest = Double(graph.layers.map(\.count).max() ?? 1)
         for (layer, column) in zip(graph.layers, columns) {
             let pitch = min(
-                area.height / canvas.pick(widest, narrow: Double(layer.count)), canvas.pick(124, narrow: 210))
-            let size = min(pitch - 8, canvas.pick(widest > 2 ? 76 : 88, narrow: 190))
+                area.height / canvas.pick(widest, narrow: Double(layer.count)), canvas.pick(124 + extra, narrow: 210))
+            let size = min(pitch - 8, canvas.pick((widest > 2 ? 76 : 88) + extra, narrow: 190))
             let wishes = layer.map { node -> (y: Double, node: Int) in
                 let sources = graph.links.filter { $0.to == node }.compactMap { places[$0.from]?.centre.y }
                 return (y: sources.isEmpty ? area.centre.y : sources.reduce(0, +) / Double(sources.count), node: node)

@@ -16,7 +16,13 @@ extension ServicesScene {
         if let call = calls.first(where: { $0.cache?.entries == 0 && $0.cache?.hitRate == nil }) {
             return "The cache in front of \(call.target) is empty."
         }
-        if let finding = findings.first { return finding.sentence + (finding.isCause ? effectOnClients : "") }
+        let loss = calls.first { $0.lost > 0 }.map {
+            "\($0.target) has lost \(Figure.whole($0.lost)) \(inflected("message", for: $0.lost))."
+        }
+        if let finding = findings.first {
+            return finding.sentence + (loss.map { " " + $0 } ?? (finding.isCause ? effectOnClients : ""))
+        }
+        if let loss { return loss }
         guard !map.services.isEmpty else { return "There are no services yet." }
         guard clients.contains(where: \.isRunning) else { return "No clients are sending requests." }
         for call in calls {
@@ -28,6 +34,8 @@ extension ServicesScene {
 
     private var effectOnClients: String {
         if let failing = clients.compactMap(errors).first { return " " + failing.sentence }
+        let bottlenecks = map.services.filter { !$0.receivesMessages && !$0.waitsForCalls }
+        if let queue = bottlenecks.compactMap(backlog).first { return " " + queue.sentence }
         return clients.contains { $0.errorRate != nil } ? " Clients still get answers." : ""
     }
 

@@ -11,6 +11,7 @@ package struct ServicesScene: Scene {
     package static let keywords: [String] = []
 
     let map: ServiceMapSnapshot
+    let steppers: [SizeStepper]
     private let measures: [MapMeasure]
     private let showsKeys: Bool
     /// The calls that the step names.
@@ -24,11 +25,13 @@ package struct ServicesScene: Scene {
         measures = focus.names.filter { !subjects.contains($0) }.compactMap(MapMeasure.init)
         showsKeys = focus.names.contains("keys")
         let latency = measures.first(where: \.isLatency) ?? .p95
-        map = sandbox.platform.traffic.serviceMap(around: focus.names, figure: latency.rawValue)
+        map = sandbox.platform.traffic.serviceMap(
+            around: focus.names, figure: latency.rawValue, lossesSince: max(focus.start, 0))
+        steppers = map.services.compactMap { SizeStepper.all(for: $0).first { focus.names.contains($0.part) } }
         named = map.callers.filter { $0.service != nil && focus.names.contains($0.name) }
     }
 
-    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) + ["keys"] }
+    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) + ["keys"] + steppers.map(\.part) }
     package var extents: [Scale: Double] { [.throughput: fullRate] }
 
     /// The rate of the widest possible link. It is at least twice that of first attempts, so that retries swell a link.
@@ -48,6 +51,10 @@ package struct ServicesScene: Scene {
 
     var clients: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service == nil } }
     var calls: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service != nil } }
+
+    func lostMessages(of service: ServiceMapSnapshot.Service) -> Int {
+        calls.filter { $0.services.contains(service.name) }.reduce(0) { $0 + $1.lost }
+    }
 
     /// Whether attempts fail because of this service, and not because of one that it calls.
     func isAtFault(_ service: ServiceMapSnapshot.Service) -> Bool {

@@ -1,5 +1,5 @@
 import PlatformCore
-import SimKernel
+package import SimKernel
 
 /// Services, and the clients and calls that lead to them. Rates and shares cover the last few seconds.
 package struct ServiceMapSnapshot: Sendable, Equatable {
@@ -21,8 +21,8 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         /// The share of the requests that failed after their retries; nil if none ended.
         package let errorRate: Double?
         package let attemptErrorRate: Double
-        /// The requests that have failed since it started.
-        package let failed: Int
+        /// The messages of an asynchronous call that have failed for good.
+        package let lost: Int
         package let mainFailure: TrafficSnapshot.Failures?
         /// The snapshot's figure of the answers and timeouts.
         package let latencyMs: Double?
@@ -84,7 +84,7 @@ extension TrafficWorld {
     package var mapSubjects: [String] { serviceNames + callIndices.map { clients[$0].settings.name } }
 
     /// - Parameter names: Services and calls. The map has everything that their callers reach, or else all services.
-    package func serviceMap(around names: [String], figure: String) -> ServiceMapSnapshot {
+    package func serviceMap(around names: [String], figure: String, lossesSince: Micros = 0) -> ServiceMapSnapshot {
         let shown = mapServices(around: names)
         let senders = clientIndices.filter { services(behind: clients[$0].target).contains(where: shown.contains) }
         let active = senders.filter { clients[$0].isRunning || clients[$0].inFlight > 0 }
@@ -96,7 +96,7 @@ extension TrafficWorld {
         let ejected = Set(balancers.flatMap(\.pools).flatMap(\.members).filter(\.isEjected).map(\.server))
         let keys = callers.compactMap { clients[$0].settings.keys }.first
         return ServiceMapSnapshot(
-            callers: callers.map { mapCaller(clients[$0], figure: figure, keys: keys) },
+            callers: callers.map { mapCaller(clients[$0], figure: figure, keys: keys, lossesSince: lossesSince) },
             balancers: entries.map { snapshot(ofBalancer: $0, services: []) },
             services: shown.map { mapService($0, ejected: ejected) }, figure: figure)
     }
@@ -126,7 +126,9 @@ extension TrafficWorld {
         return isUsed ? reached.sorted() : Array(services.indices)
     }
 
-    private func mapCaller(_ client: TrafficClient, figure: String, keys: PopularKeys?) -> ServiceMapSnapshot.Caller {
+    private func mapCaller(_ client: TrafficClient, figure: String, keys: PopularKeys?, lossesSince: Micros)
+        -> ServiceMapSnapshot.Caller
+    {
         let second: Micros = .seconds(1 as Int64)
         let end = now / second * second
         let since = end - ServiceMapSnapshot.seconds * second
@@ -140,6 +142,7 @@ extension TrafficWorld {
         let latency = Double(figure.dropFirst()).map { waits.percentile($0).map(Double.init) } ?? waits.mean
         let failedAttempts = recent.retries + recent.failed - recent[.breakerOpen]
         let failure = Outcome.allCases.filter { $0 != .ok && recent[$0] > 0 }.max { recent[$0] < recent[$1] }
+        let messages = client.call?.settings.mode == .async ? client.log.ended(since: lossesSince) : .zero
         return ServiceMapSnapshot.Caller(
             name: client.settings.name, service: client.call.map { services[$0.caller].settings.name },
             target: client.settings.target,
@@ -150,7 +153,7 @@ extension TrafficWorld {
             amplification: 1 + Double(recent.retries) / Double(max(recent.issued, recent.answered + recent.failed, 1)),
             errorRate: recent.success.map { 1 - $0 },
             attemptErrorRate: Double(failedAttempts) / Double(max(recent.attempts, 1)),
-            failed: Int(client.failed),
+            lost: Int(messages.wrappedSum() - messages[Int(Outcome.ok.rawValue)]),
             mainFailure: failure.map { TrafficSnapshot.Failures(outcome: $0, count: Int(recent[$0])) },
             latencyMs: latency.map { $0 / 1_000 }, breaker: client.breaker?.state.snapshot,
             cache: client.cache.map { cache in
