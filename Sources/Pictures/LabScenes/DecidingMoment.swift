@@ -2,7 +2,7 @@ import LabEngine
 import LabSandbox
 import SimKernel
 
-/// The sandbox at the first second of a try in which the `when` of its controls is true.
+/// The sandbox at the first second of a try in which the `when` of its controls is true, or the like in a check.
 package struct DecidingMoment: Sendable {
     let sandbox: CopyOnWrite<Sandbox>
 
@@ -14,14 +14,15 @@ final class MomentFinder {
     private static let second = Micros.seconds(1 as Int64)
     /// The time between two samples is this fraction of the time so far, so that a whole day takes about 500.
     private static let resolution: Int64 = 60
+    /// The search ends after about a second of work.
+    static let workLimit = 1_000_000
 
     private(set) var moment: DecidingMoment?
 
     private let session: Session
     private let condition: String
     private let start: Micros
-    /// The search ends after about a second of work.
-    private let meter = WorkMeter(limit: 1_000_000)
+    private let meter = WorkMeter(limit: workLimit)
     private var nextSample: Micros? = 0
 
     /// Nil unless the input is a try of controls that have a `when`.

@@ -7,13 +7,15 @@ import SimKernel
 /// The scene of a session's current step, with the step's goals.
 package struct Stage: Sendable {
     package private(set) var scene: any Scene
-    package let focus: Focus
+    package private(set) var focus: Focus
     package let goals: [SceneGoal]
     /// The number of inputs in the session's journal.
     let inputCount: Int
 
     private let hiddenMethods: [String]
-    private let hasTries: Bool
+    private var hasTries: Bool
+    /// The scene of the sandbox as it is now.
+    private let present: any Scene
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.
     package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
@@ -26,6 +28,7 @@ package struct Stage: Sendable {
         let view = View(of: session, in: session.state.sandbox, kind: kind, revealsCase: revealsCase)
         focus = view.focus
         scene = view.type.init(showing: session.state.sandbox, focus: view.focus)
+        present = scene
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
         inputCount = session.journal.lines.count
         hiddenMethods = session.hiddenMethods
@@ -36,6 +39,19 @@ package struct Stage: Sendable {
     package func at(_ moment: DecidingMoment?) -> Stage {
         var stage = self
         if let moment { stage.scene = type(of: scene).init(showing: moment.sandbox.value, focus: focus) }
+        return stage
+    }
+
+    /// Takes the scene and the parts of a check's run, and counts losses from its start.
+    func showing(_ run: ShownRun, of session: Session) -> Stage {
+        let kind = run.block.scene.flatMap { SceneRegistry.scene(named: $0.name) } ?? type(of: scene)
+        var stage = self
+        stage.focus = Focus(run.block.parts?.map(session.plan.replaced) ?? (kind.kind == scene.kind ? focus.names : []))
+        stage.focus.hidesPlans = stage.focus.hidesPlans || focus.hidesPlans
+        stage.focus.since = run.start.inSeconds
+        stage.focus.start = run.start
+        stage.scene = kind.init(showing: session.state.sandbox, focus: stage.focus)
+        stage.hasTries = false
         return stage
     }
 
@@ -55,6 +71,7 @@ package struct Stage: Sendable {
     private func completing(_ options: RenderOptions, goals: [SceneGoal]) -> RenderOptions {
         var options = options
         options.goals = goals
+        options.present = present
         // On a phone, the tasks and the tries are out of view.
         options.showsGoalFigures = !(hasTries && options.isInteractive && options.layout == .wide)
         options.hiddenMethods = hiddenMethods

@@ -25,17 +25,18 @@ document.addEventListener('submit', (event) => {
   data.delete('n')
   const typed = form === field.form ? field.value : undefined
   if (typed?.trim() === '') return
-  if (typed === undefined && queue.some((input) => `${input.data}` === `${data}`)) return setStatus('Still running.')
+  const stepper = form.closest('.stepper')?.id
+  if (typed === undefined && !stepper && queue.some((input) => `${input.data}` === `${data}`)) return setStatus('Still running.')
   const command = form.classList.contains('line') ? shownCommand(form) : data.get('line')
   if (command) addToHistory(command)
   if (typed !== undefined) field.value = ''
   if (form.closest('#menu')) closeMenu()
   if (runsCommand(data)) answerChosenPredictions()
   if (commitsDrafts(data)) submitUnstoredAnswers()
-  queue.push({ action: form.action, data, typed, isSceneAction: form.closest('#part-menus') !== null })
+  queue.push({ action: form.action, data, typed, stepper, isSceneAction: form.closest('#part-menus') !== null })
   queueChanged()
   if (queue.length === 1) sendQueue()
-  else setStatus('Running. Your next input is queued.')
+  else if (!stepper) setStatus('Running. Your next input is queued.')
 })
 
 document.addEventListener('click', (event) => {
@@ -98,7 +99,13 @@ function currentContext() {
 }
 
 // Returns whether the server accepted the input.
-async function send({ action, data, typed, isSceneAction }) {
+async function send({ action, data, typed, stepper, isSceneAction }) {
+  if (stepper) {
+    // Each click counts from the size that the one before it has left. At a limit, the button is gone.
+    const button = document.querySelector(`#${stepper} [name=line]`)
+    if (!button) return true
+    data.set('line', button.value)
+  }
   const notice = setTimeout(() => {
     document.body.classList.add('running')
     if (queue.length === 1) setStatus('Running…')
@@ -110,7 +117,7 @@ async function send({ action, data, typed, isSceneAction }) {
   const earlierEntry = lastEntry()
   try {
     const response = await fetchScenes(action, { method: 'POST', body, headers: { 'X-Fetched': '1', ...partsHeader() } })
-    if (!show(completePage(await response.text()), { isSceneAction })) return false
+    if (!show(completePage(await response.text()), { isSceneAction, isResize: Boolean(stepper) })) return false
     if (response.ok && commitsDrafts(data)) reportUnsaved()
     // A reload must not return to an earlier step or fill the command field again.
     if (location.href !== action) history.replaceState(null, '', action)

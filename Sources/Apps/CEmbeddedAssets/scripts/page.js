@@ -13,7 +13,7 @@ const parts = ['bar', 'reading', 'tries', 'shell', 'inputs', 'places'].map(byId)
 for (const part of parts) track(part)
 
 // Returns false if the text is not a lab's page.
-export function show(text, { isSceneAction = false } = {}) {
+export function show(text, { isSceneAction = false, isResize = false } = {}) {
   const page = new DOMParser().parseFromString(text, 'text/html')
   if (!page.getElementById('shell')) {
     setStatus(page.querySelector('main p')?.textContent ?? 'The request failed. Reload the page.')
@@ -46,7 +46,7 @@ export function show(text, { isSceneAction = false } = {}) {
   }
   if (byId('entries').lastElementChild !== lastEntry) showLastEntry({ isInUse: !page.querySelector('#player[data-new]') })
   pollRunningInput()
-  document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction } }))
+  document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction, isResize } }))
   return true
 }
 

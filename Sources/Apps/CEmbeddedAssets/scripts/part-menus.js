@@ -17,8 +17,8 @@ export function closeMenu({ refocus = false } = {}) {
 function openMenu(part, pointer) {
   const menu = menuOf(part)
   if (!menu) return
-  // A place to split has only one command.
-  if (part.matches('.split')) return menu.querySelector(ENTRY).click()
+  // A place to split, a + and a − have only one command.
+  if (part.matches('.split, .stepper')) return menu.querySelector(ENTRY).click()
   menu.classList.add('open')
   part.setAttribute('aria-expanded', 'true')
   open = { part, menu }

@@ -5,6 +5,7 @@ import { morph } from './morph.js'
 import { closeMenu } from './part-menus.js'
 import { loadPlayback, Player } from './player.js'
 import { fetchScenes, fitsWindow, keepFitted, narrowWindow } from './scene-layout.js'
+import { setStatus } from './status.js'
 import { CARRY_MS, hasTiles } from './tiles.js'
 import { reducedMotion, showScene } from './tween.js'
 
@@ -23,6 +24,11 @@ let run = 0
 let loading = null
 /** Whether the stage shows `present` and not a frame of the playback. */
 let isPresent = true
+/** The request for a check's run that the stage is waiting for, and the step of the run that it shows. */
+let wantedCheck = null
+let checkStep = null
+/** The stage in the last reply to an input. */
+let latest = null
 
 /** `frame` is what the stage shows of the learner's own sandbox; null for the present and for a fork.
     Until a new playback has reached its end, `isUnfinished` is true and `decided` lists the predictions that it has settled.
@@ -31,6 +37,8 @@ export const viewing = { frame: null, isUnfinished: false, decided: [], isSceneA
 
 const runLink = () => byId('player').querySelector(`[data-run="${run}"]`)
 const isFork = () => runLink()?.hasAttribute('data-fork') ?? false
+const shownCheck = () => byId('check-run')?.dataset.shown
+const currentStep = () => `${byId('content').dataset.attempt} ${byId('content').dataset.step}`
 const isIncident = () => byId('player').hasAttribute('data-incident')
 const hasNextRun = () => isFork() && stage.querySelector(`[data-run="${run + 1}"]`) && !reducedMotion.matches
 
@@ -43,7 +51,7 @@ function readFrame(section) {
 function show(frame, milliseconds) {
   closeMenu()
   isPresent = frame === present
-  viewing.frame = isPresent || isFork() || player.index === player.last ? null : frame
+  viewing.frame = isPresent || isFork() || shownCheck() || player.index === player.last ? null : frame
   if (frame.decided?.length > viewing.decided.length) viewing.decided = frame.decided
   if (!loading && (isPresent || player.index === player.last && !hasNextRun())) viewing.isUnfinished = false
   showScene(byId('scene'), frame.svg, milliseconds)
@@ -56,12 +64,13 @@ function show(frame, milliseconds) {
 
 function showPresent() {
   player?.rest()
+  if (player && shownCheck()) player.slider.value = byId('player').dataset.moment
   show(present, hasTiles(present.svg) ? CARRY_MS : CHANGE_MS)
 }
 
 function updateControls() {
   const isPlaying = player?.isPlaying ?? false
-  stage.dataset.state = loading ? 'loading' : isPlaying ? 'playing' : isPresent ? 'now' : 'paused'
+  stage.dataset.state = loading || wantedCheck ? 'loading' : isPlaying ? 'playing' : isPresent ? 'now' : 'paused'
   byId('on-fork').hidden = isPresent || !isFork()
   stage.toggleAttribute('data-unfinished', viewing.isUnfinished)
   document.dispatchEvent(new Event('stage:change'))
@@ -131,7 +140,7 @@ function markButtons() {
 }
 
 function update(section, isSceneAction = false) {
-  for (const selector of ['#stage-tools', '#chart-tabs', '#part-menus', '#scene-note', '.waits']) {
+  for (const selector of ['#check-run', '#stage-tools', '#chart-tabs', '#part-menus', '#scene-note', '.waits']) {
     const [own, other] = [stage.querySelector(selector), section.querySelector(selector)]
     if (own && other) morph(own, other)
   }
@@ -168,6 +177,38 @@ function update(section, isSceneAction = false) {
   else showPresent()
 }
 
+/** Loads a check's run once no input is left, so that only the last of several clicks is drawn. */
+async function showCheck(address) {
+  const request = wantedCheck = { address }
+  checkStep = currentStep()
+  viewing.isUnfinished = false
+  stop()
+  updateControls()
+  if (document.body.classList.contains('busy')) await new Promise(resolve => document.addEventListener('page:idle', resolve, { once: true }))
+  const section = wantedCheck === request && (await fetchPage(address))?.getElementById('sandbox')
+  if (wantedCheck !== request) return
+  wantedCheck = null
+  if (!section) setStatus('The run of the check could not be loaded.')
+  const shown = section ?? latest
+  shown.querySelector('#player').removeAttribute('data-new')
+  update(shown)
+}
+
+/** Shows the reply to an input. A check's run stays, for the new state, unless the input has a playback of its own. */
+function follow(section, { isSceneAction, isResize }) {
+  const isChecked = section.querySelector('[data-checked]') !== null
+  const hasPlayback = section.querySelector('#player').dataset.input !== latest.querySelector('#player').dataset.input
+  const isKept = checkStep === currentStep() && (isResize || !hasPlayback)
+  const address = isChecked ? byId('show-check')?.href : isKept && (wantedCheck?.address ?? shownCheck())
+  latest = section
+  wantedCheck = null
+  if (address && shownCheck()) morph(byId('part-menus'), section.querySelector('#part-menus'))
+  else update(section, isSceneAction)
+  if (address) showCheck(address)
+  // A verdict must not stand beside a picture from before the input that it judges.
+  else if (isChecked && (loading || player?.isPlaying)) skipToEnd()
+}
+
 const actions = {
   play: () => player.isPlaying ? player.pause() : player.play(),
   'previous-event': () => player.previousEvent(),
@@ -202,8 +243,9 @@ async function fetchPage(address) {
 }
 
 async function switchView(link) {
+  wantedCheck = null
   const section = (await fetchPage(link.href))?.getElementById('sandbox')
-  if (link.closest('#chart-tabs')) section?.querySelector('#player').removeAttribute('data-new')
+  if (link.closest('#chart-tabs, #check-run')) section?.querySelector('#player').removeAttribute('data-new')
   if (section) update(section)
   else location.assign(link.href)
 }
@@ -211,7 +253,7 @@ async function switchView(link) {
 /** Loads the scene again if it has the wrong layout for the window. */
 async function fitPresent() {
   if (fitsWindow(present.svg)) return
-  const address = new URL(location.href)
+  const address = new URL(shownCheck() ?? location.href, location.href)
   if (stage.querySelector('#goal-link.on')) address.searchParams.set('show', 'goal')
   else if (stage.querySelector('[data-end]')) address.searchParams.set('show', 'end')
   else address.searchParams.delete('show')
@@ -246,16 +288,30 @@ function fitWindow() {
 // A page that shows a frame was made for a browser without scripts, and keeps its plain links.
 if (stage && !stage.querySelector('#timeline form')) {
   present = readFrame(stage)
+  latest = stage.cloneNode(true)
+  checkStep = currentStep()
   byId('caption').dataset.text = present.caption
   markButtons()
   updateControls()
   stage.addEventListener('click', event => {
     if (event.target.closest('#scene .part')) player?.pause()
-    const link = event.target.closest('.transport a, #goal-link, #scene-note a, #chart-tabs a')
+    const link = event.target.closest('.transport a, #goal-link, #scene-note a, #chart-tabs a, #check-run a')
     if (!link) return
     event.preventDefault()
     if (link.closest('.transport')) press(link)
     else switchView(link)
+  })
+  document.addEventListener('click', event => {
+    if (!event.target.matches('#show-check')) return
+    event.preventDefault()
+    showCheck(event.target.href)
+    stage.scrollIntoView({ block: 'nearest' })
+  })
+  // The time chart of a check's run is there before its frames are.
+  stage.addEventListener('change', async ({ target }) => {
+    if (player || !target.matches('.time-chart input') || !await load(run)) return
+    player.seekTime(player.frames[0].time + Number(target.value))
+    player.slider.focus()
   })
   stage.addEventListener('keydown', event => {
     if (event.key !== ' ' || !event.target.matches('.transport a')) return
@@ -265,7 +321,7 @@ if (stage && !stage.querySelector('#timeline form')) {
   })
   document.addEventListener('page:update', event => {
     const section = event.detail.document.getElementById('sandbox')
-    if (section) update(section, event.detail.isSceneAction)
+    if (section) follow(section, event.detail)
     // The page's address is updated after this event.
     setTimeout(fitWindow)
   })

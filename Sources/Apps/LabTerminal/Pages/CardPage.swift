@@ -28,7 +28,9 @@ struct CardPage {
         var sections: [[String]] = []
         for piece in card.pieces {
             switch piece {
-            case .prose(let blocks): sections.append(page.prose.lines(blocks.withoutSceneSentences))
+            case .prose(let blocks):
+                sections.append(
+                    page.prose.lines(blocks.withoutSceneSentences(onlyMarked: page.prose.marksSceneSentences)))
             case .node(let node): sections += [page.section(node), page.blanks(node.blanks)]
             }
         }

@@ -315,8 +315,11 @@ struct RunLoop {
             let command = effects.lazy.compactMap { if case .echo(let text) = $0 { text } else { nil } }.first
             reader.addToHistory(command ?? input.line())
         }
-        for effect in effects {
-            if case .verdicts(let verdicts) = effect { held = CompletedParts.titles(of: verdicts) }
+        for case .verdicts(let verdicts) in effects {
+            held = CompletedParts.titles(of: verdicts)
+            if !isScript, input == .check, limits.allowsCheckRuns, persisted.session.shownRun(in: verdicts) != nil {
+                try display.showLines(["Type :scene check to see what the check saw."], word: "notice")
+            }
         }
         if persisted.session.stepNumber != step {
             held = []
@@ -339,6 +342,7 @@ struct RunLoop {
 
     private mutating func showView(_ word: String, _ argument: String) throws {
         var view = SessionView(session: persisted.session, library: library, surface: surface())
+        view.allowsCheckRuns = limits.allowsCheckRuns
         view.allowsSolutions = limits.allowsSolutions && !isScript
         switch view.lines(word, argument) {
         case .success(let lines): try display.showLines(lines, word: word)

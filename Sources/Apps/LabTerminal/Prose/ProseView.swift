@@ -9,6 +9,7 @@ struct ProseView {
     let surface: Surface
     var values = Substitution.empty
     var links = LinkHints()
+    var marksSceneSentences = false
 
     /// Lines longer than this are hard to read, however wide the terminal is.
     private static let maxWidth = 92
@@ -27,7 +28,7 @@ struct ProseView {
 
     /// Renders the prose between a file's blocks. Its footnotes are left to `footnotes(of:)`.
     func lines(_ text: Prose) -> [String] {
-        lines(values.blocks(of: text.markdown).withoutFootnotes.withoutSceneSentences)
+        lines(values.blocks(of: text.markdown).withoutFootnotes.withoutSceneSentences(onlyMarked: marksSceneSentences))
     }
 
     func footnotes(of texts: [Prose]) -> [String] { lines([.footnotes(values.footnotes(of: texts))]) }
@@ -162,12 +163,15 @@ extension ProseView {
 
     init(_ plan: LabPlan, currentStep: Int, surface: Surface) {
         let links = LinkHints(file: plan.lab.id, plan: plan, currentStep: currentStep)
-        self.init(surface: surface, values: plan.values, links: links)
+        self.init(
+            surface: surface, values: plan.values, links: links, marksSceneSentences: plan.lab.marksSceneSentences)
     }
 
     /// For a lab outside a session, whose variables have no values.
     init(_ lab: Lab, surface: Surface) {
-        self.init(surface: surface, values: lab.ellipsisSubstitution, links: LinkHints(file: lab.id))
+        self.init(
+            surface: surface, values: lab.ellipsisSubstitution, links: LinkHints(file: lab.id),
+            marksSceneSentences: lab.marksSceneSentences)
     }
 }
 

@@ -5,18 +5,18 @@ import LabViews
 import Scenes
 import SystemIO
 
-/// `:scene [NAME]`: the step's scene with its quantities, or another scene of the sandbox.
+/// `:scene [NAME]`: the step's scene with its quantities, another scene of the sandbox, or what a failed check saw.
 struct ScenePage {
     let session: Session
     let surface: Surface
+    var allowsCheckRuns = false
 
     func lines(_ name: String) -> Result<[String], PlainError> {
-        stage(name).map { stage in
+        if name == "check" { return checkLines() }
+        return stage(name).map { stage in
             let scene = stage.scene
-            let goals = stage.goals.filter { $0.figure != nil }.map { TerminalText.cleanLine($0.taskText) }
             let others = SceneRegistry.available(in: session.state.sandbox).map { $0.kind }.filter { $0 != scene.kind }
-            var lines = [surface.paint(scene.title, .bold)] + scene.lines(on: surface)
-            if !goals.isEmpty { lines += [""] + goals }
+            var lines = lines(of: stage, title: scene.title)
             if !others.isEmpty {
                 lines += [
                     "",
@@ -25,6 +25,20 @@ struct ScenePage {
             }
             return lines.flatMap { surface.sentence($0) }
         }
+    }
+
+    private func lines(of stage: Stage, title: String) -> [String] {
+        let goals = stage.goals.filter { $0.figure != nil }.map { TerminalText.cleanLine($0.taskText) }
+        return [surface.paint(title, .bold)] + stage.scene.lines(on: surface) + (goals.isEmpty ? [] : [""] + goals)
+    }
+
+    private func checkLines() -> Result<[String], PlainError> {
+        let verdicts = session.currentVerdicts
+        guard allowsCheckRuns, let run = session.shownRun(in: verdicts),
+            let picture = CheckPicture(run, in: session, verdicts: verdicts)
+        else { return .failure(PlainError("No failed check has a run to show.")) }
+        let title = TerminalText.cleanLine("What the check saw, on a copy, \(picture.place)")
+        return .success(lines(of: picture.stage, title: title).flatMap { surface.sentence($0) })
     }
 
     func drawing(_ name: String) -> Result<String, PlainError> { stage(name).map { $0.rendered().file } }

@@ -13,6 +13,7 @@ package struct SessionView {
     package let surface: Surface
     /// Whether a step that was given up shows its solution.
     var allowsSolutions = false
+    package var allowsCheckRuns = false
 
     package init(session: Session, library: LabSearchPath, surface: Surface) {
         self.session = session
@@ -24,7 +25,7 @@ package struct SessionView {
         switch word {
         case "text": more(argument)
         case "status": .success(StatusPage(session: session, surface: surface).lines())
-        case "scene": ScenePage(session: session, surface: surface).lines(argument)
+        case "scene": ScenePage(session: session, surface: surface, allowsCheckRuns: allowsCheckRuns).lines(argument)
         case "dashboard": DashboardPage(session: session, surface: surface).lines(argument)
         case "chart": ChartPage(session: session, surface: surface).lines(argument)
         case "topology": .success(TopologyPage(session: session, surface: surface).lines())

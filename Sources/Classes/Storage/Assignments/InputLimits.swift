@@ -20,6 +20,9 @@ package struct InputLimits: Sendable, Hashable, Codable {
     /// An exam withholds the expected rows of exercises for as long as it withholds an incident.
     package var allowsExpectedRows: Bool { allowsIncident }
 
+    /// The same goes for what a failed check saw.
+    package var allowsCheckRuns: Bool { allowsIncident }
+
     /// What the learner may see of a result.
     package func visible(_ result: ExerciseResult) -> ExerciseResult {
         allowsExpectedRows ? result : result.withoutExpected

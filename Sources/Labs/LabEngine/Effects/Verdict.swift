@@ -1,4 +1,5 @@
 import LabFormat
+import LabShell
 
 /// The result of one part of a step at a `:check`.
 package struct Verdict: Sendable, Hashable {
@@ -30,6 +31,9 @@ package struct Verdict: Sendable, Hashable {
     package var problem: String?
     /// The line of the check on which that advice starts.
     var adviceLine: Int?
+    /// See `RunTracker`. They are only known for a check with a `show` block.
+    var failedRun: TimedRun?
+    var passedRun: TimedRun?
     /// True for a prediction without points, which always holds.
     package var isOptional = false
 

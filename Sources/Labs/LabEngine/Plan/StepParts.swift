@@ -25,8 +25,9 @@ package struct CheckPlan: Sendable {
     package let script: CheckScript
     package let line: Int
     var quantity: QuantityPlan?
+    package internal(set) var shows: [ShowBlock] = []
     /// Whether it uses a secret variable, which its assertions and their values would show.
-    var isSecret = false
+    package internal(set) var isSecret = false
 
     package var hasQuantity: Bool { quantity != nil }
 

@@ -142,6 +142,7 @@ struct StepPlanner {
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
         check.isSecret = secrets.contains(where: block.source.text.hasName) || variants.count > 1 && source.readsCause
+        check.shows = block.shows
         if let quantity = block.quantity {
             check.quantity = try parsed(quantity.line) { () throws(SyntaxDiagnostic) in
                 try QuantityPlan(quantity, of: check.script, words: words)

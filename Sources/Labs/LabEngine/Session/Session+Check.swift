@@ -1,4 +1,5 @@
 import LabFormat
+import LabShell
 import ShellSyntax
 
 extension Session {
@@ -80,8 +81,10 @@ extension Session {
             verdict.problem = problem(in: reasons.first?.message)
             return verdict
         }
+        let tracker = fillsExplanations && !check.shows.isEmpty ? RunTracker() : nil
         let outcome = evaluator.outcome(
-            of: check, measures: true, explains: explains, advises: state.tries.start != nil || step.hasForm)
+            of: check, measures: true, explains: explains, advises: state.tries.start != nil || step.hasForm,
+            tracker: tracker)
         let holds = !outcome.holds.isEmpty && !outcome.holds.contains(false)
         var points = holds ? check.points : 0
         if check.kind == .each {
@@ -90,6 +93,8 @@ extension Session {
         var verdict = Verdict(
             .check, check.title, holds ? .holds : .fails, points: points, of: check.points, reasons: outcome.reasons)
         verdict.quantity = outcome.quantity
+        verdict.failedRun = tracker?.failedRun
+        verdict.passedRun = tracker?.passedRun
         verdict.problem = problem(in: outcome.firstReason?.message)
         verdict.adviceLine = outcome.firstReason?.adviceLine
         return verdict

@@ -45,9 +45,12 @@ struct CheckEvaluator {
     /// - Parameter measures: Whether to evaluate the check's quantity in the same run.
     /// - Parameter explains: False leaves out the reasons, whose values are slow to find, unless the quantity is met.
     /// - Parameter advises: Whether to find the first advice even so.
-    func outcome(of check: CheckPlan, measures: Bool = false, explains: Bool = true, advises: Bool = false) -> Outcome {
+    func outcome(
+        of check: CheckPlan, measures: Bool = false, explains: Bool = true, advises: Bool = false,
+        tracker: RunTracker? = nil
+    ) -> Outcome {
         let plan = measures ? check.quantity : nil
-        let result = run(check.script, measuring: plan?.expressions ?? [])
+        let result = run(check.script, measuring: plan?.expressions ?? [], tracker: tracker)
         let quantity: Quantity? = plan?.quantity(from: result.numbers)
         let explains: Bool = explains || quantity?.isMet == true
         let failures = zip(check.script.assertions, result.outcomes).filter { !$1.holds && !$1.isConsequence }
@@ -88,12 +91,21 @@ struct CheckEvaluator {
         run(script.prefix(neededBy: expressions), measuring: expressions).numbers
     }
 
-    func run(_ script: CheckScript, measuring expressions: [Expression] = [], listsConstants: Bool = false)
+    func run(
+        _ script: CheckScript, measuring expressions: [Expression] = [], listsConstants: Bool = false,
+        tracker: RunTracker? = nil
+    )
         -> CheckResult
     {
         CheckRun.evaluate(
             script, measuring: expressions, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value,
-            listsConstants: listsConstants)
+            listsConstants: listsConstants, tracker: tracker)
+    }
+
+    func replay(_ run: TimedRun, of check: CheckPlan, sampler: @escaping (Micros) -> WaitSampler?) -> Sandbox? {
+        CheckRun.replay(
+            run, of: check.script, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value,
+            sampler: sampler)
     }
 
     /// Why a keep is broken; empty while it holds.

@@ -12,7 +12,7 @@ extension KeySet {
     ) {
         self.init(block.phrase, keys, exactlyOne: exactlyOne, atLeastOne: atLeastOne)
         self.notBoth = notBoth
-        mayBeEmpty = ViewBlock.Kind(rawValue: block.rawValue)?.defaultTitle != nil
+        mayBeEmpty = block == .show || ViewBlock.Kind(rawValue: block.rawValue)?.defaultTitle != nil
     }
 }
 
@@ -25,6 +25,7 @@ extension BlockKind {
         case .goal: .goal
         case .controls: .controls
         case .quantity: .quantity
+        case .show: .show
         case .enhancement: .enhancement
         case .chart: .chart
         case .table: .table
@@ -143,6 +144,17 @@ extension KeySet {
             YAMLKey("atMost", .expression, "The upper limit, as an expression. The default is the check's."),
             YAMLKey("marks", .text, "The scene's measure on which the limit is drawn."),
         ], notBoth: ["atLeast", "atMost"])
+
+    fileprivate static let show = KeySet(
+        .show,
+        [
+            YAMLKey("of", .text, "Applies only to runs that start on a line of the check with this name."),
+            YAMLKey("skip", .count(0...86_400), "The seconds to leave out at the start of the run."),
+            YAMLKey("when", .expression, "An expression that becomes true at the deciding moment."),
+            YAMLKey("peak", .expression, "An expression that is highest at the deciding moment."),
+            YAMLKey("scene", .registered(.scene), "The scene to show; by default the step's."),
+            YAMLKey("parts", .list(.text), "What the scene shows; by default the step's parts."),
+        ], notBoth: ["when", "peak"])
 
     fileprivate static let enhancement = KeySet(
         .enhancement, [.capability, .source, YAMLKey("section", .prose, "The section of the source.")])

@@ -17,6 +17,9 @@ package enum LinkTarget: Sendable, Hashable {
     /// Any other scheme or file, and paths that leave the labs folder.
     case unsupported
 
+    /// Works like `scene:`, and marks its sentence as useless without the picture.
+    package static let watchScheme = "watch:"
+
     /// - Parameter source: the file that contains the link, as `topic/name`.
     package init(_ destination: String, in source: String) {
         let lowered = destination.lowercased()
@@ -24,8 +27,8 @@ package enum LinkTarget: Sendable, Hashable {
             self = .web(destination)
         } else if lowered.hasPrefix("mailto:") {
             self = .mail(destination)
-        } else if lowered.hasPrefix("scene:") {
-            let names: [Substring] = destination.dropFirst("scene:".count).split { $0 == "," || $0.isWhitespace }
+        } else if let scheme = ["scene:", Self.watchScheme].first(where: lowered.hasPrefix) {
+            let names: [Substring] = destination.dropFirst(scheme.count).split { $0 == "," || $0.isWhitespace }
             self = .scene(names.map(String.init))
         } else {
             let parts = destination.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)

@@ -19,6 +19,24 @@ package struct CheckBlock: Sendable, Hashable {
     package let source: Excerpt
     package let line: Int
     package internal(set) var quantity: QuantityBlock?
+    package internal(set) var shows: [ShowBlock] = []
+}
+
+/// A `show` block: how to draw the run on which its check has failed. It never affects the verdict.
+package struct ShowBlock: Sendable, Hashable {
+    /// What the run is called, such as "the sale".
+    package let title: String
+    /// A name on the line of the check that starts the run; nil for any run.
+    package let function: Excerpt?
+    package let skippedSeconds: Int
+    package let when: Excerpt?
+    package let peak: Excerpt?
+    package let scene: LabReference?
+    package let parts: [String]?
+    package let line: Int
+
+    /// The name under which `when` and `peak` get the seconds since the run began.
+    package static let elapsedName = "elapsed"
 }
 
 /// A `claim` block: an experiment that shows a statement of the lesson to be true. Only the lab's tests run it.

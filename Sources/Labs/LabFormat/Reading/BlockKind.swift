@@ -9,6 +9,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     case output
     case check
     case quantity
+    case show
     case claim
     case goal
     case quiz
@@ -67,7 +68,7 @@ enum BlockKind: String, CaseIterable, Sendable {
 
     var title: Presence {
         switch self {
-        case .check, .claim, .goal, .wrong, .exercise, .exerciseWrong, .exerciseVariant, .pin: .required
+        case .check, .claim, .goal, .wrong, .exercise, .exerciseWrong, .exerciseVariant, .pin, .show: .required
         case .solution, .given, .exerciseAnswer: .optional
         default: .none
         }
@@ -90,7 +91,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     }
 
     /// The kinds whose fence is ordinary code unless it has a title.
-    static let titled: [BlockKind] = [.claim, .exercise, .pin]
+    static let titled: [BlockKind] = [.claim, .exercise, .pin, .show]
 
     /// The kinds that their name alone identifies.
     static let reserved = allCases.filter { !titled.contains($0) }

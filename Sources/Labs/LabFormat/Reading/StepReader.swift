@@ -5,7 +5,7 @@ struct StepReader {
     private let blocks: BlockReader
     private var step: Step
     private var hasMetadata = false
-    /// The block directly above, to which an `output` or a `quantity` belongs.
+    /// The block directly above, to which an `output`, a `quantity` or a `show` belongs.
     private var previous: BlockKind?
 
     private var findings: Findings { document.findings }
@@ -116,6 +116,19 @@ struct StepReader {
         step.nodes[step.nodes.count - 1] = .check(check)
     }
 
+    private mutating func readShow(_ fence: Fence, _ info: BlockInfo) {
+        guard [.check, .quantity, .show].contains(previous), case .check(var check)? = step.nodes.last,
+            check.kind != .keep
+        else {
+            findings.report(
+                .blockPlace, at: fence.offset, "This `show` block does not follow a `check` block without `keep`",
+                "Move it directly after its check, or after that check's `quantity`")
+            return
+        }
+        if let show = blocks.show(fence, info, of: check) { check.shows.append(show) }
+        step.nodes[step.nodes.count - 1] = .check(check)
+    }
+
     private mutating func read(_ fence: Fence, _ info: BlockInfo, isFirst: Bool) {
         switch info.kind {
         case .step: readMetadata(fence, isFirst: isFirst)
@@ -126,6 +139,7 @@ struct StepReader {
         case .wrong: step.wrongs.append(blocks.wrong(fence, info))
         case .check: step.nodes.append(.check(blocks.check(fence, info)))
         case .quantity: readQuantity(fence)
+        case .show: readShow(fence, info)
         case .claim: step.claims.append(blocks.claim(fence, info))
         case .goal: append(blocks.goal(fence, info).map(LabNode.goal))
         case .quiz: readQuiz(fence, info)

@@ -11,6 +11,7 @@ package struct AssertionOutcome: Sendable, Hashable {
     package var findings: [String]
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
+    var hasError = false
 }
 
 /// What one run of a check found.
@@ -32,7 +33,7 @@ package enum CheckRun {
     /// but cannot change an outcome.
     package static func evaluate(
         _ script: CheckScript, measuring expressions: [Expression], shell: Shell, sandbox: Sandbox, start: Sandbox,
-        limits: ShellLimits = .check, listsConstants: Bool = false
+        limits: ShellLimits = .check, listsConstants: Bool = false, tracker: RunTracker? = nil
     ) -> CheckResult {
         var constants: [String] = []
         var numbers = [Double?](repeating: nil, count: expressions.count)
@@ -43,8 +44,14 @@ package enum CheckRun {
         let result = shell.evaluate(on: &sandbox, start: start, limits: limits, isCheck: true) {
             (machine) throws(Interruption) in
             var check = CheckMachine()
+            machine.spectator = tracker?.spectator
             try machine.inNewScope { (machine) throws(Interruption) in
-                for line in script.lines { outcomes += try check.run(line, in: &machine) }
+                for line in script.lines {
+                    let begin = machine.world.now
+                    let found = try check.run(line, in: &machine)
+                    tracker?.finish(line, found.first, from: begin, to: machine.world.now)
+                    outcomes += found
+                }
                 if listsConstants { constants = check.constantValues(in: &machine) }
                 for index in expressions.indices { numbers[index] = try check.number(expressions[index], in: &machine) }
             }
@@ -155,7 +162,7 @@ struct CheckMachine {
     private func outcome(
         of assertion: CheckScript.Assertion, in machine: inout Machine
     ) throws(Interruption) -> AssertionOutcome {
-        var outcome = AssertionOutcome(source: assertion.source, holds: false, findings: [])
+        var outcome = AssertionOutcome(source: assertion.source, holds: false, findings: [], hasError: true)
         if let actionFailure {
             outcome.findings = ["an action before it failed: \(actionFailure)"]
             return outcome
@@ -171,6 +178,7 @@ struct CheckMachine {
             let explanation = Explanation(constants: constants.filter { used.contains($0.name) })
             let verdict = try explanation.judge(assertion.expression, in: &machine)
             outcome.holds = verdict.holds
+            outcome.hasError = false
             outcome.findings = verdict.findings
         } catch {
             machine.scope = outerScope

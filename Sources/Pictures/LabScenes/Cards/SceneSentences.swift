@@ -2,10 +2,10 @@ package import LabFormat
 
 extension [ProseBlock] {
     /// The text for a reader who has no picture: without the sentences of its paragraphs that are about the scene.
-    package var withoutSceneSentences: [ProseBlock] {
+    package func withoutSceneSentences(onlyMarked: Bool) -> [ProseBlock] {
         compactMap { block in
             guard case .paragraph(let texts) = block else { return block }
-            let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene }.flatMap(\.self)
+            let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene(onlyMarked: onlyMarked) }.flatMap(\.self)
             return kept.plainText.allSatisfy(\.isWhitespace) && kept.count < texts.count ? nil : .paragraph(kept)
         }
     }
@@ -22,6 +22,11 @@ extension [ProseBlock] {
     }
 }
 
+extension Lab {
+    /// In older labs, the wording of a sentence decides whether it is about the scene.
+    package var marksSceneSentences: Bool { isWritten(for: [0, 10, 0]) }
+}
+
 extension Card {
     /// The parts of the scene that its text links to.
     var sceneNames: [String] {
@@ -33,7 +38,9 @@ extension Card {
         for case .prose(let blocks) in pieces {
             for case .paragraph(let texts) in blocks {
                 let words = texts.plainText.lowercased().split { !$0.isLetter }
-                if words.contains("watch") || texts.sentences.contains(where: \.isAboutScene) { return true }
+                if words.contains("watch") || texts.sentences.contains(where: { $0.isAboutScene(onlyMarked: false) }) {
+                    return true
+                }
             }
         }
         return false
@@ -41,18 +48,24 @@ extension Card {
 }
 
 extension [ProseText] {
-    /// Whether a sentence links to the whole scene, or tells the reader to look at a part of it.
-    fileprivate var isAboutScene: Bool {
+    /// Whether a sentence has a `watch:` link, links to the whole scene, or tells the reader to look at a part of it.
+    fileprivate func isAboutScene(onlyMarked: Bool) -> Bool {
+        if linkTargets.contains(where: { $0.lowercased().hasPrefix(LinkTarget.watchScheme) }) { return true }
+        guard !onlyMarked else { return false }
         let verb: Substring = plainText.drop(while: \.isWhitespace).prefix(while: \.isLetter)
         return sceneLinks.contains { $0.isEmpty || ["Watch", "Look", "See", "Notice"].contains(verb) }
     }
 
     /// The parts that each `scene:` link names.
     fileprivate var sceneLinks: [[String]] {
-        flatMap { text -> [[String]] in
+        linkTargets.compactMap { if case .scene(let parts) = LinkTarget($0, in: "") { parts } else { nil } }
+    }
+
+    private var linkTargets: [String] {
+        flatMap { text -> [String] in
             switch text {
-            case .link(_, let target): if case .scene(let parts) = LinkTarget(target, in: "") { [parts] } else { [] }
-            case .emphasis(let inner), .strong(let inner): inner.sceneLinks
+            case .link(_, let target): [target]
+            case .emphasis(let inner), .strong(let inner): inner.linkTargets
             default: []
             }
         }

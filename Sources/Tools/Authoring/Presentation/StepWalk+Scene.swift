@@ -8,7 +8,7 @@ import Wording
 /// Tests that a step's scene, goal and quantities show what the lab declares.
 extension StepWalk {
     var sceneResults: [ProofResult] {
-        (step.showsScene ? [layout] + parts + spotlights + goal : []) + decidingMoment + quantities
+        (step.showsScene ? [layout] + parts + spotlights + goal : []) + decidingMoment + shownRuns + quantities
     }
 
     private var layout: ProofResult {
@@ -34,6 +34,17 @@ extension StepWalk {
         let never = "`when` is never true while a try waits, with the default settings or with the `solution`."
         let layout = stages.flatMap { $0.rendered().layoutProblems }.first.map { "\($0) at the deciding moment." }
         return [result("deciding moment", line: when.line, failure: stages.isEmpty ? never : layout)]
+    }
+
+    private var shownRuns: [ProofResult] {
+        zip(1..., step.checks).compactMap { number, check in
+            guard let block = check.shows.first else { return nil }
+            let secret = "The check uses a secret variable, so its runs are never shown. Remove this block."
+            let run = solved.session.shownRun(ofCheck: number, in: solved.verdicts, hasFailed: false)
+            let picture = run.flatMap { CheckPicture($0, in: solved.session, verdicts: solved.verdicts) }
+            let layout = picture?.stage.rendered().layoutProblems.first.map { "\($0) in the check's run." }
+            return result("run of \(check.title)", line: block.line, failure: check.isSecret ? secret : layout)
+        }
     }
 
     private var parts: [ProofResult] {

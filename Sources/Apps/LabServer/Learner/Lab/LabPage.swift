@@ -38,6 +38,8 @@ final class LabPage {
     var goal: SessionState?
     /// A frame of the playback, to be shown instead of the present.
     var still: Still?
+    /// A check's run, to be shown instead of the learner's sandbox.
+    var checkPicture: CheckPicture?
     var reply: UnrecordedReply?
     /// What the learner has entered in the exercises of the further reading.
     var exerciseAnswers: FormFields?
@@ -157,21 +159,26 @@ final class LabPage {
 
     private(set) lazy var tries: TryHistory = live.shown.session.tries(given: shownVerdicts)
 
+    /// The run of a failed check, which its task links to.
+    private(set) lazy var failedRun: ShownRun? = isReadOnly || earlierStep != nil ? nil : live.shownRun(within: limits)
+
     /// The moment of the current try that the scene shows instead of the present.
     var moment: DecidingMoment? {
         showsEnd || still != nil || goal != nil || earlierStep != nil ? nil : live.shown.decidingMoment
     }
 
     private(set) lazy var stage: Stage =
-        endOfShownStep?.stage(kind: nil)
+        checkPicture?.stage ?? endOfShownStep?.stage(kind: nil)
         ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene).at(moment)
 
     private(set) lazy var renderedScene: RenderedScene =
         still.map { stage.rendered($0.frame, sceneOptions) } ?? stage.rendered(sceneOptions, solved: goal)
 
     private var sceneOptions: RenderOptions {
+        if checkPicture != nil { return .ofCheck(sceneLayout) }
         var options: RenderOptions = isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)
         options.hasMenus = earlierStep == nil
+        options.allowsResizing = earlierStep == nil
         return options
     }
 

@@ -47,7 +47,7 @@ struct LabRoutes: Sendable {
         router.get(path, for: .signedIn) { try await show(visit($0, $1), query: $0.query) }
         router.post(path, for: .signedIn) { try await act(visit($0, $1), $0, $1) }
         router.get("\(path)/film", for: .signedIn) {
-            try await playbackResponse(visit($0, $1), run: $0.query.number("run") ?? 0, waits: $0.query["wait"] != nil)
+            try await playbackResponse(visit($0, $1), query: $0.query)
         }
         router.get("\(path)/complete", for: .signedIn) {
             try await complete(visit($0, $1), line: $0.query["line"] ?? "")
@@ -82,7 +82,8 @@ struct LabRoutes: Sendable {
             let earlier = await visit.attempt.end(ofStep: step, in: view.live)
             let goal =
                 showsGoal && earlier == nil ? try await visit.attempt.rerun { view.live.session.solvedState } : nil
-            let still = earlier == nil ? try await still(of: view.live, visit, query: query) : nil
+            let check = step == nil && goal == nil ? try await checkPicture(of: view.live, visit, query: query) : nil
+            let still = earlier == nil ? try await still(of: view.live, check, visit, query: query) : nil
             return await page(view.live, visit) { page in
                 page.running = view.running
                 page.isQueued = view.running != nil && visit.attempt.isQueued
@@ -92,6 +93,7 @@ struct LabRoutes: Sendable {
                 page.chartTab = query["chart"].flatMap { Int($0) }
                 page.goal = goal
                 page.still = still
+                page.checkPicture = check
                 page.draft = query["line"] ?? ""
                 page.unsentCode = query.number("reset").map { ($0, nil) }
             }
@@ -122,6 +124,7 @@ struct LabRoutes: Sendable {
         {
             views.library = labs.library
         }
+        views.allowsCheckRuns = visit.attempt.key.limits.allowsCheckRuns
         views.isInClass = visit.visitor.enrolment != nil
         views.hasExam = visit.visitor.access.hasExam(now: WallTime.now())
         let action = LabAction(
@@ -235,8 +238,22 @@ struct LabRoutes: Sendable {
         return (try? labs.including(visit.attempt.key.packs)) ?? labs
     }
 
+    /// Nil unless the query asks for a check's run, and the learner may see one.
+    private func checkPicture(of live: LiveAttempt, _ visit: Visit, query: FormFields) async throws(HostingError)
+        -> CheckPicture?
+    {
+        guard let number = query.number("check") else { return nil }
+        return try await visit.attempt.rerun {
+            live.shownRun(within: visit.attempt.key.limits, keeping: number)
+                .flatMap { CheckPicture($0, in: live.session, verdicts: live.currentVerdicts) }
+        }
+    }
+
     /// The frame that the query asks for; nil if it asks for none.
-    private func still(of live: LiveAttempt, _ visit: Visit, query: FormFields) async throws(HostingError) -> Still? {
+    private func still(of live: LiveAttempt, _ check: CheckPicture?, _ visit: Visit, query: FormFields)
+        async throws(HostingError) -> Still?
+    {
+        if let check { return query["run"] == nil ? nil : Still(check.playback, run: nil, query: query) }
         guard let playable = visit.playable(in: live), let run = query.number("run").flatMap(playable.run) else {
             return nil
         }
@@ -246,13 +263,22 @@ struct LabRoutes: Sendable {
         }
     }
 
-    /// - Parameter waits: False if the page starts the playback by itself. After a refusal, it offers it instead.
-    private func playbackResponse(_ visit: Visit, run: Int, waits: Bool) async throws -> Response {
+    /// The query lacks `wait` if the page starts the playback by itself. After a refusal, it offers it instead.
+    private func playbackResponse(_ visit: Visit, query: FormFields) async throws -> Response {
         let live = try await visit.attempt.view().live
-        guard let playable = visit.playable(in: live), let run = playable.run(at: run) else {
+        if let check = try await checkPicture(of: live, visit, query: query) {
+            let document = PlaybackDocument(
+                playback: check.playback, stage: check.stage, options: .ofCheck(visit.sceneLayout))
+            return .page(try await visit.attempt.rerun { document.source() })
+        }
+        guard query["check"] == nil, let playable = visit.playable(in: live),
+            let run = playable.run(at: query.number("run") ?? 0)
+        else {
             throw SiteError(.notFound, "There is no animation for the last input.")
         }
-        guard waits || !host.isOverloaded else { throw SiteError(.serviceUnavailable, "The server is busy.") }
+        guard query["wait"] != nil || !host.isOverloaded else {
+            throw SiteError(.serviceUnavailable, "The server is busy.")
+        }
         let frames = try await visit.attempt.rerun {
             let stage = live.stage(kind: visit.address.scene)
             let playback = playable.playback(of: run, on: stage)
@@ -276,6 +302,10 @@ struct LabRoutes: Sendable {
 }
 
 extension LiveAttempt {
+    func shownRun(within limits: InputLimits, keeping check: Int? = nil) -> ShownRun? {
+        limits.allowsCheckRuns && trial == nil ? session.shownRun(in: currentVerdicts, keeping: check) : nil
+    }
+
     /// The full text of an output that is too long for the page.
     func output(ofInput number: Int?) throws -> Response {
         guard let exchange = shown.exchanges.last(where: { $0.number == number })

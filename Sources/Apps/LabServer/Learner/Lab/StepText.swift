@@ -44,7 +44,7 @@ struct StepText {
               <h2 id="step" tabindex="-1">
                 <span class="dim">\(position)</span> \(page.prose.inline(step.heading))
               </h2>
-              \(if: number == 1, "\(author)")
+              \(if: number == 1, "\(author)\(prerequisites)")
               \(alert)
               <div id="cards"\(if: !hidden.isEmpty, " data-hidden=\"\(hidden)\"")>\(cards(prose))</div>
               \(prose.footnotes)
@@ -59,6 +59,16 @@ struct StepText {
 
     private var author: Markup? { plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" } }
 
+    /// Shown until the first input.
+    private var prerequisites: Markup? {
+        guard page.live.session.journal.lines.isEmpty, plan.mode.counts else { return nil }
+        let links = page.links.missingPrerequisites.enumerated().map { index, lab -> Markup in
+            "\(if: index > 0, ", ")<a href=\"\(url: lab.address.path())\">\(lab.markedTitle)</a>"
+        }
+        return links.isEmpty
+            ? nil : "<p class=\"dim\" id=\"builds-on\">Builds on \(links), which you have not finished.</p>"
+    }
+
     private var alert: Markup? {
         page.live.session.alert(ofStep: number).map { page.prose.alertBox($0, heading: page.live.session.alertHeading) }
     }
@@ -70,7 +80,8 @@ struct StepText {
         var contents = cards.enumerated().map { position, card -> Markup in
             let pieces = card.pieces.enumerated().map { index, piece -> Markup in
                 switch piece {
-                case .prose(let blocks) where lacksPlayer: prose.blocks(blocks.withoutSceneSentences)
+                case .prose(let blocks) where lacksPlayer:
+                    prose.blocks(blocks.withoutSceneSentences(onlyMarked: plan.lab.marksSceneSentences))
                 case .prose(let blocks): prose.cached(.piece(card: position, index: index)) { prose.blocks(blocks) }
                 case .node(let other) where other.isFixedText:
                     prose.cached(.piece(card: position, index: index)) { node(other) }

@@ -98,8 +98,16 @@ struct TaskList {
               \(title(of: verdict))
               \(if: verdict.of > 0, points)
               \(verdict.quantity.map { quantity($0, of: verdict, showsAdvice: showsAdvice) } ?? note(on: verdict))
-              \(advice)
+              \(advice)\(runLink(of: verdict))
             </li>
+            """
+    }
+
+    /// After a Check, the page's script follows this link, so that the verdict does not wait for the picture.
+    private func runLink(of verdict: Verdict) -> Markup? {
+        guard let run = page.failedRun, page.shownVerdicts[run.check - 1].id == verdict.id else { return nil }
+        return """
+            <p class="run-link"><a id="show-check" href="\(url: page.address.path("", run.query))#sandbox">Show what the check saw</a></p>
             """
     }
 
@@ -137,6 +145,10 @@ struct TaskList {
             return "<p>\(verdict.part == .goal ? "Optional: " + note : capitalised(note))</p>"
         }
     }
+}
+
+extension ShownRun {
+    var query: [(String, String)] { [("check", String(check))] }
 }
 
 extension Verdict {

@@ -27,6 +27,7 @@ struct ViewCommands: Sendable {
     let isPreview: Bool
     var isInClass = false
     var hasExam = false
+    var allowsCheckRuns = false
 
     private static let surface = Surface(width: 76)
 
@@ -34,6 +35,12 @@ struct ViewCommands: Sendable {
         isInClass
             ? "Your work is already handed in, so this file is only a copy."
             : "If you need to hand in your work, use this file."
+    }
+
+    private func view(of session: Session) -> SessionView {
+        var view = SessionView(session: session, library: library, surface: Self.surface)
+        view.allowsCheckRuns = allowsCheckRuns
+        return view
     }
 
     func output(_ word: String, _ argument: String, in session: Session) -> ViewOutput {
@@ -54,7 +61,7 @@ struct ViewCommands: Sendable {
         case "wrong" where isPreview: .failure("Use the buttons above this page to play wrong answers.")
         case "wrong": .failure("Wrong answers can only be played in shardlab preview.")
         default:
-            switch SessionView(session: session, library: library, surface: Self.surface).lines(word, argument) {
+            switch view(of: session).lines(word, argument) {
             case .success(let lines): ViewOutput(lines: lines)
             case .failure(let error): .failure(error.message)
             }

@@ -166,6 +166,9 @@ private struct ShellReader {
     private func check(_ block: CheckBlock) {
         guard let assertions = script(block.source, of: .check, atLine: block.line) else { return }
         advice(of: block, assertions)
+        for moment in block.shows.compactMap({ $0.when ?? $0.peak }) {
+            expression(moment, declared: prepared.union([ShowBlock.elapsedName]))
+        }
         guard let quantity = block.quantity else { return }
         let known = linted.findings.diagnostics.count
         expression(quantity.value, declared: assertions.declared)

@@ -94,6 +94,7 @@ struct VariableUses {
                 hidden { $0.shell(code) }
                 reportSecrets(inAdviceOf: block)
                 if let quantity = block.quantity { self.block(quantity.line) }
+                for show in block.shows { self.block(show.line) }
             case .goal(let block): self.block(block.line)
             case .quiz(let block):
                 var shown: [String] =

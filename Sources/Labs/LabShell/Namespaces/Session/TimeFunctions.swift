@@ -38,8 +38,9 @@ extension Machine {
         do throws(CommandError) {
             let eachSecond = isOnCopy ? nil : eachSecond
             let report = reportSecond
-            let sampler: WaitSampler? =
-                isOnCopy ? nil : spectator?.sampler?(world.now, world.now + min(span, Limits.wait))
+            let makeSampler =
+                spectatedSecond == .forkSecond ? spectator?.forkSampler : isOnCopy ? nil : spectator?.sampler
+            let sampler = makeSampler?(world.now, world.now + min(span, Limits.wait))
             if eachSecond != nil || report != nil {
                 try world.wait(span, sampler: sampler) { sandbox in
                     eachSecond?(sandbox)

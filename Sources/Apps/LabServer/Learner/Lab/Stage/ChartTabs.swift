@@ -19,7 +19,9 @@ struct ChartTabs {
         let sandbox = session.state.sandbox
         let drawn = sandbox.platform.chartHistory.drawn.filter { $0.time.inSeconds >= session.secondsBeforeStep }
         let recent = drawn.suffix(Self.maxTabs).map(\.title)
-        let titles = recent.isEmpty ? [] : ChartScene.subjects(in: sandbox).filter { recent.contains($0) }
+        let titles =
+            recent.isEmpty || page.checkPicture != nil
+            ? [] : ChartScene.subjects(in: sandbox).filter { recent.contains($0) }
         let inherited = session.stepStartSandbox.platform.chartHistory.drawn.last
         let isFromEarlierStep =
             session.stepNumber > 1 && inherited?.title == recent.last

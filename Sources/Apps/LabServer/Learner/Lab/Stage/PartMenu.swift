@@ -9,12 +9,12 @@ struct PartMenu {
     let part: Part
 
     /// A command that was made for an earlier moment must not run unseen.
-    private var showsPresent: Bool { page.moment == nil && page.still == nil }
+    private var showsPresent: Bool { part.isStepper || page.moment == nil && page.still == nil }
 
     func markup() -> Markup {
         guard !part.commands.isEmpty else { return "" }
         return """
-            <div id="menu-\(part.id)" class="part-menu popup" role="group" aria-label="\(part.label)" tabindex="-1">
+            <div id="menu-\(part.id)" class="part-menu popup\(if: part.isStepper, " stepper")" role="group" aria-label="\(part.label)" tabindex="-1">
               \(page.form("\(Markup.hidden("do", "line"))<ul role=\"list\">\(part.commands.map(entry))</ul>"))
               <a class="close" href="#\(part.id)">Close</a>\(drops)
             </div>

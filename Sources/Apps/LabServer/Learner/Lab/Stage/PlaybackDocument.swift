@@ -72,6 +72,13 @@ struct PlaybackDocument {
 }
 
 extension RenderOptions {
+    /// The commands in a copy's menus would not fit the learner's own sandbox.
+    static func ofCheck(_ layout: SceneLayout) -> RenderOptions {
+        var options = interactive(layout)
+        options.hasMenus = false
+        return options
+    }
+
     static func interactive(_ layout: SceneLayout) -> RenderOptions {
         var options = RenderOptions(layout: layout)
         options.isInteractive = true

@@ -4,17 +4,19 @@ import LabScenes
 import LabViews
 import Scenes
 import Storage
+import Wording
 
 /// One frame of a playback, shown as a page of its own. This is how playback works without a script.
 struct Still: Sendable {
     let playback: Playback
-    let run: Playable.Run
+    /// Nil for a check's run.
+    let run: Playable.Run?
     let index: Int
 
     var frame: Playback.Frame { playback.frames[index] }
 
     /// The last frame at or before `at` seconds into the run, unless the query names a `frame`.
-    init(_ playback: Playback, run: Playable.Run, query: FormFields) {
+    init(_ playback: Playback, run: Playable.Run?, query: FormFields) {
         let (frame, seconds) = (query.number("frame"), query["at"].flatMap { Double($0) })
         self.playback = playback
         self.run = run
@@ -29,6 +31,7 @@ struct PlayerView {
 
     func markup() -> Markup {
         guard page.earlierStep == nil else { return "<div id=\"player\" data-input=\"earlier\"></div>" }
+        if let picture = page.checkPicture { return markup(of: picture) }
         guard let playable = page.live.shown.playable(allowsSolutions: page.isReadOnly || page.limits.allowsIncident)
         else {
             let idle: String =
@@ -38,14 +41,7 @@ struct PlayerView {
             return "<div id=\"player\"><p class=\"idle\">\(idle)</p></div>"
         }
         let still = page.still
-        let run = still.flatMap { playable.runs.firstIndex(of: $0.run) } ?? 0
-        func link(frame: Int, run: Int = run) -> String {
-            page.address.path("", [("run", "\(run)"), ("frame", "\(frame)")]) + "#sandbox"
-        }
-        let frames = still?.playback.frames ?? []
-        let index = still?.index ?? -1
-        let previous = frames.prefix(max(index, 0)).lastIndex { $0.event != nil } ?? 0
-        let next = frames.dropFirst(index + 1).firstIndex { $0.event != nil } ?? max(frames.count - 1, 0)
+        let run = still?.run.flatMap { playable.runs.firstIndex(of: $0) } ?? 0
         let runs = playable.runs.enumerated().map { number, other -> Markup in
             """
             <a class="tool\(if: number == run, " on")" data-run="\(number)"\(if: other.fork != nil, " data-fork")
@@ -63,19 +59,50 @@ struct PlayerView {
                 ? "Watch how this try went." : playable.isIncident ? "Watch the incident." : "Play what happened."
         return """
             <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")>
-              <div class="transport" role="group" aria-label="Playback">
-                <a class="tool" id="previous-event" href="\(url: link(frame: previous))" aria-label="Previous event"
-                  title="Previous event">\(Self.icon("M3 2v10M12 2.5v9L5.5 7z"))</a>
-                <a class="tool" id="play" href="\(url: link(frame: index + 1))">
-                  \(Self.icon("M3.5 2v10L12 7z"))
-                  <span>\(still == nil ? "Play" : "Step")</span>
-                </a>
-                <a class="tool" id="next-event" href="\(url: link(frame: next))" aria-label="Next event"
-                  title="Next event">\(Self.icon("M11 2v10M2 2.5v9L8.5 7z"))</a>
-                <span class="runs"\(if: runs.count == 1, " hidden")>\(runs)</span>
-                <a class="tool" id="now" href="\(url: page.address.path())"\(if: still == nil, " hidden")>Now</a>
-              </div>
+              \(transport(run: run, runs: runs))
               <div id="timeline">\(still.map { slider($0, run: run) } ?? "<p class=\"idle\">\(idle)</p>")</div>
+            </div>
+            """
+    }
+
+    /// The chart's cursor is at the moment that the stage shows.
+    private func markup(of picture: CheckPicture) -> Markup {
+        let chart =
+            page.still.map { slider($0, run: 0) }
+            ?? TimeChart(picture.playback, goals: page.stage.goals).markup(at: picture.seconds)
+        return """
+            <div id="player" data-input="check-\(page.live.version)" data-source="\(url: page.address.path("film", query))"
+              data-moment="\(Figure.decimal(picture.seconds - picture.playback.start))">
+              \(transport(run: 0, runs: []))
+              <div id="timeline">\(chart)</div>
+            </div>
+            """
+    }
+
+    private var query: [(String, String)] { page.checkPicture?.run.query ?? [] }
+
+    private func link(frame: Int, run: Int) -> String {
+        page.address.path("", query + [("run", "\(run)"), ("frame", "\(frame)")]) + "#sandbox"
+    }
+
+    private func transport(run: Int, runs: [Markup]) -> Markup {
+        let still = page.still
+        let frames = still?.playback.frames ?? []
+        let index = still?.index ?? -1
+        let previous = frames.prefix(max(index, 0)).lastIndex { $0.event != nil } ?? 0
+        let next = frames.dropFirst(index + 1).firstIndex { $0.event != nil } ?? max(frames.count - 1, 0)
+        return """
+            <div class="transport" role="group" aria-label="Playback">
+              <a class="tool" id="previous-event" href="\(url: link(frame: previous, run: run))" aria-label="Previous event"
+                title="Previous event">\(Self.icon("M3 2v10M12 2.5v9L5.5 7z"))</a>
+              <a class="tool" id="play" href="\(url: link(frame: index + 1, run: run))">
+                \(Self.icon("M3.5 2v10L12 7z"))
+                <span>\(still == nil ? "Play" : "Step")</span>
+              </a>
+              <a class="tool" id="next-event" href="\(url: link(frame: next, run: run))" aria-label="Next event"
+                title="Next event">\(Self.icon("M11 2v10M2 2.5v9L8.5 7z"))</a>
+              <span class="runs"\(if: runs.count <= 1, " hidden")>\(runs)</span>
+              <a class="tool" id="now" href="\(url: page.address.path("", query))"\(if: still == nil, " hidden")>\(page.checkPicture == nil ? "Now" : "Result")</a>
             </div>
             """
     }
@@ -85,7 +112,7 @@ struct PlayerView {
     }
 
     private func slider(_ still: Still, run: Int) -> Markup {
-        let fields = (page.address.query + [("run", "\(run)")]).map { Markup.hidden($0, $1) }
+        let fields = (page.address.query + query + [("run", "\(run)")]).map { Markup.hidden($0, $1) }
         let chart = TimeChart(still.playback, goals: page.stage.goals)
         return """
             <form method="get" action="\(url: page.address.path())">

@@ -29,17 +29,19 @@ struct StageView {
 
     func markup() -> Markup {
         let tabs = ChartTabs(page: page, session: session)
-        let content = tabs.chart.map(chartContent) ?? replacement ?? sceneContent
+        let content =
+            page.checkPicture != nil ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
-        let name: String = session.step.dashboard == nil ? "Scene" : "Dashboard"
+        let name: String = session.step.dashboard == nil || page.checkPicture != nil ? "Scene" : "Dashboard"
         let frame = page.still?.frame
-        let seconds = frame?.time ?? page.moment?.seconds ?? session.state.now.inSeconds
+        let seconds = frame?.time ?? page.checkPicture?.seconds ?? page.moment?.seconds ?? session.state.now.inSeconds
         return """
             <section id="sandbox" aria-label="\(label)">
+              \(checkBanner)
               <div class="stage-bar">
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
-                <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
+                <span id="on-fork" class="tag warn"\(if: page.still?.run?.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: content.isFailure ? "failure" : "")>\(content.caption)</p>
                 <div id="stage-tools">\(page.part(content.tools))\(page.part(content.table))</div>
               </div>
@@ -51,12 +53,29 @@ struct StageView {
             """
     }
 
+    private var checkBanner: Markup {
+        let isChecked = page.live.exchanges.last?.isCheck == true
+        guard let picture = page.checkPicture else {
+            return "<div id=\"check-run\"\(if: isChecked && page.reply == nil, " data-checked")></div>"
+        }
+        let run = picture.run
+        let title =
+            !run.hasFailed ? "Preview: this run passes" : isChecked ? "What the check saw" : "Preview: this run fails"
+        return """
+            <div id="check-run" class="\(run.hasFailed ? "failed" : "passed")" data-shown="\(url: page.address.path("", run.query))">
+              <p role="status"><b>\(title)</b>, on a copy<span\(if: page.still != nil, " hidden")>, \(picture.place)</span></p>
+              <a class="tool" href="\(url: page.address.path())">Back to your sandbox</a>
+            </div>
+            """
+    }
+
     private var sceneContent: Content {
         let (rendered, frame) = (page.renderedScene, page.still?.frame)
         let scene = frame?.scene ?? page.stage.scene
+        let tools: Markup = page.checkPicture != nil ? "" : "\(chooser)\(if: isEditable, "\(goalLink)\(copyButton)")"
         return Content(
             caption: page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption,
-            picture: rendered.markup, tools: "\(chooser)\(if: isEditable, "\(goalLink)\(copyButton)")",
+            picture: rendered.markup, tools: tools,
             isFailure: page.goal == nil && frame?.event?.isFailure ?? scene.captionIsFailure,
             table: table(of: scene),
             menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
@@ -96,7 +115,8 @@ struct StageView {
             guard page.endOfShownStep != nil else { return "The scene and the shell are at step \(current)." }
             return "This is how step \(session.stepNumber) ended. The shell is at step \(current)."
         }
-        guard let moment = page.live.shown.decidingMoment, page.still == nil, page.goal == nil else { return nil }
+        guard let moment = page.live.shown.decidingMoment, page.still == nil, page.goal == nil, page.checkPicture == nil
+        else { return nil }
         let time = Figure.clock(seconds: Int64(moment.seconds))
         let end = Figure.clock(seconds: Int64(session.state.now.inSeconds))
         guard page.moment != nil else {

@@ -1,0 +1,56 @@
+package import LabEngine
+import LabFormat
+import LabSandbox
+package import Scenes
+import SimKernel
+import Wording
+
+/// What a check saw: one of its runs, simulated again and stopped at the deciding moment.
+package struct CheckPicture: Sendable {
+    package let run: ShownRun
+    /// Its goals are the quantities of the verdicts.
+    package let stage: Stage
+    package let playback: Playback
+    /// The virtual time of `stage`.
+    package let seconds: Double
+    /// Such as "12 s into the sale".
+    package let place: String
+
+    private static let maxSamples = 120.0
+
+    /// Nil if the simulation was stopped.
+    package init?(_ run: ShownRun, in session: Session, verdicts: [Verdict]) {
+        let span = (run.end - run.start).inSeconds
+        let interval = Micros.seconds((span / Self.maxSamples).rounded(.up))
+        let stage = Stage(session, verdicts: verdicts).showing(run, of: session)
+        let frames = FrameRecorder(type(of: stage.scene), focus: stage.focus, span: span)
+        let recorder = PlaybackRecorder(frames, goals: nil) { _ in false }
+        let meter = WorkMeter(limit: MomentFinder.workLimit)
+        var best: (weight: Double, moment: DecidingMoment)?
+        var next = run.start
+        let end = session.replay(run) { begin in
+            WaitSampler(from: max(next, begin)) { sandbox in
+                recorder.note(sandbox)
+                if best == nil || run.block.peak != nil, !meter.isExhausted,
+                    let weight = meter.measure({ session.weight(of: sandbox, in: run) }),
+                    weight > best?.weight ?? -.infinity
+                {
+                    best = (weight, DecidingMoment(sandbox: CopyOnWrite(sandbox)))
+                }
+                next = sandbox.now + interval
+                return next
+            }
+        }
+        guard let end else { return nil }
+        let moment = best?.moment ?? DecidingMoment(sandbox: CopyOnWrite(end))
+        let elapsed = (moment.seconds - run.start.inSeconds).rounded()
+        let time =
+            span - elapsed < 1
+            ? "at the end of" : elapsed < 1 ? "at the start of" : "\(Figure.span(seconds: elapsed)) into"
+        self.run = run
+        self.stage = stage.at(moment)
+        playback = recorder.finish(end)
+        seconds = moment.seconds
+        place = "\(time) \(session.plan.replaced(run.block.title))"
+    }
+}
