@@ -8,6 +8,7 @@ from .author import CHECK, KEY, LAB, SOLUTION, TASK, block, lab
 
 any_release = pytest.mark.parametrize("keys", [KEY, ""], ids=["key", "no key"])
 new_finding = pytest.mark.parametrize(("keys", "status"), [(KEY, 1), ("shardlab: 0.8.0\n", 0), ("", 0)])
+finding_since_0_10 = pytest.mark.parametrize(("keys", "status"), [("shardlab: 0.10.0\n", 1), (KEY, 0), ("", 0)])
 TYPO = "db.items.aggregate([{ $grup: { _id: 1 } }])"
 PRICES = block("shell setup", 'db.prices.insertMany([{ _id: 1, eur: NumberDecimal("2.5") }, { _id: 2, eur: 4 }])')
 QUERY = PRICES + block("shell", "db.prices.find()")
@@ -36,6 +37,37 @@ def test_variables_make_two_options_equal(author, keys, status):
     quiz = block("quiz", "ask: How many?", 'options: [{ text: "${n}", right: true }, { text: "3", why: Count again. }]')
     author.save(lab(quiz, keys + "variables: { n: { int: [2, 5] } }\n"))
     assert 'both read "3"' in author.run("test", LAB, status=status)
+
+
+@finding_since_0_10
+def test_two_options_differ_only_in_their_markup(author, keys, status):
+    quiz = block("quiz", "ask: How many?", 'options: [{ text: "${n}", right: true }, { text: "`3`", why: Count again. }]')
+    author.save(lab(quiz, keys + "variables: { n: { int: [2, 5] } }\n"))
+    assert "both read" in author.run("test", LAB, status=status)
+
+
+def form(run: str, control: str = "slider: { min: 1, max: 5 }") -> str:
+    return block("controls", "start: now", f"settings: [{{ name: n, label: Item, {control} }}]", f"run: '{run}'")
+
+
+@finding_since_0_10
+def test_a_form_cannot_work(author, keys, status):
+    author.save(lab(form("db.items.insertOne(${n})") + TASK, keys))
+    line = author.read().splitlines().index("```controls") + 1
+    assert f"{LAB}:{line}:" in author.run("test", LAB, "--strict", status=status)
+
+
+@pytest.mark.parametrize(
+    "step",
+    [
+        pytest.param(form("db.items.insertOne({ _id: ${n} })") + TASK, id="works only before the solution"),
+        pytest.param(TASK + form("db.items.findOne()._id + ${n}"), id="works only after the solution"),
+        pytest.param(form("db.createCollection(${n})", "text: orders") + TASK, id="needs typed text"),
+    ],
+)
+def test_a_form_that_can_work_is_not_reported(author, step):
+    author.save(lab(step, "shardlab: 0.10.0\n"))
+    assert not re.search(rf"{LAB}:\d+:", author.run("test", LAB, "--strict"))
 
 
 @any_release
