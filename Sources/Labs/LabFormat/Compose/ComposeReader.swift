@@ -7,7 +7,7 @@ struct ComposeReader {
 
     /// These have no effect on what MongoDB does in a sandbox.
     private static let ignoredKeys: Set<String> = [
-        "cap_add", "cpus", "expose", "init", "labels", "links", "logging", "mem_limit", "platform", "privileged",
+        "cap_add", "cpus", "expose", "init", "labels", "logging", "mem_limit", "platform", "privileged",
         "pull_policy", "restart", "stdin_open", "stop_grace_period", "tty", "ulimits", "user",
     ]
 
@@ -35,10 +35,14 @@ struct ComposeReader {
         }
         let parents = path.split(separator: "/").dropLast()
         let directory = parents.map { $0 + "/" }.joined()
-        var variables = ComposeVariables(file: "PWD=.\n" + (text.contains("$") ? file(directory + ".env") ?? "" : ""))
+        var variables = ComposeVariables(
+            file: "PWD=.\n" + (text.contains("$") || text.contains("environment") ? file(directory + ".env") ?? "" : "")
+        )
         var name = parents.last.map { String($0) } ?? folderName
         if let own = root["name"] { name = try variables.substituted(own.text ?? name, line: own.offset) }
-        name = name.lowercased().filter { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
+        name = name.lowercased().drop(while: "-_.".contains).filter {
+            $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0))
+        }
         var reader = ComposeReader(
             project: ComposeProject(path: path, name: name.isEmpty ? "lab" : name), variables: variables, root: root,
             directory: directory, file: file)
@@ -110,6 +114,10 @@ struct ComposeReader {
                 if contents == nil { omit("the missing file `\(path)`") }
                 container.environment.merge(ComposeVariables(file: contents ?? "").values) { own, _ in own }
             }
+        case "links":
+            for link in try texts(value) where Set(link.split(separator: ":")).count > 1 {
+                omit("the alias in `\(link)`")
+            }
         case "networks":
             for network in value.entries.map(\.value) {
                 container.aliases += try texts(network["aliases"]) + [text(network["ipv4_address"])].compactMap(\.self)
@@ -134,7 +142,13 @@ struct ComposeReader {
 
     /// Nil for an anonymous volume, which is no different from the container's own files here.
     private mutating func mount(_ item: YAMLValue) throws(DataProblem) -> ContainerDefinition.Mount? {
-        guard let mount = ContainerDefinition.Mount(try shortForm(item, from: "source")) else { return nil }
+        let form = try shortForm(item, from: "source")
+        guard let mount = ContainerDefinition.Mount(form) else {
+            if form.contains(":") {
+                project.warnings.append("The mount `\(form)` is left out. Its form must be SOURCE:/PATH.")
+            }
+            return nil
+        }
         switch mount.source {
         case .volume(let name) where item["type"]?.text != "bind":
             guard let volume = root["volumes"]?.entries.first(where: { $0.key == name }) else {

@@ -2,7 +2,7 @@ import DataFiles
 
 /// Substitutes `$NAME` and `${NAME:-default}` in a Compose file. Values come from `.env`, never from the environment.
 struct ComposeVariables {
-    let values: [String: String]
+    private(set) var values: [String: String] = [:]
     /// The variables that had neither a value nor a default.
     private(set) var unset: Set<String> = []
     private var substitutedBytes: Int = 0
@@ -11,16 +11,16 @@ struct ComposeVariables {
 
     /// - Parameter file: Lines of `NAME=value`.
     init(file: String) {
-        var values: [String: String] = [:]
         for line in file.split(separator: "\n").map({ $0.trimmed.trimmingPrefix("export ") }) where line.first != "#" {
-            guard let equals = line.firstIndex(of: "=") else { continue }
+            guard let equals = line.firstIndex(where: "=:".contains) else { continue }
             let text = line[equals...].dropFirst().trimmed
-            values[line[..<equals].trimmed] =
+            let value =
                 text.first == "\"" || text.first == "'"
                 ? String(text.dropFirst().prefix { $0 != text.first })
                 : text.split(separator: " #").first?.trimmed ?? ""
+            let expanded = text.first == "'" ? nil : try? substituted(value, line: 1)
+            values[line[..<equals].trimmed] = expanded ?? value
         }
-        self.values = values
     }
 
     mutating func substituted(_ text: String, line: Int) throws(DataProblem) -> String {

@@ -14,6 +14,8 @@ package final class HostFolderReader {
     private let files: LabFiles
     private let read: (String) -> AttachedFile
     private lazy var listing: [String] = files.listing()
+    /// The files of a directory that are too large or not text.
+    private var skipped: [String] = []
 
     /// - Parameter name: The folder's name, which is the default name of a Compose project.
     package init(name: String, files: LabFiles, read: ((String) -> AttachedFile)? = nil) {
@@ -25,6 +27,8 @@ package final class HostFolderReader {
     /// Adds a file, or the text files in a directory.
     package func addFiles(_ path: String) throws(DataProblem) {
         if try !addIfPresent(path) { _ = try add(path) }
+        // This throws the reason.
+        while let path = skipped.popLast() { _ = try add(path) }
     }
 
     package func addCompose(_ path: String) throws(DataProblem) {
@@ -50,10 +54,15 @@ package final class HostFolderReader {
             guard case .path(let source) = mount.source, seen.insert(source).inserted, try !addIfPresent(source) else {
                 continue
             }
-            project.warnings.append(
-                "The mount `\(source)` is not read: it is missing, outside the folder, or has no text file of at most "
-                    + "\(Self.maxFileBytes >> 10) KiB.")
+            skipped.append(source)
         }
+        if !skipped.isEmpty {
+            let names = skipped.prefix(5).map { "`\($0)`" } + (skipped.count > 5 ? ["and others"] : [])
+            project.warnings.append(
+                "Only text files of at most \(Self.maxFileBytes >> 10) KiB in the folder are mounted, so this is not read: "
+                    + "\(names.joined(separator: ", ")).")
+        }
+        skipped = []
         folder.projects.append(project)
     }
 
@@ -70,9 +79,11 @@ package final class HostFolderReader {
         }
         var isPresent = false
         for path in children.isEmpty ? [path] : children {
-            if case .failure(.tooLarge) = files.read(path, maxBytes: Self.maxFileBytes) { continue }
             guard case let file = read(path), !file.hash.isEmpty, file.content?.text.count ?? 0 <= Self.maxFileBytes
-            else { continue }
+            else {
+                if !children.isEmpty { skipped.append(path) }
+                continue
+            }
             _ = try add(path)
             isPresent = true
         }
