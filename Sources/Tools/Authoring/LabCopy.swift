@@ -22,8 +22,10 @@ package enum LabCopy {
         return try copy.write(relinked(texts.lab, of: lab, to: copy), attachments: attachments)
     }
 
-    /// Creates `topic/name.md` from a Markdown file, with its images. The report says which commands run.
-    package static func convert(_ file: String, to id: String, in folder: String) throws(AuthoringError) -> (
+    /// Creates `topic/name.md` from a Markdown file, with the files that it uses. The report starts with a verdict.
+    package static func convert(
+        _ file: String, to id: String, in folder: String, makesExercises: Bool, progress: (Int) -> Void
+    ) throws(AuthoringError) -> (
         path: String, report: [String]
     ) {
         let copy = try NewDocument(id, in: folder)
@@ -35,16 +37,18 @@ package enum LabCopy {
                 PlainError("\(file) is already a lab. Check it with shardlab lint, or copy it with --from topic/name."))
         }
         let converted = try fromLibrary(
-            ConvertedTutorial(tutorial, at: file, as: id + ".md", index: try? copy.labs.library().index))
-        let files = converted.texts.parsedLab.lab.map { attachments(of: $0, in: LabFiles(besideFile: file)) }
-        let hasCommands = converted.texts.parsedLab.lab?.steps.contains { !$0.shells.isEmpty } == true
-        let exercise = """
-            To turn a query into a graded exercise, change its ```shell to ```exercise answer, put an empty
-            ```exercise "Title" block above it, and remove its output block and the step's {.reading}.
-            """
+            ConvertedTutorial(
+                tutorial, at: file, as: id + ".md", index: try? copy.labs.library().index,
+                makesExercises: makesExercises, progress: progress))
+        let files = converted.texts.parsedLab.lab.map { attachments(of: $0, in: converted.files) }
+        let hasExercises = converted.texts.parsedLab.lab?.steps.contains { !$0.exercises.isEmpty } == true
+        let hint =
+            makesExercises
+            ? "No exercise was made. Each needs a numbered question or a fold, and an answer that finds or writes data."
+            : "For a sheet of questions with solutions, --exercises makes graded exercises."
         return (
             try copy.write(converted.texts.lab, attachments: files ?? [:]),
-            converted.notes + [converted.summary] + (hasCommands ? [exercise] : [])
+            [converted.summary] + converted.notes + (hasExercises ? [] : [hint])
         )
     }
 

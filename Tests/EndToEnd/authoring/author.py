@@ -46,10 +46,10 @@ class Author:
         assert result.returncode == status, result.stdout + result.stderr
         return result.stdout + result.stderr
 
-    def convert(self, tutorial: str | bytes) -> str:
+    def convert(self, tutorial: str | bytes, *options: str) -> str:
         """Returns the report. The lab must pass lint and test, with outputs that need no update."""
         self.save(tutorial, "book/notes.md")
-        report = self.run("new", "shop/a", "--from", "book/notes.md")
+        report = self.run("new", "shop/a", "--from", "book/notes.md", *options)
         text = self.read()
         assert self.run("lint") == "", text
         self.run("test", LAB, "--update", "--seeds", 2)

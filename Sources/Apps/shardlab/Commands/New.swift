@@ -2,6 +2,7 @@ import ArgumentParser
 import Authoring
 import LabLibrary
 import LabTerminal
+import Synchronization
 import SystemIO
 
 struct New: ParsableCommand {
@@ -22,9 +23,18 @@ struct New: ParsableCommand {
         completion: .labs)
     var from: String?
 
+    @Flag(help: "With a Markdown file: turn the answers to numbered questions, and folded solutions, into exercises.")
+    var exercises: Bool = false
+
     @OptionGroup var labs: LabsOptions
 
     @OptionGroup var data: PackFolder
+
+    func validate() throws {
+        guard !exercises || from.map(ConvertedTutorial.isMarkdown) == true else {
+            throw ValidationError("--exercises needs --from with a Markdown file.")
+        }
+    }
 
     func run() throws {
         let folder = try LabSearchPath.folderForNewLab(labs: labs.path)
@@ -32,7 +42,15 @@ struct New: ParsableCommand {
         var warnings: [String] = []
         let path: String
         if let from, ConvertedTutorial.isMarkdown(from) {
-            let converted = try LabCopy.convert(from, to: lab, in: folder)
+            let line = Atomic(1)
+            let label = { @Sendable in "Converting line \(line.load(ordering: .relaxed))" }
+            let converted = try ProgressLine.during(
+                label, isShown: TerminalFacts.now().canRedraw(isPlain: false)
+            ) {
+                try LabCopy.convert(from, to: lab, in: folder, makesExercises: exercises) {
+                    line.store($0, ordering: .relaxed)
+                }
+            }
             try Console.printClean(converted.report.flatMap { $0.split(separator: "\n").map(String.init) })
             path = converted.path
         } else if let from {

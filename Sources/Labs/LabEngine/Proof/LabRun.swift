@@ -64,6 +64,12 @@ struct LabRun {
             return
         }
         if !depth.isAdditional { note("the lab in \(mode.rawValue) mode", step: 1, failure: nil) }
+        for finding in session.plan.lab.conversionFindings where depth == .full && index == 0 {
+            let advice = "\(finding.text) Then remove this comment."
+            var found = result(.command, "the conversion", step: nil, failure: advice).asWarning
+            found.line = finding.line
+            results.append(found)
+        }
         var entries = [session]
         for step in session.plan.steps {
             guard let entry = entries.first else { return }

@@ -19,7 +19,10 @@ extension StepProof {
             sessions.append(session)
         }
         return step.nodes.compactMap { node in
-            guard case .form(let form) = node else { return nil }
+            // A text field may have no usable default.
+            guard case .form(let form) = node,
+                !form.block.controls.contains(where: { $0.isText && $0.solution.value.isEmpty })
+            else { return nil }
             let commands = [form.command(TrySettings(solutionOf: form.block)), form.example]
             var errors: [String] = []
             for session in sessions {

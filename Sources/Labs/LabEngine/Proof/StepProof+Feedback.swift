@@ -23,7 +23,7 @@ extension StepProof {
                     continue
                 }
                 var seen: Set<String> = []
-                let texts = options.map(\.text).map(Substitution(variables).text)
+                let texts = options.map(\.text).map(Substitution(variables).text).map(Substitution.empty.plain)
                 guard let twin = texts.first(where: { !seen.insert($0).inserted }) else { continue }
                 return newResult(
                     .value, "question \(number)", line: quiz.line,

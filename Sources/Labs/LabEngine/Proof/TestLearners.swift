@@ -20,13 +20,15 @@ package final class TestLearners: Sendable {
         var (names, number): ([String], Int) = ([], 0)
         while names.count < max(count, Self.minCount) {
             number += 1
-            let identity = SessionIdentity(lab: source.lab.id, learner: "learner-\(number)")
+            let identity = SessionIdentity(lab: source.lab.id, learner: Self.name(number))
             if caseID == nil || source.lab.drawnCase(seed: identity.seed)?.id == caseID {
                 names.append(identity.learner)
             }
         }
         self.names = names
     }
+
+    package static func name(_ number: Int) -> String { "learner-\(number)" }
 
     /// The session of a learner, counted from 0, at the start of the lab.
     package func session(of index: Int, in mode: Mode) throws(SessionError) -> Session {

@@ -30,7 +30,9 @@ package struct AttachedFile: Sendable, Hashable, Codable {
 
     package func hash(into hasher: inout Hasher) { hasher.combine(hash) }
 
-    var readProblem: DataProblem { problem ?? DataProblem("Cannot read `\(path)`", "Put it into the lab's folder") }
+    package var readProblem: DataProblem {
+        problem ?? DataProblem("Cannot read `\(path)`", "Put it into the lab's folder")
+    }
 
     /// Its path as messages show it, given that of its lab.
     package func path(besideLab lab: String) -> String {

@@ -53,7 +53,7 @@ package struct LabFiles: Sendable {
     }
 
     /// The files in the folder and below it, sorted. On disk, only the first few thousand.
-    func listing() -> [String] {
+    package func listing() -> [String] {
         guard let folder else { return paths }
         var (files, folders, remaining) = ([String](), [""][...], 5_000)
         while remaining > 0, let prefix = folders.popFirst() {

@@ -53,6 +53,7 @@ package struct Lab: Sendable, Hashable {
     /// In the order in which they run.
     package internal(set) var setup: [ShellBlock] = []
     package internal(set) var steps: [Step] = []
+    package internal(set) var conversionFindings: [ConversionFinding] = []
 
     package var points: Int { steps.reduce(0) { $0 + $1.points } }
 

@@ -11,6 +11,7 @@ struct LabReader {
         var reader = LabReader(id: id, document: document)
         reader.readFrontMatter()
         reader.readIntro()
+        reader.lab.conversionFindings = ConversionFinding.all(in: document.source)
         reader.lab.steps = document.sections.map { StepReader.read($0, of: document, labModes: reader.lab.modes) }
         if !reader.lab.steps.isEmpty {
             reader.lab.steps[0].nodes.insert(contentsOf: reader.given.map(LabNode.given), at: 0)

@@ -1,10 +1,12 @@
 import ShellSyntax
 
-/// A code block of a tutorial, split into the shell's commands and the text around them.
+/// A code block of a tutorial, split into its commands and the text around them.
 package struct TutorialCode {
     package struct Command {
         package let line: Int
         package let hasPrompt: Bool
+        /// Whether it is for the operating system.
+        package let isCommandLine: Bool
         /// The comments above it, which a `shell` block would not show.
         package fileprivate(set) var comments: [String]
         package fileprivate(set) var code: String
@@ -19,12 +21,15 @@ package struct TutorialCode {
     /// The lines before the first command, or all lines.
     package private(set) var lead: [String] = []
     package private(set) var commands: [Command] = []
+    package let text: String
+    package let firstLine: Int
     let lastLine: Int
 
     private static let scriptLanguages: Set<String> = ["javascript", "js", "mongo", "mongodb", "mongosh"]
     /// Tutorials also put the shell's commands into these, so the text decides.
     private static let otherLanguages: Set<String> = [
-        "", "bash", "cmd", "console", "json", "plaintext", "powershell", "sh", "shell", "shell-session", "sql", "text",
+        "", "bash", "cmd", "console", "json", "plaintext", "powershell", "ps1", "bat", "terminal", "sh", "shell",
+        "shell-session", "sql", "text",
         "txt", "zsh",
     ]
 
@@ -45,59 +50,116 @@ package struct TutorialCode {
         language =
             word == "shell"
             ? "sh" : BlockKind(rawValue: word) != nil || BlockKind.meant(by: word) != nil ? "text" : word
-        let isProgram = ["require(", "MongoClient", "mongoose", "db.collection(", "module.exports", "\nimport "]
-            .contains {
-                ("\n" + node.literal).contains($0)
-            }
-        let isShell =
-            Self.scriptLanguages.contains(word)
-            || Self.otherLanguages.contains(word) && lines.contains { Self.usesDatabase(Self.withoutPrompt($0) ?? $0) }
-        if isShell, !isProgram { split(lines, from: first) } else { lead = lines }
+        text = node.literal
+        firstLine = first
+        let isIgnored = node.info.contains("ignore") && !node.info.contains("false") || node.info.contains("no_run")
+        if Self.scriptLanguages.contains(word) || Self.otherLanguages.contains(word), !isIgnored, !isApplication,
+            !isScript
+        {
+            split(lines)
+        } else {
+            lead = lines
+        }
     }
 
-    private mutating func split(_ lines: [String], from firstLine: Int) {
+    /// A line of prose that consists of one command, as inline code or as a list item.
+    init?(inline: String, line: Int) {
+        let item = inline.trimmed.trimmingPrefix("- ").trimmingPrefix("* ")
+        let spans = item.split(separator: "`")
+        guard spans.count == 1, case let code = spans[0].trimmed else { return nil }
+        let isCall = Self.usesDatabase(code) && !code.hasPrefix("db.collection.") && code != "db"
+        let isLine = TutorialLine.startsProgram(code) && code.contains(item.first == "`" ? " " : " -")
+        guard isLine || isCall && item.first == "`" else { return nil }
+        (language, indent, text, firstLine, lastLine) = ("", "", code, line, line)
+        split([code])
+    }
+
+    /// Whether it is a program that uses a driver.
+    package var isApplication: Bool {
+        ["require(", "MongoClient", "mongoose.", "db.collection(", "module.exports", "\nimport "].contains(
+            where: ("\n" + text).containsBytes)
+    }
+
+    /// Whether it shows the contents of a script file.
+    package var isScript: Bool { text.hasPrefix("#!") }
+
+    private mutating func split(_ lines: [String]) {
+        let hasShellPrompt = lines.contains { TutorialLine.withoutPrompt($0) != nil }
         let isTranscript = lines.contains { Self.withoutPrompt($0).map(Self.isCommand) == true }
+        let hasJavaScript =
+            Self.scriptLanguages.contains(language) || isTranscript
+            || lines.contains { Self.usesDatabase($0) || $0.starts(with: /(?:var |let |const )?\w+ = ./) }
         var rest = lines[...]
         var comments: [String] = []
         var isInComment = false
         while let line = rest.popFirst() {
-            let prompted = isTranscript ? Self.withoutPrompt(line) : nil
-            let text = (prompted ?? line).trimmed
+            let number = firstLine + rest.startIndex - 1
+            let prompted = Self.withoutPrompt(line)
+            let typed = prompted == nil ? TutorialLine.withoutPrompt(line) : nil
+            let text = (typed ?? prompted ?? line).trimmed
             if isInComment || text.hasPrefix("/*") {
                 isInComment = !text.containsBytes(of: "*/")
                 comments.append(line)
+                continue
             } else if text.hasPrefix("//") || text.hasPrefix("#") || text.isEmpty && !comments.isEmpty {
                 comments.append(text)
-            } else if isTranscript && prompted == nil
-                || !(Self.isCommand(text) || isTranscript && Self.isExpression(text))
-            {
-                addText(comments + (prompted == "" ? [] : [line]))
-                comments = []
-            } else {
-                var command = Command(
-                    line: firstLine + rest.startIndex - 1, hasPrompt: isTranscript, comments: [], code: text)
-                command.comments = comments.map {
-                    $0.replacing("*/", with: "").drop(while: "/#*`~ \t".contains).trimmed
-                }.filter { $0.isEmpty || $0.contains { $0.isLetter || $0.isNumber } }
-                comments = []
-                // A shell script's comment.
-                if case .failure = Parser.parse(text) {
-                    command.code = text.replacing(/\s#+\s/, with: " // ", maxReplacements: 1)
-                }
-                var input = OpenInput()
-                var isOpen = input.append(command.code)
-                while let raw = rest.first, case let next = isTranscript ? CopiedPrompt.dotsRemoved(from: raw) : raw,
-                    isOpen || next.trimmed.first != "=" && OpenInput.continuesLine(next),
-                    !isTranscript || Self.withoutPrompt(raw) == nil
-                {
-                    command.code += "\n" + next
-                    isOpen = input.append(next)
-                    rest.removeFirst()
-                }
-                commands.append(command)
+                continue
             }
+            let hasPrompt = prompted != nil || typed != nil
+            let isOutput = !hasPrompt && (isTranscript || hasShellPrompt) && !commands.isEmpty
+            let isCommandLine = !text.isEmpty && (typed != nil || !isOutput && TutorialLine.startsProgram(text))
+            var code: String?
+            if isCommandLine {
+                code = TutorialLine.complete(text, from: &rest)
+            } else if hasJavaScript, hasPrompt || !isTranscript {
+                code = Self.statement(text, from: &rest, isTranscript: isTranscript)
+            }
+            if let code {
+                let remarks = comments.map { $0.replacing("*/", with: "").drop(while: "/#*`~ \t".contains).trimmed }
+                    .filter { $0.isEmpty || $0.contains { $0.isLetter || $0.isNumber } }
+                commands.append(
+                    Command(
+                        line: number, hasPrompt: hasPrompt, isCommandLine: isCommandLine, comments: remarks, code: code)
+                )
+            } else {
+                addText(comments + (hasPrompt && text.isEmpty ? [] : [line]))
+            }
+            comments = []
         }
         addText(comments)
+    }
+
+    /// Takes the other lines of the statement that begins with `first`. Nil if that begins a result or other text.
+    private static func statement(_ first: String, from lines: inout ArraySlice<String>, isTranscript: Bool) -> String?
+    {
+        let isKnown = isCommand(first) || isTranscript && isExpression(first)
+        guard isKnown || first.first == "[" || first.first == "(" else { return nil }
+        func parses(_ code: String) -> Bool { (try? Parser.parse(code).get()) != nil }
+        // A shell script's comment.
+        var code = parses(first) ? first : first.replacing(/\s#+\s/, with: " // ", maxReplacements: 1)
+        var (input, rest) = (OpenInput(), isKnown ? lines : lines.prefix(200))
+        var isOpen = input.append(code)
+        let isControl = ["for", "if", "while", "do", "try", "function"].contains(first.prefix(while: \.isLetter))
+        while let raw = rest.first, !isTranscript || withoutPrompt(raw) == nil {
+            let next = isTranscript ? CopiedPrompt.dotsRemoved(from: raw) : raw
+            let continuesControl =
+                !isOpen && isControl
+                && (["else", "catch", "finally"].contains(where: next.trimmed.hasPrefix)
+                    || !next.isEmpty && !parses(code))
+            guard isOpen || continuesControl || next.trimmed.first != "=" && OpenInput.continuesLine(next) else {
+                break
+            }
+            code += "\n" + next
+            isOpen = input.append(next)
+            rest.removeFirst()
+        }
+        guard
+            isKnown
+                || ["db.", "db[", "sh.", "rs.", "print"].contains(where: code.containsBytes)
+                    && code.contains(/=>|function/)
+        else { return nil }
+        lines = lines[rest.startIndex...]
+        return code
     }
 
     private mutating func addText(_ lines: [String]) {
@@ -117,7 +179,8 @@ package struct TutorialCode {
         let isWord =
             (text.hasPrefix("use ") || text.hasPrefix("show "))
             && text.prefix { !"/#".contains($0) }.split(separator: " ").count == 2
-        return isWord || text == "db" || ["db.", "db[", "sh.", "rs.", "use("].contains(where: text.hasPrefix)
+        return isWord || text == "db" || text == "db;"
+            || ["db.", "db[", "sh.", "rs.", "use("].contains(where: text.hasPrefix)
             || ["= db.", "=db.", "= rs.", "=rs."].contains(where: text.containsBytes)
     }
 
@@ -131,13 +194,14 @@ package struct TutorialCode {
     private static func isCommand(_ line: String) -> Bool {
         if usesDatabase(line) || line == "it" { return true }
         let name = line.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-        guard name.first?.isLowercase == true, !["exit", "quit"].contains(name) else { return false }
+        guard name.first?.isLetter == true, !["exit", "quit"].contains(name) else { return false }
         let next = line.dropFirst(name.count).trimmed
         guard
-            ["var", "let", "const", "function", "async", "await", "try"].contains(name) || next.first == "="
-                || next.first == "(" || (next.first == "." || next.first == "[") && next.contains(where: "(=".contains)
+            ["var", "let", "const", "function", "async", "await", "try", "do"].contains(name) || next.first == "="
+                || next.first == "(" && name.first?.isLowercase == true
+                || (next.first == "." || next.first == "[") && next.contains(where: "(=".contains)
         else { return false }
         var input = OpenInput()
-        return input.append(line) || (try? Parser.parse(line).get()) != nil
+        return input.append(line) || (try? Parser.parse(line + "\n{}").get()) != nil
     }
 }

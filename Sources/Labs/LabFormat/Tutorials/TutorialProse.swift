@@ -1,10 +1,17 @@
 /// Rewrites the markup of a tutorial that labs do not support, and keeps its words.
 package enum TutorialProse {
+    /// Stand for the tags of a fold, after which Markdown would not recognise a fence.
+    enum FoldMark: Character {
+        case start = "\u{F8F0}"
+        case summaryEnd = "\u{F8F1}"
+        case end = "\u{F8F2}"
+    }
+
     private static let marks: [Substring: String] = [
-        "b": "**", "strong": "**", "summary": "**", "i": "*", "em": "*", "code": "`", "tt": "`", "td": " ", "th": " ",
+        "b": "**", "strong": "**", "summary": "", "i": "*", "em": "*", "code": "`", "tt": "`", "td": " ", "th": " ",
     ]
     private static let layoutTags: Set<Substring> = [
-        "a", "blockquote", "center", "details", "div", "figcaption", "figure", "font", "hr", "li", "mark", "ol", "p",
+        "a", "blockquote", "center", "div", "figcaption", "figure", "font", "hr", "li", "mark", "ol", "p",
         "section",
         "small", "span", "sub", "sup", "table", "tabitem", "tabs", "tbody", "thead", "tr", "u", "ul",
     ]
@@ -50,6 +57,8 @@ package enum TutorialProse {
             let attributes = (match.3 ?? "").matches(of: /(\w+)=["']([^"']*)["']/)
             let value = { (key: String) in attributes.first { $0.1 == key }?.2 ?? "" }
             if name == "img" { return "![\(value("alt"))](\(value("src")))" }
+            if name == "details" { return String((match.1 == "" ? FoldMark.start : .end).rawValue) }
+            if name == "summary", match.1 == "/" { return String(FoldMark.summaryEnd.rawValue) }
             if name == "li", match.1 == "" { return "- " }
             if name.first == "h", let level = Int(name.dropFirst()), level < 7 {
                 return match.1 == "" ? String(repeating: "#", count: level) + " " : ""

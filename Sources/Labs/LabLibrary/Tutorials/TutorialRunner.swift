@@ -1,109 +1,195 @@
+import DataFiles
 import LabEngine
 import LabFormat
 import LabShell
 import ShellSyntax
 
-/// Runs a tutorial's commands in a sandbox, and writes its code blocks as those of a lab.
+/// Runs a tutorial's commands in a sandbox, writes them as the blocks of a lab, and reports what is lost.
 struct TutorialRunner {
     var session: Session
-    private(set) var runnable: Int = 0
-    private(set) var skipped: Int = 0
-    /// What does not run, and which results differ.
-    private(set) var notes: [(line: Int, text: String)] = []
+    let translator: TutorialTranslator
+    var draft: LabDraft
+    var report: TutorialReport = TutorialReport()
+    /// Stays true if the tutorial removes its cluster at the end.
+    private(set) var hasStartedSet: Bool = false
+    /// The index of each missing collection's finding.
+    private(set) var missingCollections: [String: Int] = [:]
 
-    private static let placeholder: String = "It has a placeholder."
-    /// A duplicate key and a failed validation, which a real server would report too.
-    private static let dataErrors: Set<Int32> = [11000, 121]
-    /// CommandNotFound, CommandNotSupported and NotImplemented.
-    private static let missingFeatures: Set<Int32> = [59, 115, 238]
+    /// - Parameter note: What learners read.
+    mutating func add(_ finding: TutorialReport.Finding, note: String = "") {
+        report.findings.append(finding)
+        draft.add(nil, [finding.comment, "", note])
+    }
 
-    /// - Parameter result: A later block that may show the result of the last command.
-    mutating func markdown(of code: TutorialCode, result: String?) -> String {
-        // A part without a language is prose.
-        var parts: [(language: String?, text: String)] = []
-        func add(_ language: String?, _ lines: [String]) {
-            guard let first = lines.firstIndex(where: { !$0.trimmed.isEmpty }),
-                let last = lines.lastIndex(where: { !$0.trimmed.isEmpty })
-            else { return }
-            parts.append((language, lines[first...last].joined(separator: "\n")))
-        }
-        add(code.language, code.lead)
-        for command in code.commands {
-            add(nil, command.comments)
-            let below = command.below.joined(separator: "\n").trimmed
-            let shown = below.isEmpty && command.line == code.commands.last?.line ? result ?? "" : below
-            var next = session
-            let effects = next.handle(.command(command.code))
-            if let reason = reasonToSkip(command.code, effects, shown: shown) {
-                skipped += 1
-                notes.append((command.line, "does not run: \(reason)"))
-                add("javascript", [command.code] + command.below)
-                if reason != Self.placeholder {
-                    add(nil, ["*This command does not run in the sandbox:* `` \(reason) ``"])
-                }
-                continue
+    mutating func convert(_ command: TutorialCode.Command, language: String, shown: ShownResult) {
+        let actions = translator.actions(for: command)
+        let isTranslated = if case .run(command.code)? = actions.first { false } else { true }
+        if isTranslated { draft.add(command.isCommandLine ? "sh" : "javascript", [command.code]) }
+        let before = report
+        var isRecorded = false
+        for (index, action) in actions.enumerated() {
+            switch action {
+            case .run(let code):
+                isRecorded = run(code, of: command, shown: index == actions.count - 1 ? shown : ShownResult([]))
+            case .load(let file, let name): load(file, into: name, line: command.line)
+            case .script(let file): runScript(file, line: command.line)
+            case .skip(let reason, let remedy): skip(line: command.line, reason, remedy)
             }
-            session = next
-            runnable += 1
-            let isTranscript = command.hasPrompt && !below.isEmpty
-            let isResult = isTranscript || shown.first == "{" || shown.first == "["
-            let isOutput = isResult && compare(shown, with: effects, line: command.line) && isTranscript
-            let source = command.code.replacing("{{", with: "\\{{")
-            if isOutput || Self.error(in: effects) != nil {
-                // `OutputUpdate` fills the empty block.
-                parts += [("shell", source)] + (effects.printedText.isEmpty ? [] : [("output", "")])
-            } else if parts.last?.language == "shell" {
-                parts[parts.count - 1].text += "\n" + source
+        }
+        report.skipped = min(report.skipped, before.skipped + 1)
+        if actions.isEmpty { report.unnecessary += 1 }
+        if report.skipped + report.unnecessary == before.skipped + before.unnecessary { report.runnable += 1 }
+        // A result that differs stays as ordinary code, because the prose may discuss it.
+        draft.add(language, isRecorded ? command.below.filter(ShownResult.isRemark) : command.below)
+    }
+
+    mutating func skip(line: Int, _ reason: String, _ remedy: String) {
+        report.skipped += 1
+        add(
+            .init(line: line, problem: "does not run: \(reason)", remedy: remedy),
+            note: "*This command does not run in the sandbox, so later results may differ:* `` \(reason) ``")
+    }
+
+    /// Returns whether the shown result has become an `output` block.
+    private mutating func run(_ code: String, of command: TutorialCode.Command, shown: ShownResult) -> Bool {
+        var next = session
+        let effects = next.handle(.command(code))
+        let isLeaving = next.state.shell.exits.code(since: session.state.shell.exits) != nil
+        if let problem = problem(with: code, effects, shown: shown)
+            ?? (isLeaving ? ("It ends the session.", "Remove it.") : nil)
+        {
+            if code == command.code { draft.add(command.isCommandLine ? "sh" : "javascript", [code]) }
+            if command.isCommandLine, translator.isIncidental(command.code) {
+                report.unnecessary += 1
             } else {
-                parts.append(("shell", source))
+                skip(line: command.line, problem.0, problem.1)
             }
-            // A result that differs stays as ordinary code, because the prose may discuss it.
-            add(code.language, isOutput ? command.below.filter(Self.isRemark) : command.below)
+            return false
         }
-        let texts = parts.map { part in
-            let fence = part.text.contains("```") ? "~~~~~" : "```"
-            return part.language.map { "\(fence)\($0)\n\(part.text.isEmpty ? "" : part.text + "\n")\(fence)" }
-                ?? part.text
+        session = next
+        hasStartedSet = hasStartedSet || session.hasStartedSet
+        let printed = effects.printedText
+        if let error = effects.error {
+            draft.add(block: "shell", code)
+            // The rest may name a member that depends on the seed.
+            let words = error.text.split(whereSeparator: \.isWhitespace).prefix(4).joined(separator: " ")
+            draft.add(block: "output", (printed.hasPrefix(words) ? "" : "...") + OutputPattern.matching(words) + "...")
+            if !shown.text.isEmpty { report.equalResults += 1 }
+            return false
         }
-        return texts.joined(separator: "\n\n").split(separator: "\n", omittingEmptySubsequences: false)
-            .map { $0.isEmpty ? "" : code.indent + $0 }.joined(separator: "\n")
+        let isCompared = !shown.text.isEmpty && !shown.isIncidental(for: command)
+        // An exercise's writes do not reach the learner's shell.
+        let pattern = isCompared && report.exercises == 0 ? shown.pattern(matching: printed) : nil
+        draft.add(block: "shell", code, joins: pattern == nil)
+        if let pattern { draft.add(block: "output", pattern) }
+        if !reportMissingCollections(in: code, line: command.line), isCompared {
+            compare(shown, with: printed, line: command.line)
+        }
+        return pattern != nil && command.hasPrompt
     }
 
-    private static func isRemark(_ line: String) -> Bool {
-        ["//", "#", "$ "].contains(where: line.hasPrefix) || CopiedPrompt.removed(from: line) != nil
+    mutating func compare(_ shown: ShownResult, with printed: String, line: Int) {
+        guard let difference = shown.difference(from: printed) else {
+            report.equalResults += 1
+            return
+        }
+        add(
+            .init(
+                line: line, problem: "the result differs (- tutorial, + sandbox):" + difference,
+                remedy: "Repair any problem above, or update the result and the text about it."),
+            note: "*The sandbox's result differs from the one below.*")
     }
 
-    private static func error(in effects: [Effect]) -> ShellError? {
-        for case .error(let error, _) in effects { return error }
-        return nil
-    }
-
-    /// Nil if the command runs, or fails as the tutorial means it to.
-    private func reasonToSkip(_ code: String, _ effects: [Effect], shown: String) -> String? {
-        let isTemplate = Self.error(in: effects)?.name == "SyntaxError" && code.contains(/<\w[\w -]*>|\.\.\./)
-        if isTemplate || code.contains("COLLECTION_NAME") || code.contains("DATABASE_NAME") { return Self.placeholder }
-        for case .refused(let refusal) in effects { return refusal.message }
-        if let error = Self.error(in: effects) {
-            let isShown = shown.lowercased().contains(/error|errmsg|exception/)
-            let isMeant = error.code.map {
-                Self.dataErrors.contains($0) || isShown && !Self.missingFeatures.contains($0)
-            }
-            if isMeant != true { return String(error.text.prefix { !$0.isNewline }.prefix(200)) }
+    /// The reason and the remedy; nil if the command runs, or fails as the tutorial means it to.
+    func problem(with code: String, _ effects: [Effect], shown: ShownResult) -> (String, String)? {
+        let error = effects.error
+        if error != nil && code.hasPlaceholder || code.contains("COLLECTION_NAME") || code.contains("DATABASE_NAME") {
+            return (TutorialTranslator.placeholder, TutorialTranslator.placeholderRemedy)
+        }
+        let again = "Correct this line or one that it depends on, and convert again."
+        for case .refused(let refusal) in effects { return (refusal.message, again) }
+        if let error, !shown.expects(error) {
+            return (String(error.text.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(300)), again)
         }
         // Lint also finds unknown names in code that has not run, such as the body of a function.
-        guard case .success(let program) = Parser.parse(code) else { return "It is not valid JavaScript." }
+        guard case .success(let program) = Parser.parseBlock(code) else {
+            return ("It is not valid JavaScript.", again)
+        }
         return Shell.vocabulary.problems(in: program, declared: Set(session.state.shell.variableNames)).first {
             !$0.isUnknownOption
-        }?.text
+        }.map { ($0.text, again) }
     }
 
-    /// Returns whether the results are equal, and adds a note if they are not.
-    private mutating func compare(_ shown: String, with effects: [Effect], line: Int) -> Bool {
-        let result = shown.split(separator: "\n").filter { !Self.isRemark(String($0)) }.joined(separator: "\n")
-        let expected = ExpectedOutput(text: result.replacing(/ObjectId\([^)]*\)/, with: "ObjectId(...)"))
-        guard !result.isEmpty, !expected.matches(effects.printedText) else { return true }
-        let diff = expected.diff(effects.printedText).split(separator: "\n").prefix(4).map { "\n  " + $0.prefix(110) }
-        notes.append((line, "the result differs (- tutorial, + sandbox):" + diff.joined()))
-        return false
+    /// Returns whether the code reads a collection that does not exist.
+    mutating func reportMissingCollections(in code: String, line: Int) -> Bool {
+        let read =
+            /(?:db|DB\([^)]*\))(?:\.(\w+)|\.getCollection\(\W(\w+)\W\)|\[\W(\w+)\W\])\s*\.(?:find|aggregate|count|estimated|distinct|explain|update)/
+        let names = code.prefix(1_000).matches(of: read).compactMap { $0.1 ?? $0.2 ?? $0.3 }.map { String($0) }
+        let database = code.contains("DB(") || HostScript.starts(code) ? nil : session.state.database
+        guard !["admin", "config", "local"].contains(where: { database.map($0.elementsEqual) ?? code.contains($0) }),
+            let name = session.missingCollections(names, in: database).first
+        else { return false }
+        let fullName = [database, name].compactMap(\.self).joined(separator: ".")
+        let note = "*The collection `\(fullName)` does not exist at this point.*"
+        if let index = missingCollections[fullName] {
+            let problem = report.findings[index].problem
+            report.findings[index].problem =
+                problem.hasSuffix("exist.")
+                ? problem + " Other lines that read it: \(line)." : problem.dropLast() + ", \(line)."
+            draft.add(nil, [note])
+            return true
+        }
+        missingCollections[fullName] = report.findings.count
+        let file = translator.cluster.find(name + ".json") ?? translator.cluster.find(name + ".csv") ?? "FILE"
+        let edit =
+            session.missingCollections([name], in: nil).isEmpty
+            ? "use DATABASE" : "mongoimport -d \(database ?? "DATABASE") -c \(name) --file \(file)"
+        add(
+            .init(
+                line: line, problem: "reads \(fullName), which does not exist.",
+                remedy: "Unless that is intended, add a line `\(edit)` before it, and convert again."), note: note)
+        return true
+    }
+
+    private mutating func load(_ file: String, into name: String, line: Int) {
+        let entry = "{ file: \(file.quoted), into: \(name.quoted) }"
+        let source = Lab.freeSource(title: "Data", frontMatter: "data: [\(entry)]", step: "Load")
+        let parsed = parseLab(text: source, path: "", files: translator.cluster.files)
+        guard let data = parsed.lab?.data.first else {
+            return skip(line: line, parsed.diagnostics.first?.sentences ?? "", "Correct the line, and convert again.")
+        }
+        var next = session
+        do {
+            try next.load(data)
+        } catch {
+            let remedy = error.remedy.isEmpty ? "" : " \(error.remedy)."
+            return skip(
+                line: line, "\(file):\(error.line ?? 1): \(error.message).", "Load it with `data: [\(entry)]`.\(remedy)"
+            )
+        }
+        session = next
+        draft.prepareToLoad(file, data: entry)
+        draft.add(nil, ["*The sandbox has loaded `\(file)` into `\(name)`.*"])
+    }
+
+    private mutating func runScript(_ file: String, line: Int) {
+        guard let code = translator.cluster.files.text(file) else {
+            return skip(
+                line: line, "\(file) is too large for a script.", "Move its documents to a JSON file, and import that.")
+        }
+        var next = session
+        if let (reason, _) = problem(with: code, next.handle(.command(code)), shown: ShownResult([])) {
+            return skip(line: line, "\(file): \(reason)", "Correct the script, and convert again.")
+        }
+        session = next
+        draft.prepareToLoad(file)
+        draft.add(block: "shell given file=\(file.quoted) \("The sandbox has run \(file).".quoted)", "")
+    }
+}
+
+extension [Effect] {
+    fileprivate var error: ShellError? {
+        for case .error(let error, _) in self { return error }
+        return nil
     }
 }

@@ -1,0 +1,67 @@
+import LabEngine
+import LabFormat
+import LabShell
+import ShellSyntax
+
+/// What a tutorial shows as the result of a command.
+struct ShownResult {
+    /// Empty if it shows none.
+    let text: String
+    /// The prose and comments around the command.
+    let context: String
+
+    /// A duplicate key and a failed validation, which a real server would report too.
+    private static let dataErrors: Set<Int32> = [11000, 121]
+    /// CommandNotFound, CommandNotSupported and NotImplemented.
+    private static let missingFeatures: Set<Int32> = [59, 115, 238]
+    private static let notWritablePrimary: Int32 = 10107
+
+    init(_ lines: [String], context: String = "") {
+        text = lines.filter { !Self.isRemark($0) }.joined(separator: "\n").trimmed
+        self.context = context
+    }
+
+    static func isRemark(_ line: String) -> Bool {
+        ["//", "#", "$ "].contains(where: line.hasPrefix) || CopiedPrompt.removed(from: line) != nil
+    }
+
+    private var isError: Bool { ["Error:", "Error[", "error:", "errmsg", "xception"].contains(where: text.contains) }
+
+    /// Whether the tutorial means its command to fail in this way.
+    func expects(_ error: ShellError) -> Bool {
+        guard let code = error.code, !Self.missingFeatures.contains(code) else { return false }
+        if code == Self.notWritablePrimary,
+            (context + text).lowercased().contains(/fail|error|cannot|reject|not master/)
+        {
+            return true
+        }
+        return Self.dataErrors.contains(code)
+            || isError && (text.contains(error.message.prefix(12)) || text.contains("\(code)"))
+    }
+
+    /// Whether it is a banner or an acknowledgement, whose wording depends on the version of the shell.
+    func isIncidental(for command: TutorialCode.Command) -> Bool {
+        guard !isError else { return false }
+        if command.isCommandLine { return !["db.", "rs.status", "sh.status"].contains(where: command.code.contains) }
+        return command.code.starts(
+            with: /use\b|rs\.(?:initiate|add|reconfig)|sh\.(?:addShard|enableSharding|shardCollection)\(/)
+            || command.code.prefix(100).contains(/\.(?:insert\w*|createIndex)\(/)
+    }
+
+    /// The text for an `output` block, if the sandbox prints the same.
+    func pattern(matching printed: String) -> String? {
+        let pattern = OutputPattern.matching(text)
+        return ExpectedOutput(text: pattern).matches(printed) ? pattern : nil
+    }
+
+    /// The first lines that differ. Of a replica set's status, only the states count.
+    func difference(from printed: String) -> String? {
+        func essence(_ text: String) -> String {
+            guard text.contains("stateStr") else { return text }
+            return text.matches(of: /stateStr\W+?["']([\w\/ ()]+)["']/).map(\.1).sorted().joined(separator: ", ")
+        }
+        let (expected, actual) = (ExpectedOutput(text: OutputPattern.matching(essence(text))), essence(printed))
+        guard !expected.matches(actual) else { return nil }
+        return expected.diff(actual).split(separator: "\n").prefix(4).map { "\n  " + $0.prefix(110) }.joined()
+    }
+}

@@ -1,0 +1,186 @@
+import BSON
+import DataFiles
+import LabFormat
+import ShellSyntax
+
+/// The files and hosts that a tutorial needs to start its own cluster.
+struct TutorialCluster {
+    /// Those beside the tutorial, and those that it shows in fences.
+    private(set) var files: LabFiles
+    private(set) var findings: [TutorialReport.Finding] = []
+    private(set) var listing: [String]
+    private var composeFiles: [String] = []
+    private var otherFiles: [String] = []
+    private var hosts: [String] = ["localhost"]
+    /// The names by which containers are reached.
+    private var containers: Set<String> = []
+    private var directory: String = ""
+    /// The commands and files, which name the members.
+    private var texts: [String] = []
+    private var startsServers: Bool = false
+    /// The line of the first command that starts a server.
+    private var line: Int = 1
+
+    private static let composeNames: [String] = [
+        "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml",
+    ]
+
+    init(_ tutorial: Tutorial, beside: LabFiles) {
+        let fenced = Self.fencedFiles(in: tutorial).filter { beside.text($0.key) == nil }
+        listing = (beside.listing() + fenced.keys).sorted()
+        files = LabFiles(paths: listing) { path in
+            fenced[path].map { Array($0.utf8) } ?? (try? beside.read(path, maxBytes: AttachedFile.maxBytes).get())
+        }
+        for command in tutorial.blocks.flatMap(\.commands) {
+            texts.append(command.code)
+            if command.isCommandLine { inspect(command.code, line: command.line) }
+        }
+    }
+
+    var usesCluster: Bool {
+        texts.contains { text in
+            ["replSet", "configdb"].contains(where: text.contains) || ["rs.", "sh."].contains(where: text.hasPrefix)
+        }
+    }
+
+    /// The value of the front matter's `sandbox`; nil unless the tutorial starts a replica set.
+    var sandbox: String? {
+        guard startsServers, texts.contains(where: { $0.contains("replSet") }) else { return nil }
+        // Any other member is on the author's machine, often under its LAN address.
+        let members = texts.filter {
+            ["rs.", "sh.add", "members", "configdb", "mongodb://"].contains(where: $0.contains)
+        }
+        .flatMap { $0.matches(of: /["'\/,]([A-Za-z][\w.-]*|\d+\.\d+\.\d+\.\d+):\d{4,5}\b/).map { $0.1.lowercased() } }
+        let aliases = Set(members).subtracting(containers.map { $0.lowercased() } + hosts + ["127.0.0.1", "0.0.0.0"])
+        let lists = [
+            ("hosts", hosts), ("compose", composeFiles), ("files", otherFiles), ("localhost", aliases.sorted()),
+        ]
+        return lists.filter { !$1.isEmpty }.map { "\n  \($0): [\($1.map(\.quoted).joined(separator: ", "))]" }.joined()
+            + "\n  settle: 15s"
+    }
+
+    var fallbackFinding: TutorialReport.Finding {
+        .init(
+            line: line, problem: "the tutorial's cluster cannot be built, so the lab has a ready-made one.",
+            remedy:
+                "Make its code blocks start the servers, connect with mongosh and run rs.initiate, and convert again.")
+    }
+
+    /// The file at a path, or else the only one with its name, because tutorials name paths of their author's machine.
+    func find(_ path: String) -> String? {
+        if let exact = LabFiles.normalized(path), listing.contains(exact) { return exact }
+        let name = path.split { "/\\".contains($0) }.last
+        let namesakes = listing.filter { $0.split(separator: "/").last == name }
+        return namesakes.count == 1 ? namesakes[0] : nil
+    }
+
+    private mutating func inspect(_ script: String, line: Int) {
+        // One unsupported line must not hide the others.
+        let commands =
+            (try? HostScript.parse(script))?.commands
+            ?? script.split(separator: "\n").flatMap { (try? HostScript.parse(String($0)))?.commands ?? [] }
+        for command in commands {
+            if let call = try? ProgramCall(command.words), call.program == .ssh,
+                let host = call.operands.first?.split(separator: "@").last.map(String.init), !hosts.contains(host)
+            {
+                hosts.append(host)
+            }
+        }
+        for command in commands.flatMap(\.unwrapped) {
+            let call = try? ProgramCall(command.words)
+            if [.mongod, .dockerRun, .composeUp].contains(call?.program), !startsServers {
+                (startsServers, self.line) = (true, line)
+            }
+            switch call?.program {
+            case .cd:
+                let target = LabFiles.normalized(directory + (call?.operands.first ?? "")).map { $0 + "/" } ?? "/"
+                directory = listing.contains { $0.hasPrefix(target) } ? target : ""
+            case .composeUp: addCompose(call?["--file"], line: line)
+            case .dockerRun: containers.formUnion([call?["--name"], call?["--hostname"]].compactMap(\.self))
+            default: break
+            }
+            var paths = command.words.flatMap { $0.split { "=:".contains($0) } }.map { String($0) }
+            if case .file(let path) = command.input { paths.append(path) }
+            for path in paths.compactMap({ LabFiles.normalized(directory + $0) })
+            where call != nil && listing.contains(path) && !(composeFiles + otherFiles).contains(path) {
+                guard let text = files.text(path) else { continue }
+                otherFiles.append(path)
+                texts.append(text)
+                if path.hasSuffix(".sh") { inspect(text, line: line) }
+            }
+        }
+    }
+
+    private mutating func addCompose(_ named: String?, line: Int) {
+        let names = named.map { [$0] } ?? Self.composeNames
+        let path = names.compactMap { find(directory + $0) }.first ?? names[0]
+        guard !composeFiles.contains(path) else { return }
+        let reader = HostFolderReader(name: "", files: files)
+        do {
+            try reader.addCompose(path)
+        } catch {
+            let remedy = listing.contains(path) ? error.remedy : "Put the Compose file beside the tutorial"
+            findings.append(.init(line: line, problem: error.message + ".", remedy: remedy + ", and convert again."))
+            return
+        }
+        composeFiles.append(path)
+        texts += reader.folder.files.map(\.text)
+        for project in reader.folder.projects {
+            containers.formUnion(
+                project.services.flatMap { [$0.name, $0.service ?? ""] + $0.aliases } + project.omittedServices)
+            findings += project.warnings.map {
+                .init(
+                    line: line, problem: "\(path): \($0)", remedy: "If the lesson needs it, replace it with commands.")
+            }
+        }
+    }
+
+    /// The Compose files, configurations and scripts in fences, under the last file name that comes before each.
+    private static func fencedFiles(in tutorial: Tutorial) -> [String: String] {
+        var (files, above) = ([String: String](), "")
+        for piece in tutorial.pieces {
+            switch piece {
+            case .prose(let text), .heading(_, let text): above += text + "\n"
+            case .code(let code):
+                defer { above = code.commands.last?.code ?? "" }
+                let isCompose = ("\n" + code.text).contains("\nservices:")
+                guard isCompose || code.isScript || code.commands.isEmpty && code.text.contains("port") else { break }
+                let names = (above.suffix(400) + " " + code.text.prefix { $0 != "\n" }).matches(
+                    of: /[\w.\/-]+\.(?:ya?ml|conf|cfg|sh)\b/)
+                let name = names.last.map { String($0.output) } ?? (isCompose ? composeNames[0] : "/")
+                if let path = LabFiles.normalized(name), files[path] == nil { files[path] = code.text }
+            case .fold, .foldEnd: break
+            }
+        }
+        return files
+    }
+}
+
+extension LabFiles {
+    /// Nil unless the file is small enough for a script.
+    func text(_ path: String) -> String? {
+        (try? read(path, maxBytes: Parser.sizeLimit).get()).map {
+            String(decoding: $0, as: UTF8.self).replacing("\r\n", with: "\n")
+        }
+    }
+}
+
+extension HostCommand {
+    /// The commands behind `sudo`, `ssh`, `docker exec` and `bash -c`.
+    var unwrapped: [HostCommand] {
+        (0..<HostScript.maxDepth).reduce([self]) { commands, _ in
+            commands.prefix(HostScript.maxCommands).flatMap { outer -> [HostCommand] in
+                guard var inner = try? ProgramCall(outer.words).innerScript()?.commands, !inner.isEmpty else {
+                    return [outer]
+                }
+                (inner[0].link, inner[0].input) = (outer.link, inner[0].input ?? outer.input)
+                return inner
+            }
+        }
+    }
+}
+
+extension String {
+    /// As a string of YAML or JavaScript.
+    var quoted: String { ExtendedJSON.relaxed(.string(self)) }
+}

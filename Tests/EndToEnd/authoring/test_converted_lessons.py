@@ -1,0 +1,135 @@
+"""A converted tutorial shows the result that it is about, or its report says why not."""
+
+import re
+
+import pytest
+
+from .author import LAB, block
+
+PETS = '{"_id": 1, "name": "Tom", "age": 7}\n{"_id": 2, "name": "Rex", "age": 3}\n{"_id": 3, "name": "Bo", "age": 9}\n'
+IMPORT = block("bash", "mongoimport -d zoo -c pets --file pets.json", "mongosh zoo")
+COUNT = 'print("found", db.pets.countDocuments())'
+COMPOSE = "services:\n" + "".join(
+    f"  m{n}: {{ image: mongo, container_name: m{n}, command: --replSet rs, ports: ['2800{n}:27017'] }}\n" for n in "123")
+STATES = 'print("states", rs.status().members.map(m => m.state).sort().join())'
+
+
+def initiate(pattern):
+    members = ", ".join(f'{{ _id: {n}, host: "{pattern.format(n)}" }}' for n in "123")
+    return block("js", f'rs.initiate({{ _id: "rs", members: [{members}] }})')
+
+
+def failover(hosts="m{}:27017"):
+    return (block("bash", "docker exec -it m1 mongosh") + initiate(hosts) + "Stop the primary.\n\n"
+            + block("bash", "docker stop m1", "mongosh --port 28002") + block("js", STATES))
+
+
+def play(author):
+    return author.run("run", LAB, "--mode", "demo")
+
+
+UP = block("console", "$ docker compose up -d")
+RUN = [f"docker run -d --name m{n} -p 2800{n}:27017 mongo --replSet rs" for n in "123"]
+
+
+@pytest.mark.parametrize(("tutorial", "files"), [
+    (UP + failover(), {"docker-compose.yml": COMPOSE}),
+    (UP + failover("192.168.1.5:2800{}"), {"compose.yaml": COMPOSE}),
+    ("Save this as `set.yml`:\n\n" + block("yaml", COMPOSE) + block("", "docker-compose -f set.yml up -d") + failover(), {}),
+    (block("sh", "docker pull mongo", *RUN) + failover(), {}),
+    (block("sh", "./start.sh") + failover(), {"start.sh": "#!/bin/bash\n" + "\n".join(RUN)}),
+], ids=["beside", "LAN address", "fence", "docker run", "script"])
+def test_a_failover_happens(author, tutorial, files):
+    for name, text in files.items():
+        author.save(text, f"book/{name}")
+    assert author.convert(tutorial).startswith("No problems")
+    assert "states 1,2,8" in play(author)
+
+
+SECONDARY = (block("sh", "mongosh --port 28001") + initiate("localhost:2800{}") + block("sh", "mongosh --port 28002")
+             + block("", "> db.pets.insertOne({})", "MongoServerError: not primary"))
+
+
+def test_a_secondary_refuses_a_write(author):
+    servers = [f"mkdir -p d{n} && mongod --replSet rs --port 2800{n} --dbpath d{n}" for n in "123"]
+    assert author.convert(block("sh", *servers) + SECONDARY).startswith("No problems")
+    assert "NotWritablePrimary" in play(author)
+
+
+def test_a_lost_cluster_is_reported_until_the_author_removes_the_findings(author):
+    report = author.convert(UP + SECONDARY + block("sh", "docker stop m1"))
+    assert report.startswith("The lab may not show")
+    for finding in [":2: the tutorial's cluster", ":2: Cannot read `compose.yaml`", ":18: the result differs", ":23: does not"]:
+        assert finding in report
+    assert "result differs from the one below" in play(author)
+    assert "TODO" not in play(author)
+    assert "Line 23 of the tutorial" in author.run("test", LAB)
+    author.save(re.sub(r"<!--.*-->", "", author.read()))
+    assert "Warning" not in author.run("test", LAB)
+
+
+@pytest.mark.parametrize("tutorial", [
+    block("sh", "brew install mongodb", "mongod --dbpath /data") + IMPORT + block("js", COUNT),
+    block("sh", "docker exec db mongoimport --db=zoo /tmp/pets.json", f"docker exec db mongosh zoo --eval '{COUNT}'"),
+    block("sh", "mongoimport -c pets < pets.json", f"echo '{COUNT}' | mongo"),
+    IMPORT + block("sh", "mongosh mongodb://localhost/zoo <<EOF", COUNT, "EOF"),
+    block("js", "db.pets.insertOne({})") + block("", "mongoimport --drop pets.json") + f"`db.pets.find()`\n\n{block('js', COUNT)}",
+    block("js", 'load("seed.js")', COUNT),
+    block("js", '["x", "y", "z"].forEach(k => {', "db.pets.insertOne({ k })", "})", COUNT),
+    block("js", "N = 3", "do {", "db.pets.insertOne({})", "}", "while (--N)", COUNT),
+    block("js", "Array.from('abc').forEach(k => {", "db.pets.insertOne({ n: 007 })", "})", COUNT),
+    block("js", "for (let i = 0; i < 3; i++)", "  db.pets.insertOne({})", COUNT),
+    IMPORT + block("js,ignore", "db.pets.drop()") + block('js {"ignore":"true"}', "db.pets.drop()") + block("js", COUNT),
+    "---\nlayout: page\nminutes: 20\n---\n\n" + IMPORT + block("table", "a | b") + block("js", COUNT),
+    "---\n\nPets\n\n" + IMPORT + block("", "> db;", "zoo", f"> {COUNT}"),
+])
+def test_the_data_is_there(author, tutorial):
+    author.save(PETS, "book/pets.json")
+    author.save("db.pets.insertMany([{}, {}, {}])", "book/seed.js")
+    assert author.convert(tutorial).startswith("No problems")
+    assert "found 3" in play(author)
+
+
+@pytest.mark.parametrize("path", ["none.json", "../pets.json", "link.json"])
+def test_missing_data_is_named_and_outside_files_are_not_read(author, tmp_path, path):
+    (tmp_path / "book").mkdir()
+    (tmp_path / "book/link.json").symlink_to(author.save(PETS, "pets.json"))
+    report = author.convert(IMPORT.replace("pets.json", path) + block("js", COUNT, "db.pets.find()"))
+    assert re.search(rf":2: does not run.*{path}", report)
+    assert re.search(r":7: reads zoo.pets, which does not exist.*8", report)
+    assert "found 0" in play(author)
+
+
+@pytest.mark.parametrize(("command", "result", "verdict"), [
+    ("db.pets.findOne()", '{ "_id": 1, ... }', "reproduces 1 result"),
+    ("db.pets.findOne()", '{ "_id": 2, ... }', "the result differs"),
+    ("db.pets.countDocuments()", "3", "reproduces 1 result"),
+    ("db.pets.countDocuments()", "4", "the result differs"),
+])
+def test_a_result_in_its_own_block_is_compared(author, command, result, verdict):
+    author.save(PETS, "book/pets.json")
+    assert verdict in author.convert(IMPORT + block("js", command) + "It prints:\n\n" + block("", result))
+
+
+SHEET = (IMPORT + "1. List the names and ages, oldest first.\n\n" + block("js", "db.pets.find({}, { name: 1, age: 1 }).sort({ age: -1 })")
+         + "2. Remove the pets under five.\n\n" + block("js", "db.pets.deleteMany({ age: { $lt: 5 } })")
+         + "How many are left?\n\n<details><summary>Solution</summary>\n" + block("js", "db.pets.countDocuments()") + "</details>\n")
+
+
+def test_a_solution_stays_folded(author):
+    author.save(PETS, "book/pets.json")
+    author.convert(SHEET)
+    assert re.search(r"<summary>Solution</summary>\s+```js\ndb.pets.countDocuments\(\)\n```\s+</details>", author.read())
+
+
+@pytest.mark.parametrize(("answers", "correct"), [
+    (["db.pets.find({}, { _id: 0 }).sort({ age: -1 })", "db.pets.deleteOne({ _id: 2 })", "2"], 3),
+    (["db.pets.find()", "db.pets.deleteOne({ _id: 1 })", "3"], 0),
+])
+def test_a_sheet_becomes_graded_exercises(author, answers, correct):
+    author.save(PETS, "book/pets.json")
+    assert "3 exercises" in author.convert(SHEET, "--exercises")
+    script = "".join(f":code {number} {answer}\n" for number, answer in enumerate(answers, 1))
+    played = author.program.run("run", LAB, "--script", "-", input=script).stdout
+    assert played.count("Correct") == correct, played
+    assert "deleteMany" not in played
