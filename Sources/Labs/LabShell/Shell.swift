@@ -1,6 +1,7 @@
 package import BSON
 package import LabSandbox
-package import ShellSyntax
+import ShardCluster
+import ShellSyntax
 import SimKernel
 
 /// A learner's shell: variables, current database and connection. It is a value, so a copy is a snapshot, and objects keep
@@ -26,11 +27,6 @@ package struct Shell: Sendable {
     package var database: String {
         get { state.client.database }
         set { state.client.database = newValue }
-    }
-
-    /// Puts a lab's files into the working directory on `localhost`.
-    package mutating func install(_ folder: HostFolder, on sandbox: inout Sandbox) throws(ShellError) {
-        state.folder = folder
     }
 
     mutating func define(_ name: String, _ value: BSONValue) {
@@ -77,14 +73,18 @@ package struct Shell: Sendable {
         _ source: String, on sandbox: inout Sandbox, start: Sandbox? = nil, limits: ShellLimits = .command,
         spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> ShellResult {
-        switch Parser.parse(source, isExtended: rules.hasExtendedSyntax) {
-        case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
+        switch parse(source, for: sandbox) {
+        case .failure(let error): return ShellResult(error: error)
         case .success(let program):
-            return evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
+            var result = evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
                 (machine) throws(Interruption) in
                 machine.spectator = spectator
                 return try machine.runAndPrint(program.statements)
             }
+            if let error = result.error, !takesCommandLines(on: sandbox) {
+                result.error = refusingCommandLine(source, after: error)
+            }
+            return result
         }
     }
 
@@ -175,14 +175,15 @@ extension Shell {
 
     /// Counts a write that reached the sandbox through a driver.
     package mutating func countExternalWrite() {
-        state.client.calls.begin(.writes)
-        state.client.calls.finish(.writes)
+        state.client.calls.count(.writes)
     }
 
-    /// Whether a variable, the database or the connection was set since an earlier value of this shell.
+    /// Whether a variable, the database, the connection or the directory was set since an earlier value of this shell.
     package func hasAssigned(since earlier: Shell) -> Bool {
         state.heap.assignments != earlier.state.heap.assignments || database != earlier.database
             || state.client.connection != earlier.state.client.connection
+            || state.client.terminal.directory != earlier.state.client.terminal.directory
+            || state.client.terminal.outerShells != earlier.state.client.terminal.outerShells
     }
 
     /// Whether no variable, listener or database has changed since an earlier value of this shell, as after an input that

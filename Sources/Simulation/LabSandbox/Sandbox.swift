@@ -74,6 +74,7 @@ package struct Sandbox: Sendable {
                 keepsFileSizes: configuration.models.keepsFileSizes),
             generator: generator.split(), at: start)
         cluster.indexBuildRate = configuration.indexBuildRate
+        cluster.nameLocalhost(configuration.localhostNames)
         platform = Platform(
             PlatformConfiguration(
                 tier: tier, region: region, replicas: configuration.replicas, routers: configuration.routers,

@@ -1,5 +1,6 @@
 package import BSON
 import CloudPlatform
+import PlatformCore
 package import QueryLanguage
 import ShardCluster
 package import SimKernel
@@ -26,6 +27,10 @@ package struct SandboxConfiguration: Sendable, Hashable {
     package var authorization: Bool
     /// Hosts on which the learner builds a cluster; empty if it exists from the start or comes from Atlas.
     package var hosts: [String]
+    /// Other names and addresses of the learner's machine.
+    var localhostNames: [String] = []
+    /// The time that passes after a member is started, stopped or reconfigured.
+    package var settle: Micros?
     /// Writes are refused above this many stored bytes.
     package var memoryLimitBytes: Int64
     /// The sandbox's maximum age in virtual time.
@@ -55,7 +60,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "keepFileSizes", "loadTest", "indexBuildRate",
+        "keepFileSizes", "loadTest", "indexBuildRate", "settle", "localhost",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -76,7 +81,9 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "region": region = try Self.region(value)
             case "regions": regions = try Self.regions(value)
             case "names": names = try Self.names(value)
-            case "hosts": hosts = try Self.hosts(value)
+            case "hosts": hosts = try Self.hosts(value, key)
+            case "localhost": localhostNames = try Self.hosts(value, key)
+            case "settle": settle = try Self.settle(value)
             case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)
@@ -93,6 +100,9 @@ package struct SandboxConfiguration: Sendable, Hashable {
                     "sandbox: with hosts the cluster is built manually. Remove shards, names, routers and auth.")
             }
             shards = 0
+        }
+        if !localhostNames.isEmpty, hosts.isEmpty || hosts.contains(where: localhostNames.contains) {
+            throw .badValue("sandbox: localhost needs hosts or compose, and names that no host has.")
         }
         if let names {
             guard parameters["shards"]?.int64 == nil || shards == names.count else {
@@ -152,19 +162,26 @@ extension SandboxConfiguration {
         return flag
     }
 
-    private static func hosts(_ value: BSONValue) throws(CommandError) -> [String] {
+    private static func settle(_ value: BSONValue) throws(CommandError) -> Micros {
+        guard value.string != nil, let span = try? Span.parse(value, named: "settle"),
+            (.seconds(1 as Int64)...Micros.hours(1)).contains(span)
+        else { throw .badValue("sandbox: settle must be a duration from 1s to 1h, such as 15s.") }
+        return span
+    }
+
+    private static func hosts(_ value: BSONValue, _ key: String) throws(CommandError) -> [String] {
         let hosts = value.array?.compactMap(\.string) ?? []
         for name in hosts where !isHostName(name) {
             throw .badValue(
-                "sandbox: hosts cannot contain \"\(name)\". A host is a name of lowercase letters, digits, '-' and '_', "
+                "sandbox: \(key) cannot contain \"\(name)\". A host is a name of lowercase letters, digits, '-' and '_', "
                     + "or an IPv4 address.")
         }
         guard (1...Limits.hosts).contains(hosts.count), hosts.count == value.array?.count else {
             throw .badValue(
-                "sandbox: hosts must be a list of 1 to \(Limits.hosts) host names or IPv4 addresses.")
+                "sandbox: \(key) must be a list of 1 to \(Limits.hosts) host names or IPv4 addresses.")
         }
         for (index, name) in hosts.enumerated() where hosts[..<index].contains(name) {
-            throw .badValue("sandbox: hosts contains \"\(name)\" twice.")
+            throw .badValue("sandbox: \(key) contains \"\(name)\" twice.")
         }
         return hosts
     }

@@ -139,7 +139,8 @@ struct RunLoop {
     private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
         let session = persisted.session
         var typed = TypedLine(
-            line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz, openExercise: openExercise)
+            line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz, openExercise: openExercise,
+            hasOpenProgram: session.state.shell.hasOpenProgram)
         if depth == 0, let cards { typed = cards.meaning(of: typed, in: session) }
         switch typed {
         case .empty where session.plan.mode == .demo: return try continueDemo()

@@ -27,10 +27,12 @@ package enum TypedLine: Sendable, Hashable {
     ]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
-    package init(_ line: String, quizzes: Int = 1, openQuiz: Int = 1, openExercise: Int = 1) {
+    package init(
+        _ line: String, quizzes: Int = 1, openQuiz: Int = 1, openExercise: Int = 1, hasOpenProgram: Bool = false
+    ) {
         let trimmed = line.trimmed
         if Self.isExit(trimmed) {
-            self = .view(word: "quit", argument: "")
+            self = hasOpenProgram ? .input(.command("exit")) : .view(word: "quit", argument: "")
             return
         }
         if trimmed == "cls" || trimmed == "cls()" {

@@ -4,7 +4,7 @@ import ShellSyntax
 enum CommandSplit {
     /// UTF-8 ranges of whole lines: each covers the statements that share a line, with their comments.
     static func ranges(_ text: String) throws(SyntaxDiagnostic) -> [Range<Int>] {
-        let program = try Parser.parse(text).get()
+        let program = try Parser.parseBlock(text).get()
         let source = SourceText(text)
         let starts = lineStarts(text)
         var groups: [(first: Int, last: Int)] = []
@@ -38,17 +38,21 @@ enum CommandSplit {
 /// A command normalized for comparison: without spaces, quotes, semicolons and comments.
 struct CommandSpelling: Equatable {
     private var bytes: [UInt8] = []
+    private let isCommandLine: Bool
 
     init(_ text: String) {
         var quote: UInt8?
         var isComment = false
+        isCommandLine = HostScript.starts(text)
         for byte in text.utf8 {
             switch Unicode.Scalar(byte) {
             case "\n": isComment = false
             case _ where isComment: break
             case " ", "\t", "\r", ";": break
             case "\"", "'": quote = quote == byte ? nil : quote ?? byte
-            case "/" where quote == nil && bytes.last == byte:
+            case "#" where isCommandLine && quote == nil: isComment = true
+            case "\\" where isCommandLine: break
+            case "/" where !isCommandLine && quote == nil && bytes.last == byte:
                 bytes.removeLast()
                 isComment = true
             default: bytes.append(byte)
@@ -56,7 +60,7 @@ struct CommandSpelling: Equatable {
         }
     }
 
-    var isWait: Bool { bytes.starts(with: "wait(".utf8) }
+    var isWait: Bool { bytes.starts(with: "wait(".utf8) || (isCommandLine && bytes.starts(with: "sleep".utf8)) }
 
     /// Whether this is the shown command, with any text in its blanks.
     func matches(_ command: ShownCommand) -> Bool {

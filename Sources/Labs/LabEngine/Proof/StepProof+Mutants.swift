@@ -53,8 +53,9 @@ extension StepProof {
     }
 
     private static func assigns(_ text: String) -> Bool {
-        guard case .success(let program) = Parser.parse(text) else { return true }
+        guard case .success(let program) = Parser.parseBlock(text) else { return true }
         return program.statements.contains { statement in
+            if case .word(.commandLine) = statement.kind { return false }
             guard case .expression(let expression) = statement.kind else { return true }
             switch expression.kind {
             case .assign, .update: return true

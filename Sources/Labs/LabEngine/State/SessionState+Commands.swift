@@ -15,8 +15,8 @@ extension SessionState {
     mutating func run(
         _ text: String, stepStart: SessionState, spectator: Spectator? = nil
     ) -> (effects: [Effect], ran: Bool) {
-        if case .failure(let diagnostic) = Parser.parse(text, isExtended: shell.rules.hasExtendedSyntax) {
-            return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
+        if case .failure(let error) = shell.parse(text, for: sandbox) {
+            return ([Self.effect(of: error, in: text)], false)
         }
         if sandbox.rules.separatesRandomSequences { shell.random.separate() }
         let result = monitored(text, stepStart: stepStart, spectator: spectator)

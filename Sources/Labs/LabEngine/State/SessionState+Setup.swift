@@ -62,7 +62,9 @@ extension SessionState {
             if own != nil { shell.random = checker.random }
             defer { if let own { shell.random = own } }
             var copy = sandbox
+            checker.docker = shell.docker
             try Self.run(block, in: &checker, on: &copy, of: lab)
+            checker.leavePrograms(on: &copy)
             try Self.run(block, in: &shellBox.value, on: &sandboxBox.value, of: lab)
         }
         invariants = InvariantMonitor(step.checks.filter { $0.kind == .keep })
@@ -78,6 +80,7 @@ extension SessionState {
         var trigger: Micros?
         var shell = checker
         shell.scenario = self.shell.scenario
+        shell.docker = self.shell.docker
         // Unless the scenario is fixed, learners cannot change the services and clients that a setup creates. In a free
         // sandbox they can.
         let fixed: Set<String> = sandbox.fixedTraffic
@@ -101,6 +104,8 @@ extension SessionState {
             }
         }.get()
         if lab.fixesScenario { (self.shell.scenario, shell.scenario) = (shell.scenario, nil) }
+        shell.leavePrograms(on: &sandboxBox.value)
+        self.shell.docker = shell.docker
         checker = shell
         return trigger
     }

@@ -1,15 +1,22 @@
 import BSON
 package import LabSandbox
+import ShardCluster
 import ShellSyntax
 
 extension Shell {
     /// The sorted completions for the last word of the line: namespaces, methods, collections, variables, and document
     /// fields after an open `{` in a collection method. Has no side effects.
     package func complete(_ line: String, sandbox: Sandbox) -> [String] {
-        complete(line) { command in
-            var copy = sandbox
-            return copy.run(command, database: database)
+        let isFirstWord = line.allSatisfy(\.isLetter)
+        let isForHost = takesCommandLines(on: sandbox) && (isFirstWord || isCommandLine(line))
+        var words = isForHost ? complete(commandLine: line, servers: sandbox.cluster.servers) : []
+        if isFirstWord || !isForHost {
+            words += complete(line) { command in
+                var copy = sandbox
+                return copy.run(command, database: database)
+            }
         }
+        return Set(words).sorted()
     }
 
     /// Runs a read-only command on the current database.

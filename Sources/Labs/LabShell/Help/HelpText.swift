@@ -1,4 +1,5 @@
 import ShardCluster
+import ShellSyntax
 import Signatures
 
 /// The shell's help, generated from the method tables.
@@ -9,6 +10,7 @@ package enum HelpText {
 
     /// Help on tasks that are not one method.
     private static let guides: [String: String] = [
+        "hosts": HostHelp.overview,
         "import": """
         Loading your own data
           From a CSV or JSON file: shardlab shell --load FILE
@@ -36,6 +38,7 @@ package enum HelpText {
                 ("show dbs", "lists databases"),
                 ("show collections", "lists the collections of the database"), ("it", "shows more of the last result"),
                 ("exit", "exits; your work is saved"),
+                ("help hosts", "lists the command lines of a sandbox with hosts, such as mongod"),
             ])
         lines.append("")
         lines += columns(databaseTables.filter { Tables.namespaces.contains($0.name) }.map { ($0.name, $0.summary) })
@@ -48,7 +51,7 @@ package enum HelpText {
     /// The methods of a namespace or a kind of value; nil for an unknown name.
     package static func topic(_ name: String) -> String? {
         guard let table = Tables.byName[aliases[name] ?? name] else {
-            return method(name) ?? CommandHelp.text(name) ?? guides[name]
+            return method(name) ?? CommandHelp.text(name) ?? guides[name] ?? HostProgram(name: name).map(HostHelp.text)
         }
         var lines = ["\(table.name): \(table.summary)", ""]
         lines += columns(table.methods.map { ($0.signature, $0.summary) })
@@ -73,7 +76,7 @@ package enum HelpText {
         return text
     }
 
-    private static func columns(_ rows: [(String, String)]) -> [String] {
+    static func columns(_ rows: [(String, String)]) -> [String] {
         let width = min(34, rows.map(\.0.count).max() ?? 0)
         return rows.map { name, text in
             "  " + name + String(repeating: " ", count: max(1, width - name.count + 2)) + text

@@ -14,9 +14,12 @@ package struct MethodHelp: Sendable, Hashable {
     /// The functions and methods that `commands` calls, in order and without duplicates. JavaScript built-ins are
     /// omitted.
     package static func words(in commands: String) -> [MethodHelp] {
-        guard case .success(let program) = Parser.parse(commands) else { return [] }
+        guard case .success(let program) = Parser.parseBlock(commands) else { return [] }
         let types = program.variableTypes
         var found: [MethodHelp] = []
+        for case .word(.commandLine(let script)) in program.statements.map(\.kind) {
+            for word in words(in: script) where !found.contains(word) { found.append(word) }
+        }
         var open = program.statements.flatMap(\.parts)[...]
         while let expression = open.popFirst() {
             if case .call(let callee, _, _) = expression.kind, let word = word(callee, types), !found.contains(word) {
@@ -25,6 +28,13 @@ package struct MethodHelp: Sendable, Hashable {
             open = expression.parts + open
         }
         return found
+    }
+
+    private static func words(in script: HostScript) -> [MethodHelp] {
+        script.commands.compactMap { try? ProgramCall($0.words) }.flatMap { call -> [MethodHelp] in
+            let inner = (try? call.innerScript()).map { words(in: $0) } ?? []
+            return [MethodHelp(call.program)] + inner + call.values(of: "--eval").flatMap { words(in: $0) }
+        }
     }
 
     private static let ownTables = Set((databaseTables + sandboxTables).map(\.name))
@@ -42,6 +52,14 @@ package struct MethodHelp: Sendable, Hashable {
                 method, owner: type == "database" ? "db." : type == "collection" ? "db.collection." : "\(type).")
         default: return nil
         }
+    }
+
+    private init(_ program: HostProgram) {
+        call = program.usage
+        summary = program.declaration.summary
+        topic = program.rawValue
+        callee = program.rawValue
+        mayWrite = false
     }
 
     private init(_ method: Method, owner: String) {

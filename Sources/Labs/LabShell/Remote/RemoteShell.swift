@@ -34,6 +34,12 @@ package final class RemoteShell {
     ///
     /// - Parameter show: receives each output at once; without it the result has them.
     package func run(_ source: String, show: ((Output) -> Void)? = nil) -> ShellResult {
+        var result = evaluate(source, show: show)
+        result.error = result.error.map { shell.refusingCommandLine(source, after: $0, isRemote: true) }
+        return result
+    }
+
+    private func evaluate(_ source: String, show: ((Output) -> Void)?) -> ShellResult {
         switch Parser.parse(source) {
         case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
         case .success(let program):

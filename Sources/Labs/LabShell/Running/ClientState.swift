@@ -19,6 +19,8 @@ struct ClientState: Sendable {
     var iterated: Reference?
     var listeners = Listeners()
     var calls = CallCounts()
+    var terminal = HostTerminal()
+    var docker = DockerState()
     /// Nil unless the lab fixes its scenario.
     var scenario: ScenarioWatch?
 
@@ -48,6 +50,12 @@ package struct CallCounts: Sendable, Hashable {
 
     mutating func begin(_ effect: Method.Effect) {
         if effect != .computes, effect != .reads { attempts += 1 }
+    }
+
+    /// Counts a call that has succeeded.
+    mutating func count(_ effect: Method.Effect) {
+        begin(effect)
+        finish(effect)
     }
 
     mutating func finish(_ effect: Method.Effect) {

@@ -63,6 +63,10 @@ struct Machine {
     /// The documents of the cursor page that was printed last.
     var shownPage: Value?
     var waiting = WaitRecord()
+    /// The cluster's `membershipChanges` when it last had time to settle.
+    var settledChanges: Int?
+    /// The first error after which the running command line has continued.
+    var passedFailure: ShellError?
     /// True inside `start` and `fork`, where elapsed time does not count for `keep` checks.
     var isOnCopy = false
     /// The monitor of the running `meanwhile` call.

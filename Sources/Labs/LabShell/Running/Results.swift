@@ -6,15 +6,25 @@ extension Machine {
     /// Runs an input and prints its value.
     mutating func runAndPrint(_ statements: [Statement]) throws(Interruption) -> Value {
         do throws(Interruption) {
-            _ = try run(statements)
+            try runSettling(statements)
         } catch {
+            // A successful db.shutdownServer() ends with a network error.
+            if case .error(let failure) = error, failure.isCatchable { try settle() }
             guard case .error(let exit) = error, let code = exit.exitCode else { throw error }
-            state.exits.record(code: code)
-            return .undefined
+            if !leaveProgram() { state.exits.record(code: code) }
+            completion = .undefined
         }
         let value = completion
-        if let text = try resultText(value) { try print(text, brief: try brief(of: value, whole: text)) }
+        try printCompletion()
+        try settle()
         return value
+    }
+
+    /// Prints the value of the last statement once.
+    mutating func printCompletion() throws(Interruption) {
+        let value = completion
+        if let text = try resultText(value) { try print(text, brief: try brief(of: value, whole: text)) }
+        completion = .undefined
     }
 
     /// What the prompt shows for an input's value; nil if it shows nothing.

@@ -65,6 +65,17 @@ struct SandboxPointer {
     /// See `Sandbox.memoryForShell`.
     var memoryForShell: Int64 { sandbox.pointee.memoryForShell() }
 
+    var settlingTime: Micros? { sandbox.pointee.configuration.settle }
+
+    var membershipChanges: Int { sandbox.pointee.cluster.membershipChanges }
+
+    func changeHosts<T>(_ trace: String, _ change: (inout Cluster) throws(CommandError) -> T) throws(CommandError) -> T
+    {
+        try sandbox.pointee.changeHosts(trace, change)
+    }
+
+    func stopServer(_ index: Int, signal: StopSignal) { sandbox.pointee.stopServer(index, signal: signal) }
+
     func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
 
     var shellSeat: ShellSeat {

@@ -26,6 +26,8 @@ package struct ShellError: Error, Sendable, Hashable {
     var isCatchable = true
     /// Set by `quit`, which unwinds an input like an error but is not reported as one.
     var exitCode: Int32?
+    /// The status of the simulated program that has failed with this error.
+    var exitStatus: Int32 = 1
     /// Whether the state from before the input must be restored: it has exceeded the step or memory limit.
     package var undoesInput = false
 

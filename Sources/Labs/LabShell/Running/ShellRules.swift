@@ -44,6 +44,8 @@ package struct ShellRules: Sendable, Hashable {
     var reportsLateRequests: Bool { behaviour >= 19 }
     /// Whether `/a/g` is sent as `/a/s`, as in mongosh. The server rejects the flag `g`.
     var translatesGlobalFlag: Bool { behaviour >= 19 }
+    /// Whether a sandbox with hosts runs lines such as `mongod --port 27000`, which used to fail.
+    var takesCommandLines: Bool { behaviour >= 19 }
     /// Whether a Map can stand for a document, as in drivers, to keep the order of numeric field names.
     var takesMapAsDocument: Bool { behaviour >= 19 }
     /// Whether `cluster.compareKeys` distrusts imported ObjectIds, has more warnings, and spends steps on indexes.

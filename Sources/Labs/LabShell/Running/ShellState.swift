@@ -1,5 +1,3 @@
-import ShellSyntax
-
 /// What a shell keeps from one input to the next.
 struct ShellState: Sendable {
     var heap = Heap()
@@ -9,7 +7,6 @@ struct ShellState: Sendable {
     var builtins: [String: Reference] = [:]
     var random = RandomSequence()
     var client: ClientState
-    var folder = HostFolder()
     var exits = ExitRequests()
     /// Constants that only the lab's own code can read.
     var secrets: [String: String] = [:]

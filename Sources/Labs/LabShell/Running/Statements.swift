@@ -10,7 +10,7 @@ enum Completion {
 }
 
 extension Machine {
-    mutating func run(_ statements: [Statement]) throws(Interruption) -> Completion {
+    mutating func hoistFunctions(of statements: [Statement]) throws(Interruption) {
         for statement in statements {
             if case .function(let name, let node) = statement.kind {
                 let value = try closure(node)
@@ -18,6 +18,10 @@ extension Machine {
                 noteDeclaration(of: name, value, in: scope)
             }
         }
+    }
+
+    mutating func run(_ statements: [Statement]) throws(Interruption) -> Completion {
+        try hoistFunctions(of: statements)
         for statement in statements {
             let completion = try run(statement)
             if case .normal = completion { continue }

@@ -1,7 +1,7 @@
 /// The programs of a simulated host. Parsing, help, completion and the reference follow from their declarations.
 package enum HostProgram: String, Sendable, CaseIterable {
-    case mongod, mongos, ps, kill, mongosh, exit, ssh, scp
-    case bash, cat, echo, grep, ls, mkdir, chmod, rm, cd, sleep, sudo, openssl
+    case mongod, mongos, ps, kill, pkill, mongosh, exit, ssh, scp
+    case bash, cat, echo, grep, ls, mkdir, chmod, cp, rm, cd, sleep, sudo, openssl
     case opensslRand = "openssl rand"
     case docker
     case dockerRun = "docker run"
@@ -51,10 +51,9 @@ package enum HostProgram: String, Sendable, CaseIterable {
         case .mongod: Declaration("[OPTION...]", "Starts a database server in the background.", options: nil)
         case .mongos: Declaration("[OPTION...]", "Starts a router in the background.", options: nil)
         case .ps: Declaration("[aux]", "Lists the host's servers with their process ids.", options: "-e -f -a -u -x")
-        case .kill:
-            Declaration(
-                "PID...", "Stops a server cleanly, or at once with -9.",
-                options: "-15|-TERM|-SIGTERM -9|-KILL|-SIGKILL -s=")
+        case .kill: Declaration("PID...", "Stops a server cleanly, or at once with -9.", options: Self.signals)
+        case .pkill:
+            Declaration("NAME", "Stops every mongod or mongos of the host, as kill does.", options: Self.signals)
         case .mongosh:
             Declaration(
                 "[ADDRESS] [FILE...]", "Connects from this host. Runs --eval, files or its input, or stays until exit.",
@@ -63,7 +62,7 @@ package enum HostProgram: String, Sendable, CaseIterable {
             )
         case .exit: Declaration("[CODE]", "Leaves mongosh, another host or a script.")
         case .ssh: Declaration("HOST [COMMAND...]", "Runs a command on a host, or stays until exit.", options: "-t")
-        case .scp: Declaration("FILE... TARGET", "Copies files. HOST:PATH is on another host.", options: "-p")
+        case .scp: Declaration("FILE... TARGET", "Copies files. HOST:PATH is on another host.", options: "-r -p")
         case .bash: Declaration("[FILE]", "Runs a script, or the text after -c.", options: "-c=")
         case .cat: Declaration("[FILE...]", "Prints files or a here-document.")
         case .echo: Declaration("[WORD...]", "Prints its words.", options: nil)
@@ -72,11 +71,12 @@ package enum HostProgram: String, Sendable, CaseIterable {
         case .ls: Declaration("[PATH]", "Lists a directory.", options: "-l -a")
         case .mkdir: Declaration("DIRECTORY...", "Creates directories.", options: "-p|--parents")
         case .chmod: Declaration("MODE FILE...", "Sets permissions, such as 400 for a key file.")
+        case .cp: Declaration("FILE... TARGET", "Copies files.", options: "-r -p")
         case .rm: Declaration("PATH...", "Removes files, directories or DIRECTORY/*.", options: "-r|-R -f")
         case .cd: Declaration("[DIRECTORY]", "Changes the working directory.")
         case .sleep: Declaration("SECONDS", "Lets virtual time pass.")
         case .sudo: Declaration("COMMAND...", "Runs the command. There is only one user.")
-        case .opensslRand: Declaration("BYTES", "Prints random bytes for a key file.", options: "-base64 -hex")
+        case .opensslRand: Declaration("BYTES", "Prints random bytes for a key file.", options: "-base64")
         case .openssl, .docker: Declaration("COMMAND...", "")
         case .dockerRun:
             Declaration(
@@ -104,6 +104,8 @@ package enum HostProgram: String, Sendable, CaseIterable {
                 "", "Removes the containers, and with -v their volumes.", options: "-v|--volumes --remove-orphans")
         }
     }
+
+    private static let signals = "-15|-TERM|-SIGTERM -9|-KILL|-SIGKILL"
 
     package static let aliases: [String: HostProgram] = ["mongo": .mongosh, "sh": .bash, "docker-compose": .compose]
 

@@ -39,9 +39,9 @@ package struct HostScript: Sendable, Hashable {
     }
 
     /// Throws for the first unsupported program or option, also inside `ssh`, `docker exec` and `bash -c`.
-    package func validate(depth: Int = 0) throws(SyntaxDiagnostic) {
+    package func validate() throws(SyntaxDiagnostic) {
         var budget = Self.maxCommands
-        try validate(depth: depth, budget: &budget)
+        try validate(depth: 0, budget: &budget)
     }
 
     private func validate(depth: Int, budget: inout Int) throws(SyntaxDiagnostic) {
@@ -64,7 +64,7 @@ package struct HostScript: Sendable, Hashable {
 
     static let tooLong = SyntaxDiagnostic(
         message: "This has more than \(maxCommands) commands.", remedy: "Split it into smaller scripts.")
-    static let tooDeep = SyntaxDiagnostic(
+    package static let tooDeep = SyntaxDiagnostic(
         message: "Commands are nested more than \(maxDepth) levels deep.", remedy: "Does a script call itself?")
 }
 

@@ -111,7 +111,15 @@ package struct ProgramCall: Sendable {
             throw SyntaxDiagnostic(
                 unsupported: "The operand \(operands[declared.count]) of \(program.rawValue)", remedy: usage)
         }
-        guard [.scp, .cat, .ls, .mkdir, .chmod, .rm, .cd, .bash].contains(program) else { return }
+        if program == .echo, let first = operands.first, first.count > 1, first.first == "-",
+            first.dropFirst().allSatisfy("neE".contains)
+        {
+            throw SyntaxDiagnostic(unsupported: "The option \(first) of echo", remedy: "Use cat with a here-document.")
+        }
+        guard [.scp, .cp, .cat, .ls, .mkdir, .chmod, .rm, .cd, .bash].contains(program) else { return }
+        if operands.contains("") {
+            throw SyntaxDiagnostic(message: "\(program.rawValue): '': No such file or directory")
+        }
         for path in operands where path.contains("*") {
             let isContents = path.split(separator: "/").last == "*" && !path.dropLast().contains("*")
             guard program == .rm, isContents else {

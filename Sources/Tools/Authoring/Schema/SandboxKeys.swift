@@ -22,7 +22,7 @@ extension KeySet {
             YAMLKey("routers", .count(1...Limits.routers), "The number of routers; by default \(standard.routers)."),
             YAMLKey("auth", .flag, "Whether commands need a login."),
             YAMLKey(
-                "hosts", .list(.pattern("^[a-z0-9_.-]{1,40}$"), count: 1...Limits.hosts),
+                "hosts", hostNames,
                 "Hosts without processes, by name or IPv4 address, on which the learner builds a cluster."),
             YAMLKey("filesystemCache", .flag, "Whether loads read from disk only what does not fit in memory."),
             YAMLKey("keepFileSizes", .flag, "Whether deleted documents take up disk space until `compact` runs."),
@@ -30,6 +30,10 @@ extension KeySet {
             YAMLKey(
                 "indexBuildRate", .count(SandboxConfiguration.indexBuildRates),
                 "The documents per second that a shard scans for `createIndex`."),
+            YAMLKey(
+                "settle", .pattern("^[0-9]"),
+                "The time that passes after a member starts, stops or is reconfigured, such as 15s."),
+            YAMLKey("localhost", hostNames, "Other names and IPv4 addresses of the learner's machine."),
         ]
         return KeySet("`sandbox`", keys)
     }
@@ -42,6 +46,8 @@ extension KeySet {
                 YAMLKey("region", anyRegion, "The shard's region; by default the sandbox's."),
             ])
     }
+
+    private static var hostNames: ValueKind { .list(.pattern("^[a-z0-9_.-]{1,40}$"), count: 1...Limits.hosts) }
 
     private static var shardName: ValueKind { .pattern("^[A-Za-z0-9_-]{1,40}$") }
 

@@ -117,7 +117,7 @@ struct LabAction: Sendable {
         let shown = live.shown
         let typed = TypedLine(
             line, quizzes: shown.session.step.quizzes.count, openQuiz: live.openQuiz(at: version),
-            openExercise: shown.session.openExercise)
+            openExercise: shown.session.openExercise, hasOpenProgram: shown.session.state.shell.hasOpenProgram)
         guard shown.session.hasLab || !typed.needsLab else {
             return try await reject("This command is only available in a lab. Type :help for a list.", typed: line)
         }

@@ -12,6 +12,8 @@ struct ForeignCommands {
 
     /// The commands, with variables replaced.
     let text: [UInt8]
+    /// With hosts, the parser reports what is wrong with a command line.
+    let hasHosts: Bool
     /// Whether the database shell knows a name.
     let isKnown: (String) -> Bool
 
@@ -40,10 +42,10 @@ struct ForeignCommands {
         let line = String(decoding: text[(start + indent)..<end], as: UTF8.self)
         let offset = start + indent
         if let command = withoutPrompt(line) {
-            if !isSystemCommand(command, problem: nil) {
+            if hasHosts || !isSystemCommand(command, problem: nil) {
                 return Finding(offset: offset, message: "This command starts with a prompt", remedy: "Remove it")
             }
-        } else if !isSystemCommand(line, problem: place - offset) {
+        } else if hasHosts || !isSystemCommand(line, problem: place - offset) {
             return nil
         }
         let isImport = line.hasPrefix("mongoimport ")

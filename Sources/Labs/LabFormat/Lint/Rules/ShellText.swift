@@ -30,6 +30,8 @@ private struct ShellReader {
         declared = prepared
     }
 
+    private var hasHosts: Bool { linted.lab.sandbox.contains { $0.key == "hosts" || $0.key == "compose" } }
+
     mutating func setup(_ block: ShellBlock) {
         var (reader, names) = (self, Set<String>())
         linted.withSource(of: block) { source in
@@ -44,7 +46,7 @@ private struct ShellReader {
         declared.formUnion(names)
         guard !names.isEmpty else { return }
         let source = substituted(MappedText(block.fragment)).text
-        if case .success(let program) = Parser.parse(source) { actions.noteFunctions(in: program, source: source) }
+        if case .success(let program) = Parser.parseBlock(source) { actions.noteFunctions(in: program, source: source) }
     }
 
     mutating func read(_ step: Step) {
@@ -118,22 +120,15 @@ private struct ShellReader {
     /// Checks commands; returns the names that they declare.
     private func program(_ raw: MappedText, declared: Set<String>) -> Set<String> {
         let text = substituted(raw)
-        switch Parser.parse(text.text) {
+        switch hasHosts
+            ? Parser.parseWithCommandLines(text.text, isVariable: declared.contains) : Parser.parse(text.text)
+        {
         case .failure(let problem):
             report(.shellSyntax, [problem], inCommands: text, declared)
             return []
         case .success(let program):
             report(.shellName, self.names(in: program, declared), inCommands: text, declared)
-            // Assigning to a new name creates a global variable.
-            var names = program.declaredNames
-            for statement in program.statements {
-                if case .expression(let expression) = statement.kind,
-                    case .assign(.plain, .name(let name, _), _) = expression.kind
-                {
-                    names.insert(name)
-                }
-            }
-            return names
+            return program.globalNames
         }
     }
 
@@ -264,7 +259,7 @@ private struct ShellReader {
     private func report(
         _ rule: Rule, _ problems: [SyntaxDiagnostic], inCommands text: MappedText, _ declared: Set<String>
     ) {
-        let foreign = ForeignCommands(text: text.bytes) { name in
+        let foreign = ForeignCommands(text: text.bytes, hasHosts: hasHosts) { name in
             declared.contains(name) || linted.vocabulary?.globals[name] != nil
         }
         var lines: Set<Int> = []

@@ -10,7 +10,7 @@ extension Machine {
     /// `use NAME` and `show WHAT`.
     mutating func run(_ word: ShellWord, at span: SourceSpan) throws(Interruption) {
         switch word {
-        case .commandLine: throw .error(ShellError("", "This sandbox has no hosts.", at: span))
+        case .commandLine(let script): try run(commandLine: script, at: span)
         case .use(let name):
             guard Namespace.isDatabaseName(name) else {
                 throw .error(

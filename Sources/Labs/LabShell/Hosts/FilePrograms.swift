@@ -1,0 +1,162 @@
+import BSON
+import QueryLanguage
+import ShardCluster
+import ShellSyntax
+
+extension Machine {
+    private static let maxRandomBytes = 4_096
+
+    mutating func write(_ text: String, to file: String, appends: Bool, _ context: HostContext) throws(Interruption) {
+        guard file != "/dev/null" else { return }
+        let path = context.directory.resolving(file)
+        let start = appends ? context.servers.text(at: path) ?? "" : ""
+        try changeHosts(context, orFail: "bash: \(file)") { (cluster) throws(CommandError) in
+            try cluster.writeFile(start + text, at: path)
+        }
+    }
+
+    mutating func printFiles(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        if call.operands.isEmpty { try printFile(Self.input(of: call, context)) }
+        for file in call.operands { try printFile(context.read(file, orFail: "cat: \(file)")) }
+    }
+
+    private static func input(of call: ProgramCall, _ context: HostContext) throws(Interruption) -> String {
+        if let input = context.input { return input }
+        throw .failure("\(call.program.rawValue) cannot read the keyboard here.", remedy: "Name a file, or add <<EOF.")
+    }
+
+    /// Returns whether a line matched.
+    mutating func printMatches(_ call: ProgramCall, _ context: HostContext) throws(Interruption) -> Bool {
+        let file = call.operands.dropFirst().first
+        let text =
+            if let file { try context.read(file, orFail: "grep: \(file)") } else { try Self.input(of: call, context) }
+        let source = call.has("-E") ? call.operands[0] : Self.extendedPattern(call.operands[0])
+        let pattern: QueryLanguage.Pattern
+        do { pattern = try .init(source, options: call.has("-i") ? "i" : "") } catch {
+            throw .failure("grep: \(error.message)")
+        }
+        var lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        if lines.last == "" { lines.removeLast() }
+        let matches = lines.filter { pattern.matches(String($0)) != call.has("-v") }
+        try step(text.utf8.count)
+        try countWork(at: context.span)
+        try printFile(matches.map { $0 + "\n" }.joined())
+        return !matches.isEmpty
+    }
+
+    /// In grep's basic patterns, `\|` is an operator and `|` is text.
+    private static func extendedPattern(_ basic: String) -> String {
+        var pattern = ""
+        var rest = basic[...]
+        while let first = rest.popFirst() {
+            let character = first == "\\" ? rest.popFirst() ?? first : first
+            if (first == "\\") != "|(){}+?".contains(character) { pattern += "\\" }
+            pattern.append(character)
+        }
+        return pattern
+    }
+
+    mutating func listFiles(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        let name = call.operands.first ?? "."
+        let path = context.directory.resolving(name)
+        try context.requireExisting(path, orFail: "ls: cannot access '\(name)'")
+        let servers = context.servers
+        let names = servers.entries(of: path).filter { call.has("-a") || $0.first != "." }
+        for (name, path) in servers.isDirectory(path) ? names.map({ ($0, path.appending($0)) }) : [(name, path)] {
+            try step(ShellLimits.commandSteps)
+            let mode = servers.isDirectory(path) ? "drwxr-xr-x" : servers.isPrivate(path) ? "-rw-------" : "-rw-r--r--"
+            try print(call.has("-l") ? "\(mode) \(name)" : name)
+        }
+    }
+
+    mutating func makeDirectories(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        for name in call.operands {
+            try changeHosts(context, orFail: "mkdir: cannot create directory '\(name)'") {
+                (cluster) throws(CommandError) in
+                try cluster.makeDirectory(context.directory.resolving(name), withParents: call.has("-p"))
+            }
+        }
+    }
+
+    /// A file is private or not, and every script is executable.
+    mutating func changeModes(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        let mode = call.operands[0]
+        let bits = mode.utf8.count <= 4 ? UInt16(mode, radix: 8) : nil
+        guard bits != nil || ["+x", "u+x", "a+x"].contains(mode) else {
+            throw .failure("chmod: invalid mode: '\(mode)'.", remedy: "Simulated hosts take an octal mode, or +x.")
+        }
+        for name in call.operands.dropFirst() {
+            let path = context.directory.resolving(name)
+            try context.requireExisting(path, orFail: "chmod: cannot access '\(name)'")
+            guard let bits else { continue }
+            try changeHosts(context, orFail: "chmod: \(name)") { (cluster) throws(CommandError) in
+                try cluster.setPrivate(bits & 0o77 == 0, at: path)
+            }
+        }
+    }
+
+    mutating func copyFiles(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        let program = call.program.rawValue
+        var paths: [HostPath] = []
+        for name in call.operands {
+            if call.program == .scp, let colon = name.firstIndex(of: ":") {
+                paths.append(
+                    try home(on: String(name[..<colon]), context).resolving(String(name[colon...].dropFirst())))
+            } else {
+                paths.append(context.directory.resolving(name))
+            }
+        }
+        let target = paths.removeLast()
+        let targetName = call.operands[paths.count]
+        if paths.count > 1 || targetName.hasSuffix("/"), !context.servers.isDirectory(target) {
+            throw .failure("\(program): \(targetName): Not a directory")
+        }
+        for (name, path) in zip(call.operands, paths) {
+            try context.requireExisting(path, orFail: "\(program): cannot stat '\(name)'")
+            guard call.has("-r") || !context.servers.isDirectory(path) else {
+                throw .failure("\(program): -r not specified; omitting directory '\(name)'")
+            }
+            try changeHosts(context, orFail: "\(program): \(targetName)") { (cluster) throws(CommandError) in
+                try cluster.copyFiles(from: path, to: target)
+            }
+        }
+    }
+
+    mutating func removeFiles(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        for name in call.operands {
+            let isContents = name.hasSuffix("*")
+            let path = context.directory.resolving(isContents ? name.dropLast() + "." : name)
+            let prefix = "rm: cannot remove '\(name)'"
+            if call.has("-f"), !context.servers.exists(path) { continue }
+            let paths = isContents ? context.servers.entries(of: path).map(path.appending) : [path]
+            if !call.has("-r"), paths.contains(where: context.servers.isDirectory) {
+                throw .failure("\(prefix): Is a directory")
+            }
+            try changeHosts(context, orFail: prefix) { (cluster) throws(CommandError) in
+                try cluster.removeFiles(at: path, keepsDirectory: isContents)
+            }
+        }
+    }
+
+    mutating func changeDirectory(_ call: ProgramCall, _ context: inout HostContext) throws(Interruption) {
+        let name = call.operands.first ?? HostPath.home
+        let path = context.directory.resolving(name)
+        try context.requireExisting(path, orFail: "bash: cd: \(name)")
+        guard context.servers.isDirectory(path) else { throw .failure("bash: cd: \(name): Not a directory") }
+        if context.depth == 0, state.client.terminal.directory == context.directory {
+            state.client.terminal.directory = path
+        }
+        context.directory = path
+    }
+
+    mutating func printRandomBytes(_ call: ProgramCall) throws(Interruption) {
+        guard call.has("-base64"), let count = Int(call.operands[0]), (1...Self.maxRandomBytes).contains(count) else {
+            throw .failure("openssl rand takes -base64 and a number from 1 to \(Self.maxRandomBytes).")
+        }
+        let bytesPerLine = 48
+        for start in stride(from: 0, to: count, by: bytesPerLine) {
+            let bytes = (start..<min(count, start + bytesPerLine)).map { _ in UInt8(truncatingIfNeeded: randomWord()) }
+            try print(Base64.text(bytes))
+        }
+    }
+}

@@ -1,0 +1,89 @@
+import QueryLanguage
+import ShardCluster
+import ShellSyntax
+
+/// Where and how a command runs.
+struct HostContext {
+    let sandbox: SandboxPointer
+    var directory: HostPath
+    /// The typed command that led to this one.
+    var span: SourceSpan
+    var input: String?
+    /// Whether mongosh and bash can stay open for further inputs.
+    var isInteractive = true
+    /// Whether a server that does not fork would block a real terminal.
+    var isForeground = true
+    /// A container's environment.
+    var variables: [String: String] = [:]
+    /// How many scripts and commands such as `ssh` are around it.
+    var depth = 0
+
+    var host: String { directory.host }
+    var servers: ServerRegistry { sandbox.cluster.servers }
+
+    /// - Parameter prefix: starts the error message, as in "cat: FILE".
+    func read(_ file: String, orFail prefix: String) throws(Interruption) -> String {
+        let path = directory.resolving(file)
+        if let text = servers.text(at: path) { return text }
+        let reason =
+            servers.isDirectory(path) ? "Is a directory" : servers.exists(path) ? "Is a binary file" : Self.missing
+        throw .failure("\(prefix): \(reason)")
+    }
+
+    func requireExisting(_ path: HostPath, orFail prefix: String) throws(Interruption) {
+        guard servers.exists(path) else { throw .failure("\(prefix): \(Self.missing)") }
+    }
+
+    private static let missing = "No such file or directory"
+}
+
+extension HostPath {
+    func resolving(_ other: String) -> HostPath { HostPath(other, on: host, from: path) }
+}
+
+extension ServerRegistry {
+    /// Indices into `processes`.
+    func running(on host: String) -> [Int] {
+        processes.indices.filter { processes[$0].host == host && processes[$0].state != .stopped }
+    }
+}
+
+extension Interruption {
+    /// What a program prints before it exits with an error.
+    static func failure(_ message: String, remedy: String = "") -> Interruption {
+        .error(ShellError("", message, remedy: remedy))
+    }
+}
+
+extension Machine {
+    /// Changes files or containers, which counts as a write for Undo.
+    mutating func changeHosts(
+        _ context: HostContext, orFail prefix: String, _ change: (inout Cluster) throws(CommandError) -> Void
+    ) throws(Interruption) {
+        try step(Self.hostCommandSteps)
+        do { try context.sandbox.changeHosts("files of \(context.host)", change) } catch {
+            throw .failure("\(prefix): \(error.message)")
+        }
+        state.client.calls.count(.writes)
+    }
+
+    /// Prints the text of a file, which ends with a line break.
+    mutating func printFile(_ text: String) throws(Interruption) {
+        guard !text.isEmpty else { return }
+        try print(text.utf8.last == 0x0A ? String(text.unicodeScalars.dropLast()) : text)
+    }
+
+    mutating func printColumns(_ rows: [[String]]) throws(Interruption) {
+        let widths = rows[0].indices.dropLast().map { column in rows.map { $0[column].count }.max() ?? 0 }
+        for row in rows {
+            let cells = zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count + 3) }
+            try print((cells + row.suffix(1)).joined().trimmed(start: false, end: true))
+        }
+    }
+
+    /// Removes what was printed since there were `count` outputs, and returns it.
+    mutating func takeOutputs(after count: Int) -> String {
+        defer { outputs.removeSubrange(count...) }
+        return outputs[count...].map { $0.text + "\n" }.joined()
+    }
+}
