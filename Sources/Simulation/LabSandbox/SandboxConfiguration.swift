@@ -60,7 +60,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "keepFileSizes", "loadTest", "indexBuildRate", "settle", "localhost",
+        "keepFileSizes", "loadTest", "indexBuildRate", "compose", "files", "settle", "localhost",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -83,6 +83,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "names": names = try Self.names(value)
             case "hosts": hosts = try Self.hosts(value, key)
             case "localhost": localhostNames = try Self.hosts(value, key)
+            case "compose", "files": break  // LabFormat reads these files.
             case "settle": settle = try Self.settle(value)
             case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
@@ -92,6 +93,8 @@ package struct SandboxConfiguration: Sendable, Hashable {
                 throw .badValue("sandbox has no \"\(key)\". Valid keys: \(Self.keys.joined(separator: ", ")).")
             }
         }
+        if hosts.isEmpty, parameters["compose"] != nil { hosts = [ServerRegistry.localhost] }
+        if hosts.isEmpty, parameters["files"] != nil { throw .badValue("sandbox: files needs hosts or compose.") }
         if !hosts.isEmpty {
             guard names == nil, parameters["routers"] == nil, !authorization, (parameters["shards"]?.int64 ?? 0) == 0,
                 parameters["shards"]?.array == nil

@@ -1,5 +1,6 @@
 import CloudPlatform
 import PlatformCore
+import ShellSyntax
 import Signatures
 
 @testable import LabShell
@@ -38,10 +39,30 @@ extension Shell {
 
             """
         text +=
-            section("MongoDB", databaseTables) + section("The sandbox", sandboxTables) + scenarioSection
+            section("MongoDB", databaseTables) + section("The sandbox", sandboxTables) + commandLineSection
+            + scenarioSection
             + section("The language", languageTables)
         while text.hasSuffix("\n\n") { text.removeLast() }
         return text
+    }
+
+    private static var commandLineSection: String {
+        let rows = HostHelp.programs.map { program in
+            let options = program.optionTexts.map { "`\($0)`" }.joined(separator: ", ")
+            return "| `\(program.usage)` | \(program.declaration.summary) | \(options) |\n"
+        }
+        return """
+            ## Command lines
+
+            \(HostHelp.introduction) `mongo`, `sh` and `docker-compose` work too. A variable with a program's name hides that program.
+
+            \(HostHelp.syntax) Anything else is refused before the line runs.
+
+            | program | what it does | options |
+            |---|---|---|
+            \(rows.joined())
+
+            """
     }
 
     private static var scenarioSection: String {

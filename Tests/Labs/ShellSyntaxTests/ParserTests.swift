@@ -35,7 +35,7 @@ import Testing
         ("{ a: 1 }", "   ^", "Labels are not supported; a line that begins with { is a block."),
         ("a b", "  ^", "b is not allowed here."),
         ("5n", "^", "BigInt literals are not supported."),
-        ("010", "^", "A number can't begin with 0 here."),
+        ("0_1", "^", "A number can't begin with 0 here."),
         ("await f()", "^", "await is not allowed here."),
         ("for await (x of y) {}", "    ^", "await is not allowed here."),
         ("async function f() {}", "^", "async is not needed."),

@@ -15,6 +15,7 @@ let unsentText = ''
 // The typed text of each input without a response; undefined for a button.
 let unanswered = []
 
+const openMarkOfField = () => openMark(field.value, field.parentNode.dataset.programs?.split(' '))
 const joinLines = (lines) => lines.filter(Boolean).join('\n')
 
 // Puts a command into the field and selects its first blank. What it replaces stays in the history.
@@ -52,7 +53,7 @@ export function setUnanswered(texts) {
 
 // Also says why Enter has not run a command of several lines.
 function fitField() {
-  const mark = field.value.includes('\n') && openMark(field.value)
+  const mark = field.value.includes('\n') && openMarkOfField()
   if (mark) field.form.dataset.note = `The ${mark} is still open, so Enter adds a line. Ctrl+Enter runs the command.`
   else delete field.form.dataset.note
   if (!CSS.supports('field-sizing', 'content')) {
@@ -98,7 +99,7 @@ field.addEventListener('keydown', (event) => {
   if (isInputMethodKey(event)) return
   if (event.key === 'Enter' && !event.shiftKey) {
     closeSuggestions()
-    if (openMark(field.value) && !event.ctrlKey && !event.metaKey) return
+    if (openMarkOfField() && !event.ctrlKey && !event.metaKey) return
     event.preventDefault()
     field.form.requestSubmit(field.form.querySelector('button'))
   } else if (handleSuggestionKey(event)) {

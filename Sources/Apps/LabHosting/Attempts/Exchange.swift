@@ -14,6 +14,8 @@ package struct Exchange: Sendable {
     package let isExternal: Bool
     /// What the shell printed, unabridged.
     package let fullOutputs: [String]
+    /// In a sandbox with hosts, the prompt that it was typed at.
+    package internal(set) var prompt: String?
 
     init(number: Int, text: String, effects: [Effect], isExternal: Bool) {
         self.number = number

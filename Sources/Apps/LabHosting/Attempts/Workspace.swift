@@ -79,6 +79,8 @@ package final class Workspace: Sendable {
 
     private func followed(by exchange: Exchange, in next: Session, playable newPlayable: Playable?) -> Workspace {
         var exchanges = exchanges
+        var exchange = exchange
+        if session.state.takesCommandLines { exchange.prompt = session.state.prompt(for: exchange.command) }
         exchanges.record(exchange)
         let isOutdated =
             next.stepNumber != session.stepNumber || exchange.effects.hasUndone

@@ -1,6 +1,6 @@
 extension StartingPoint {
     package static let all = [
-        shards, index, replicas, balancers, services, ring, scalers, regions, pools, transactions, cloud,
+        shards, index, replicas, hosts, balancers, services, ring, scalers, regions, pools, transactions, cloud,
     ]
 
     /// The default starting point of the free sandbox.
@@ -57,6 +57,24 @@ extension StartingPoint {
             ```
 
             What happens if two of the three fail? Click a member to kill it, or a link to cut it.
+            """)
+
+    private static let hosts = StartingPoint(
+        name: "hosts", title: "Empty hosts", scene: "shards", sandbox: "{ hosts: [db-1, db-2, db-3], settle: 15s }",
+        setup: "",
+        text: """
+            Nothing runs on these three simulated hosts yet. Start a server on each, and make them a replica set.
+
+            ```shell
+            for h in db-1 db-2 db-3; do
+              ssh $h mkdir -p /data/db
+              ssh $h mongod --replSet rs0 --bind_ip_all &
+            done
+            mongosh --host db-1
+            rs.initiate({ _id: "rs0", members: [1, 2, 3].map(n => ({ _id: n, host: "db-" + n })) })
+            ```
+
+            Then try `ssh db-1 pkill -9 mongod`, or add a `mongos`. `help hosts` lists the programs, Docker among them.
             """)
 
     private static let balancers = StartingPoint(

@@ -3,9 +3,11 @@ import LabFormat
 
 /// A prepared sandbox to experiment in, hosted as a lab with one step and no tasks. It is stored only as scratch work.
 package struct StartingPoint: Sendable {
-    /// The kind of its scene, which is also its name in URLs.
+    /// Its name in URLs.
     package let name: String
     package let title: String
+    /// The kind of its scene, if that is not its name.
+    package var scene: String?
     /// The `sandbox` value of a lab's front matter.
     var sandbox = "{ shards: 1, replicas: 3, tier: M10, region: US_EAST_1 }"
     /// Commands that have run when the learner arrives.
@@ -34,8 +36,9 @@ package struct StartingPoint: Sendable {
     func edition(loading file: DataFile? = nil) throws(HostingError) -> LabEdition {
         let source = Lab.freeSource(
             title: "Free sandbox",
-            frontMatter: "sandbox: \(sandbox)\n\(file?.frontMatter ?? "database: shop")\nscene: \(name)",
-            setup: "```shell setup\(file == nil ? "" : " before-data")\n\(setup)\n```", step: title, text: text)
+            frontMatter: "sandbox: \(sandbox)\n\(file?.frontMatter ?? "database: shop")\nscene: \(scene ?? name)",
+            setup: setup.isEmpty ? "" : "```shell setup\(file == nil ? "" : " before-data")\n\(setup)\n```",
+            step: title, text: text)
         let parsed = parseLab(text: source, path: "", attached: file.map { [$0.attached] } ?? [])
         guard let lab = parsed.lab, parsed.isPlayable else {
             throw .invalidFile("Starting point \(name): \(parsed.diagnostics.map(\.rendered).joined(separator: " "))")

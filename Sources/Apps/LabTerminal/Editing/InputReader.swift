@@ -59,7 +59,8 @@ struct InputReader {
 
     /// Tells a learner how to discard an incomplete input; returns true if the line is not part of the input.
     private func handlesExitAttempt(_ line: String, in input: TypedInput) throws -> Bool {
-        guard source.isTyped, source.upcoming() == .nothing else { return false }
+        // A here-document may contain empty lines and `exit`.
+        guard source.isTyped, source.upcoming() == .nothing, !input.brackets.isCommandLine else { return false }
         let isWord = TypedLine.isWord(line)
         guard isWord || line.allSatisfy(\.isWhitespace) else { return false }
         try Console.print("The input is incomplete. Press Ctrl-C to discard it.")
@@ -77,7 +78,7 @@ private struct TypedInput {
     private(set) var text = ""
     private(set) var isEmpty = true
     private(set) var isOpen = false
-    private var brackets = OpenInput()
+    private(set) var brackets = OpenInput()
     private(set) var hadPrompt = false
 
     /// Whether this is a shell command or `:code`. Another session command, such as `:fill 2 {`, always ends with its line.
@@ -89,7 +90,12 @@ private struct TypedInput {
     /// Appends a line, or a multi-line entry from the history.
     mutating func append(_ typed: String, isVariable: (String) -> Bool) {
         var line = typed
-        if isEmpty, let command = CopiedPrompt.removed(from: typed, isVariable: isVariable) {
+        let afterDollar = typed.trimmingPrefix("$ ")
+        if isEmpty, typed.first == "#" || HostScript.starts(afterDollar, isVariable: isVariable) {
+            line = String(afterDollar)
+            hadPrompt = line != typed
+            brackets = OpenInput(isCommandLine: true)
+        } else if isEmpty, let command = CopiedPrompt.removed(from: typed, isVariable: isVariable) {
             line = command
             hadPrompt = true
         } else if hadPrompt {

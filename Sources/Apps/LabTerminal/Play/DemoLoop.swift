@@ -53,9 +53,9 @@ package struct DemoLoop {
     }
 
     private mutating func play(_ input: Input) throws {
-        let prompt = Prompt.text(persisted.session)
         var line = input.line(isOnlyQuestion: persisted.session.step.quizzes.count == 1)
         if case .runShown(let number) = input { line = persisted.session.step.commands[number - 1].text(entered: [:]) }
+        let prompt = Prompt.text(persisted.session, for: line)
         try display.echo(line, prompt: prompt)
         if pause > 0 { Thread.sleep(forTimeInterval: pause) }
         let step = persisted.session.stepNumber

@@ -75,6 +75,7 @@ struct RunLoop {
             case .end: return try finish(atEnd: true)
             case .text(let line, let isAsTyped):
                 StopRequest.process.reset()
+                let prompt = isScript ? Prompt.text(persisted.session, for: line) : prompt
                 if showsCards { window.begin(with: prompt + line, on: surface()) }
                 if isScript, !line.allSatisfy(\.isWhitespace) { try display.echo(line, prompt: prompt) }
                 guard try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil) else {

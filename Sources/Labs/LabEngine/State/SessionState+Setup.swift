@@ -35,6 +35,9 @@ extension SessionState {
         shell.hidesCause = hasCases
         sandbox.hidesFaults = hasCases
         sandbox.rules = rules
+        do { try shellBox.value.install(plan.lab.hostFolder, on: &sandboxBox.value) } catch {
+            throw .sandbox(lab: plan.lab.id, message: error.text)
+        }
         let trigger: Micros? = try setUp(plan.setup, of: plan.lab, spectator: spectator)
         historyBox.value.incident = (trigger ?? 0)...now
         historyBox.value.seed = seed

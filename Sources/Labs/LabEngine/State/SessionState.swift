@@ -93,6 +93,11 @@ package struct SessionState: Sendable {
 
     package func hasWaited(since earlier: SessionState) -> Bool { now - earlier.now >= Micros.seconds(Int64(1)) }
 
+    /// See `Shell.prompt`.
+    package func prompt(for input: String? = nil) -> String { shell.prompt(for: input, on: sandbox) }
+
+    package var takesCommandLines: Bool { shell.takesCommandLines(on: sandbox) }
+
     /// The names that may complete the line.
     package func complete(_ line: String) -> [String] {
         shell.complete(line, sandbox: sandbox)

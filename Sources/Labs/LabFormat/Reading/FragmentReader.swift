@@ -52,11 +52,11 @@ struct FragmentReader {
         literal.removeAll(keepingCapacity: true)
     }
 
-    private static let noteMark = Array("// mutant ok:".utf8)
+    private static let noteMarks: [[UInt8]] = [Array("// mutant ok:".utf8), Array("# mutant ok:".utf8)]
 
     /// Exempts a `wait` from mutation tests without an explicit note, because waiting longer than needed is harmless.
     private mutating func noteWait(_ line: Range<Int>) {
-        guard source.contains("wait", in: line) else { return }
+        guard source.contains("wait", in: line) || source.contains("sleep ", in: line) else { return }
         var command = source.text(line).trimmed[...]
         // The wait may be inside a blank: `{{challenge: wait("1m") | hint}}`.
         if command.hasPrefix("{{") {
@@ -64,14 +64,15 @@ struct FragmentReader {
             let rest = command.drop(while: \.isLetter)
             command = (rest.first == ":" ? rest.dropFirst() : command).drop { $0 == " " }
         }
-        guard command.hasPrefix("wait(") || command.hasPrefix("waitUntil(") else { return }
+        guard ["wait(", "waitUntil(", "sleep "].contains(where: command.hasPrefix) else { return }
         notes.append(MutantNote(reason: "longer is as good", line: source.lineNumber(at: line.lowerBound)))
     }
 
     /// Removes the note at the end of a line; returns the new end of the line.
     private mutating func takeNote(_ line: Range<Int>) -> Int {
-        let mark = Self.noteMark
-        if !source.contains("// mutant ok:", in: line) {
+        guard source.contains(" mutant ok:", in: line),
+            let mark = Self.noteMarks.first(where: { source.bytes[line].firstRange(of: $0) != nil })
+        else {
             noteWait(line)
             return line.upperBound
         }

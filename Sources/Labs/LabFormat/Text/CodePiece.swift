@@ -16,8 +16,8 @@ package struct CodePiece: Sendable, Hashable {
         let bytes = Array(text.utf8)
         let spans: [Span] =
             switch language.prefix(while: { $0 != " " }).lowercased() {
-            case "javascript", "js", "json", "jsonc", "mongosh":
-                Highlight.all(in: text).map { ($0.span.start..<$0.span.end, $0.kind) }
+            case "javascript", "js", "json", "jsonc": javaScriptSpans(in: text)
+            case "mongosh": shellSpans(in: text, bytes)
             case "bash", "sh": LineScanner.spans(in: bytes, isYAML: false)
             case "yaml", "yml": LineScanner.spans(in: bytes, isYAML: true)
             default: []
@@ -35,6 +35,31 @@ package struct CodePiece: Sendable, Hashable {
         }
         append(to: bytes.count, nil)
         return pieces
+    }
+
+    private static func javaScriptSpans(in text: String) -> [Span] {
+        Highlight.all(in: text).map { ($0.span.start..<$0.span.end, $0.kind) }
+    }
+
+    /// JavaScript, with command lines among its statements.
+    private static func shellSpans(in text: String, _ bytes: [UInt8]) -> [Span] {
+        let hasCommandLine = bytes.split(separator: Byte.newline).contains { line in
+            line.first != Byte.space && HostScript.starts(String(decoding: line, as: UTF8.self))
+        }
+        guard hasCommandLine else { return javaScriptSpans(in: text) }
+        let bash = LineScanner.spans(in: bytes, isYAML: false).prefix(maxHighlights)
+        guard case .success(let program) = Parser.parseWithCommandLines(text) else {
+            return HostScript.starts(text) ? Array(bash) : javaScriptSpans(in: text)
+        }
+        var javaScript = bytes
+        for statement in program.statements {
+            guard case .word(.commandLine) = statement.kind else { continue }
+            for offset in statement.span.start..<statement.span.end { javaScript[offset] = Byte.space }
+        }
+        let spans =
+            javaScriptSpans(in: String(decoding: javaScript, as: UTF8.self))
+            + bash.filter { javaScript[$0.range.lowerBound] == Byte.space }
+        return spans.sorted { $0.range.lowerBound < $1.range.lowerBound }
     }
 }
 

@@ -12,7 +12,9 @@ extension Shell {
         _ source: String, on sandbox: inout Sandbox, needsValue: Bool = true, rewrite: QueryTrace.Rewrite? = nil
     ) -> ShellResult {
         let program: Program
-        do { program = try Parser.parse(source).get() } catch { return ShellResult(error: ShellError(error)) }
+        do { program = try Parser.parse(source, takesLeadingZeros: rules.takesLeadingZeros).get() } catch {
+            return ShellResult(error: ShellError(error))
+        }
         guard let last = program.statements.last else {
             return ShellResult(error: ShellError("", "There is no code to run.", remedy: "Write a query first."))
         }

@@ -46,7 +46,10 @@ extension Machine {
             throw .failure("\(HostScript.maxDepth) shells are open already.", remedy: "Leave one with exit.")
         }
         if let client = state.client.terminal.beforeMongosh.take() { restore(client) }
-        state.client.terminal.outerShells.append(state.client.terminal.directory)
+        let current = state.client.terminal.directory
+        let changesContainer =
+            current.host != directory.host && state.client.docker.container(named: current.host) != nil
+        if !changesContainer { state.client.terminal.outerShells.append(current) }
         state.client.terminal.directory = directory
     }
 

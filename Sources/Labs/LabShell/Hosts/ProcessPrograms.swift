@@ -41,7 +41,7 @@ extension Machine {
         return index
     }
 
-    mutating func stopServers(_ indices: [Int], signal: StopSignal, _ context: HostContext) throws(Interruption) {
+    mutating func stopServers(_ indices: [Int], signal: ProcessSignal, _ context: HostContext) throws(Interruption) {
         for index in indices {
             context.sandbox.stopServer(index, signal: signal)
             state.client.calls.count(.writes)

@@ -82,7 +82,7 @@ extension Machine {
             try print(HostHelp.text(of: call.program))
             return true
         }
-        if call.program != .exit { try requireRunningShell(context) }
+        if call.program != .exit, call.program != .sudo, !call.program.isDocker { try requireRunningShell(context) }
         switch call.program {
         case .mongod, .mongos: try runServer(call, context)
         case .ps: try listProcesses(call, context)

@@ -12,9 +12,10 @@ extension Shell {
 
     package func parse(_ source: String, for sandbox: Sandbox) -> Result<Program, ShellError> {
         guard takesCommandLines(on: sandbox) else {
-            return Parser.parse(source, isExtended: rules.hasExtendedSyntax).mapError {
-                refusingCommandLine(source, after: ShellError($0))
-            }
+            return Parser.parse(source, isExtended: rules.hasExtendedSyntax, takesLeadingZeros: rules.takesLeadingZeros)
+                .mapError {
+                    refusingCommandLine(source, after: ShellError($0))
+                }
         }
         return Parser.parseWithCommandLines(source) { variableNames.contains($0) }.mapError { diagnostic in
             var error = ShellError(diagnostic)

@@ -74,7 +74,7 @@ struct SandboxPointer {
         try sandbox.pointee.changeHosts(trace, change)
     }
 
-    func stopServer(_ index: Int, signal: StopSignal) { sandbox.pointee.stopServer(index, signal: signal) }
+    func stopServer(_ index: Int, signal: ProcessSignal) { sandbox.pointee.stopServer(index, signal: signal) }
 
     func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
 

@@ -46,6 +46,8 @@ package struct ShellRules: Sendable, Hashable {
     var translatesGlobalFlag: Bool { behaviour >= 19 }
     /// Whether a sandbox with hosts runs lines such as `mongod --port 27000`, which used to fail.
     var takesCommandLines: Bool { behaviour >= 19 }
+    /// Whether 007 and 08 are numbers, as in Node.js.
+    var takesLeadingZeros: Bool { behaviour >= 19 }
     /// Whether a Map can stand for a document, as in drivers, to keep the order of numeric field names.
     var takesMapAsDocument: Bool { behaviour >= 19 }
     /// Whether `cluster.compareKeys` distrusts imported ObjectIds, has more warnings, and spends steps on indexes.

@@ -128,6 +128,8 @@ package enum HostProgram: String, Sendable, CaseIterable {
         table[words.joined(separator: " "), default: []].append(last)
     }
 
+    package var isDocker: Bool { rawValue.hasPrefix(Self.docker.rawValue) }
+
     package var isCompose: Bool { rawValue.hasPrefix(Self.compose.rawValue) }
 
     package var usage: String { declaration.operands.isEmpty ? rawValue : "\(rawValue) \(declaration.operands)" }

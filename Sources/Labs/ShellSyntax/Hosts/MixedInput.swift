@@ -15,7 +15,8 @@ extension WordScanner {
     func startsCommandLine(isVariable: (String) -> Bool) -> Bool {
         var ahead = self
         let name = ahead.takeProgramName()
-        guard ahead.isAtWordEnd, !name.hasPrefix("//") else { return false }
+        // `mongos>` is a copied prompt.
+        guard ahead.isAtWordEnd, ahead.current != ">", !name.hasPrefix("//") else { return false }
         ahead.skipBlanks()
         guard !ahead.isAt(anyOf: "(=") else { return false }
         if name == "for" { return ahead.current?.isNamePart == true && !ahead.take(word: "await") }

@@ -54,10 +54,22 @@ extension Lexer {
         return Double(value)
     }
 
+    /// As outside of strict mode, 010 is octal and 019 is decimal.
+    private mutating func numberWithLeadingZero() throws(SyntaxDiagnostic) -> Double {
+        let digits = bytes[position...].prefix(while: \.isDigit).map { Double($0 - UInt8(ascii: "0")) }
+        guard digits.allSatisfy({ $0 < 8 }) else {
+            while byte() == UInt8(ascii: "0") { position += 1 }
+            return try decimal(start: position)
+        }
+        position += digits.count
+        return digits.reduce(0) { $0 * 8 + $1 }
+    }
+
     private mutating func decimal(start: Int) throws(SyntaxDiagnostic) -> Double {
         var digits: [UInt8] = []
         if byte() == UInt8(ascii: "0"), let next = byte(1), next.isDigit || next == UInt8(ascii: "_") {
             let followsName: Bool = start > 1 && bytes[start - 1] == UInt8(ascii: "-") && bytes[start - 2].isNamePart
+            if takesLeadingZeros, !followsName, next.isDigit { return try numberWithLeadingZero() }
             throw SyntaxDiagnostic(
                 SourceSpan(start: start, end: start + 1), "A number can't begin with 0 here.",
                 remedy: followsName

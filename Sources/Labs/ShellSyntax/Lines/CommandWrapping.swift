@@ -4,14 +4,17 @@ package enum CommandWrapping {
 
     /// Lines of at most `width` characters; a longer part without a place to break stays whole.
     package static func lines(_ command: String, width: Int) -> [String] {
-        var places = places(in: command)[...]
+        let isCommandLine = HostScript.starts(command)
+        var places = (isCommandLine ? wordStarts(in: command) : places(in: command))[...]
+        let mark = isCommandLine ? " \\" : ""
         var lines: [String] = []
         var start = 0
         for row in command.split(separator: "\n", omittingEmptySubsequences: false) {
             let end = start + row.utf8.count
             let own = places.prefix { $0 < end }
             places = places.dropFirst(own.count)
-            lines += broken(Array(row.utf8), at: own.map { $0 - start }, width: width)
+            let parts = broken(Array(row.utf8), at: own.map { $0 - start }, width: width - mark.count)
+            lines += parts.dropLast().map { $0 + mark } + parts.suffix(1)
             start = end + 1
         }
         return lines
@@ -34,6 +37,18 @@ package enum CommandWrapping {
             last = place
         }
         return lines + [text(to: row.count)]
+    }
+
+    /// Offsets of a command line's words, up to a comment or a here-document.
+    private static func wordStarts(in command: String) -> [Int] {
+        var scanner = WordScanner(bytes: Array(command.utf8), isLiteral: true)
+        var places: [Int] = []
+        while !scanner.isAt("<<"), (try? scanner.fields()) != nil {
+            let gap = scanner.take(while: \.properties.isWhitespace)
+            guard scanner.current != nil, scanner.current != "#" else { break }
+            if gap == " ", scanner.current != "\\" { places.append(scanner.position) }
+        }
+        return places
     }
 
     /// Offsets of tokens that may begin a line: they follow a space, and the token before them can't end a command.

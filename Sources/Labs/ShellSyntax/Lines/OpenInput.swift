@@ -8,7 +8,9 @@ package struct OpenInput: Sendable {
     /// The total bytes that have been passed to the parser.
     package private(set) var parsedBytes = 0
 
-    package init() {}
+    package let isCommandLine: Bool
+
+    package init(isCommandLine: Bool = false) { self.isCommandLine = isCommandLine }
 
     /// Adds a line, and returns whether the input is still incomplete: it ends where a value, a name or a body must
     /// follow (`1 +`, `if (ready)`), or inside a bracket, a template string or a comment.
@@ -18,6 +20,7 @@ package struct OpenInput: Sendable {
         let isFirst = text.isEmpty
         if !isFirst { text += "\n" }
         text += line
+        if isCommandLine { return commandLineContinues }
         brackets.scan(line)
         if !brackets.isUncertain {
             if brackets.isOpen { return true }
@@ -30,9 +33,16 @@ package struct OpenInput: Sendable {
         return diagnostic.span.start == text.utf8.count || brackets.isOpen
     }
 
+    private var commandLineContinues: Bool {
+        guard text.utf8.count <= Parser.sizeLimit else { return false }
+        do { _ = try HostScript.parse(text) } catch { return error.needsMoreLines }
+        return false
+    }
+
     /// Whether a line can only continue the one before: no statement begins with `.find()`, `&&` or `else`.
     package static func continuesLine(_ line: String) -> Bool {
         var lexer = Lexer(line)
+        lexer.takesCommandLines = true
         return (try? lexer.next())?.cannotStartStatement ?? false
     }
 }

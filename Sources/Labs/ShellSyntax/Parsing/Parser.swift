@@ -25,7 +25,7 @@ package struct Parser {
     /// The limit on the length of one input.
     package static let sizeLimit = 65_536
 
-    init(_ text: String, takesCommandLines: Bool = false) throws(SyntaxDiagnostic) {
+    init(_ text: String, takesCommandLines: Bool = false, takesLeadingZeros: Bool = true) throws(SyntaxDiagnostic) {
         guard text.utf8.count <= Self.sizeLimit else {
             throw SyntaxDiagnostic(
                 SourceSpan(start: Self.sizeLimit, end: Self.sizeLimit),
@@ -34,15 +34,18 @@ package struct Parser {
         }
         lexer = Lexer(text)
         lexer.takesCommandLines = takesCommandLines
+        lexer.takesLeadingZeros = takesLeadingZeros
         token = try lexer.next()
     }
 
     /// The statements and comments of an input, or the first thing that is wrong with it.
     ///
-    /// - Parameter isExtended: false refuses `this` and `for (x of list)`, to replay inputs from before they were supported.
-    package static func parse(_ text: String, isExtended: Bool = true) -> Result<Program, SyntaxDiagnostic> {
+    /// To replay older inputs, `isExtended: false` refuses `this` and `for (x of list)`, and `takesLeadingZeros: false` 007.
+    package static func parse(_ text: String, isExtended: Bool = true, takesLeadingZeros: Bool = true) -> Result<
+        Program, SyntaxDiagnostic
+    > {
         Result { () throws(SyntaxDiagnostic) in
-            var parser = try Parser(text)
+            var parser = try Parser(text, takesLeadingZeros: takesLeadingZeros)
             parser.isExtended = isExtended
             var statements: [Statement] = []
             while parser.token.kind != .end { statements.append(try parser.statement()) }

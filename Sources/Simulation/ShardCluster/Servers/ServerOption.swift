@@ -30,7 +30,7 @@ struct ServerOption: Sendable {
         }
     }
 
-    private static let accepted: [ServerOption] = table(
+    fileprivate static let accepted: [ServerOption] = table(
         .accepted,
         both: """
             bind_ip_all:net.bindIpAll fork:processManagement.fork ipv6:net.ipv6 logappend:systemLog.logAppend noauth
@@ -109,4 +109,9 @@ struct ServerOption: Sendable {
 package enum ServerProgram: String, Sendable, Hashable {
     case mongod
     case mongos
+
+    /// The options that help and completion offer.
+    package var optionNames: [String] {
+        ServerOption.accepted.filter { $0.program ?? self == self && $0.name.count > 1 }.map { "--" + $0.name }.sorted()
+    }
 }

@@ -30,6 +30,8 @@ extension KeySet {
             YAMLKey(
                 "indexBuildRate", .count(SandboxConfiguration.indexBuildRates),
                 "The documents per second that a shard scans for `createIndex`."),
+            YAMLKey("compose", .either([.text, .list(.text)]), "Compose files, whose MongoDB services become hosts."),
+            YAMLKey("files", .either([.text, .list(.text)]), "Other files for command lines, such as scripts."),
             YAMLKey(
                 "settle", .pattern("^[0-9]"),
                 "The time that passes after a member starts, stops or is reconfigured, such as 15s."),

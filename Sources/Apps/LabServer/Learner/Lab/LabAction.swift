@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabShell
 import LabTerminal
 import Storage
 

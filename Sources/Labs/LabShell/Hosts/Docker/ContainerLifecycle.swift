@@ -32,7 +32,8 @@ extension Machine {
         state.client.docker.containers.removeAll { $0.name == container.name }
     }
 
-    mutating func stop(_ container: DockerContainer, signal: StopSignal, _ context: HostContext) throws(Interruption) {
+    mutating func stop(_ container: DockerContainer, signal: ProcessSignal, _ context: HostContext) throws(Interruption)
+    {
         let processes = container.processes(in: context.servers)
         try stopServers(processes, signal: signal, context)
         if signal == .kill, !processes.isEmpty { update(container) { $0.exitCode = 137 } }
@@ -139,9 +140,10 @@ extension Machine {
 
     /// A shell in a container ends with the container's server.
     func requireRunningShell(_ context: HostContext) throws(Interruption) {
-        guard context.depth == 0, let container = state.client.docker.container(named: context.host),
-            container.processes(in: context.servers).isEmpty
-        else { return }
-        throw .failure("The container \(container.name) has stopped.", remedy: "Leave it with exit.")
+        let hasStopped = state.client.docker.container(named: context.host)?.processes(in: context.servers).isEmpty
+        guard context.depth == 0 && hasStopped == true || context.servers.host(named: context.host) == nil else {
+            return
+        }
+        throw .failure("The container \(context.host) has stopped.", remedy: "Leave it with exit.")
     }
 }

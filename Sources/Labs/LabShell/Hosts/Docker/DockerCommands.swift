@@ -6,6 +6,12 @@ extension Machine {
     static let daemonError = "Error response from daemon"
 
     mutating func runDocker(_ call: ProgramCall, _ context: HostContext) throws(Interruption) -> Bool {
+        var context = context
+        // Tutorials use another terminal for Docker while a container's shell stays open.
+        let terminal = state.client.terminal
+        if context.host != ServerRegistry.localhost, context.host == terminal.directory.host {
+            context.directory = terminal.outerShells.first ?? terminal.directory
+        }
         guard context.host == ServerRegistry.localhost else {
             throw .failure(
                 "bash: docker: command not found.", remedy: "Docker is on localhost, and this is \(context.host).")

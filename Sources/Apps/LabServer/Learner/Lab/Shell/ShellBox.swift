@@ -3,7 +3,9 @@ import LabEngine
 import LabHosting
 import LabMarkup
 import LabSandbox
+import LabShell
 import LabViews
+import ShellSyntax
 
 /// The shell: what was typed with its output, and the field for the next command.
 struct ShellBox {
@@ -51,7 +53,8 @@ struct ShellBox {
             return "<li id=\"exchange-\(exchange.number)\" data-keep></li>"
         }
         let input: Markup =
-            exchange.isExternal ? "<p class=\"external\">External commands</p>" : typed(exchange.command)
+            exchange.isExternal
+            ? "<p class=\"external\">External commands</p>" : typed(exchange.command, prompt: exchange.prompt)
         return """
             <li id="exchange-\(exchange.number)">
               \(if: showsInput(of: exchange), input)
@@ -60,8 +63,19 @@ struct ShellBox {
             """
     }
 
-    private func typed(_ text: String) -> Markup {
-        "<pre class=\"typed\" translate=\"no\">\(Markup.typed(text))</pre>"
+    private func typed(_ text: String, prompt: String? = nil) -> Markup {
+        let state = page.live.shown.session.state
+        let prompt = prompt ?? (state.takesCommandLines && state.shell.isCommandLine(text) ? "$" : nil)
+        return "<pre class=\"typed\" translate=\"no\"\(prompt.map(promptAttribute))>\(Markup.typed(text))</pre>"
+    }
+
+    private func promptAttribute(_ prompt: String) -> Markup { " data-prompt=\"\(prompt)\"" }
+
+    /// The prompt, and the programs by which the page's script recognises a command line.
+    private var hostAttributes: Markup {
+        let state = page.live.shown.session.state
+        let programs = HostProgram.names.filter { !state.shell.variableNames.contains($0) }.joined(separator: " ")
+        return "\(promptAttribute(state.shell.hasOpenProgram ? state.prompt() : "$")) data-programs=\"\(programs)\""
     }
 
     private func reply(_ reply: UnrecordedReply) -> Markup {
@@ -82,13 +96,16 @@ struct ShellBox {
     private var prompt: Markup {
         let state = page.live.shown.session.state
         let placeholder =
-            state.sandbox.platform.hasCluster
-            ? "Type a command, or help. Database: \(state.database)" : "Type a command, or help"
+            if state.takesCommandLines {
+                state.shell.hasOpenProgram ? "Type a command, or exit" : "Type a command, or help hosts"
+            } else {
+                "Type a command, or help" + (state.sandbox.platform.hasCluster ? ". Database: \(state.database)" : "")
+            }
         return page.form(
             style: "prompt",
             """
             <label for="command" class="visually-hidden">Command</label>
-            <div class="command">
+            <div class="command"\(if: state.takesCommandLines, hostAttributes)>
               <textarea id="command" name="line" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
                 placeholder="\(placeholder)"\(if: note != nil, " aria-describedby=\"command-help\"")>\(page.draft)</textarea>
               <button name="do" value="line" class="small">Run</button>
