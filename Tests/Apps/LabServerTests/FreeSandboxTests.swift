@@ -13,8 +13,9 @@ struct FreeSandboxTests {
         let site = try Site()
         let path = "/sandbox?start=\(name)"
         let page = try await site.get(path)
-        #expect(page.body.contains("data-scene=\"\(name)\""))
-        let lab = try #require(StartingPoint.named(name)).labID
+        let point = try #require(StartingPoint.named(name))
+        #expect(page.body.contains("data-scene=\"\(point.scene ?? name)\""))
+        let lab = point.labID
         var session = try await site.host.attempt(AttemptKey(learner: "Ann", lab: lab)).view().live.session
         #expect(!session.step.commands.isEmpty)
         for command in session.step.commands {

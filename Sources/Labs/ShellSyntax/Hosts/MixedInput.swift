@@ -20,6 +20,9 @@ extension WordScanner {
         ahead.skipBlanks()
         guard !ahead.isAt(anyOf: "(=") else { return false }
         if name == "for" { return ahead.current?.isNamePart == true && !ahead.take(word: "await") }
+        if ["if", "while", "until"].contains(name) {
+            return !isVariable(name) && (ahead.isAt(anyOf: "[!") || HostProgram(name: ahead.takeProgramName()) != nil)
+        }
         if name.hasPrefix("./") || (name.contains("/") && name.hasSuffix(".sh")) { return true }
         guard HostProgram(name: name) != nil, !isVariable(name) else { return false }
         // These are also names of mongosh.

@@ -120,8 +120,8 @@ package struct ProgramCall: Sendable {
         if operands.contains("") {
             throw SyntaxDiagnostic(message: "\(program.rawValue): '': No such file or directory")
         }
-        for path in operands where path.contains("*") {
-            let isContents = path.split(separator: "/").last == "*" && !path.dropLast().contains("*")
+        for path in operands where path.contains(where: "*?[".contains) {
+            let isContents = path.split(separator: "/").last == "*" && !path.dropLast().contains(where: "*?[".contains)
             guard program == .rm, isContents else {
                 throw SyntaxDiagnostic(unsupported: "The pattern \(path)", remedy: "Name each file.")
             }

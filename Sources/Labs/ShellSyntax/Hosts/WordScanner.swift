@@ -8,7 +8,7 @@ struct WordScanner {
     /// The bytes that variables and repeated loop bodies have added.
     var expandedBytes = 0
 
-    private static let maxExpandedBytes = 4 * Parser.sizeLimit
+    private static let maxExpandedBytes = 256 << 10
 
     /// The byte at the position. Those outside of ASCII have no meaning, and all look the same.
     var current: Unicode.Scalar? {

@@ -35,8 +35,27 @@ package struct OpenInput: Sendable {
 
     private var commandLineContinues: Bool {
         guard text.utf8.count <= Parser.sizeLimit else { return false }
-        do { _ = try HostScript.parse(text) } catch { return error.needsMoreLines }
+        do { _ = try HostScript.parse(text) } catch { return error.needsMoreLines || looksOpen }
         return false
+    }
+
+    /// A guess for a refused command line, so that the rest of its loop or here-document does not run on its own.
+    private var looksOpen: Bool {
+        var blocks = 0
+        var delimiter: Substring?
+        for line in text.split(whereSeparator: \.isNewline) {
+            guard delimiter == nil else {
+                if line.drop(while: \.isWhitespace) == delimiter { delimiter = nil }
+                continue
+            }
+            let heads = line.split(separator: ";").compactMap { $0.split(whereSeparator: \.isWhitespace).first }
+            blocks +=
+                heads.count { ["for", "while", "until", "if"].contains($0) }
+                - heads.count { $0 == "done" || $0 == "fi" }
+            guard let mark = line.firstRange(of: "<<"), line[mark.upperBound...].first != "<" else { continue }
+            delimiter = line[mark.upperBound...].split(whereSeparator: "- '\"\\;&|>".contains).first
+        }
+        return blocks > 0 || delimiter != nil || text.last == "\\"
     }
 
     /// Whether a line can only continue the one before: no statement begins with `.find()`, `&&` or `else`.

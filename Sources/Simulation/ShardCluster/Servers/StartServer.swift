@@ -181,6 +181,18 @@ extension Cluster {
         servers.members(of: set).first { $0 != index && servers.processes[$0].isListening } ?? index
     }
 
+    /// The process that `mongod --shutdown` ends, which is the one on the line's data directory.
+    package func server(toShutDown words: [String], on host: String, in directory: String) throws(CommandError) -> Int {
+        let line = try ServerCommandLine(ServerOptionReader.line(of: words), rules: rules) {
+            servers.text(at: HostPath($0, on: host, from: directory))
+        }
+        let data = servers.location(of: HostPath(line.dbPath, on: host, from: directory))
+        guard let index = servers.processes.firstIndex(where: { $0.data == data && $0.state != .stopped }) else {
+            throw .serverFailed("There doesn't seem to be a server running with dbpath: \(line.dbPath)")
+        }
+        return index
+    }
+
     package func server(named text: String) throws(CommandError) -> Int {
         guard let index = servers.index(of: text) else {
             let known = servers.listed.map(\.name).joined(separator: ", ")

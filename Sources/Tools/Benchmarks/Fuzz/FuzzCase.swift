@@ -15,6 +15,8 @@ struct FuzzCase {
         case progressFile = "progress file"
         case growth = "growing value"
         case wire = "wire messages"
+        case commandLines = "command lines"
+        case compose = "Compose file"
     }
 
     let seed: UInt64
@@ -23,6 +25,7 @@ struct FuzzCase {
 
     /// The work that a lab or a submission may cost, in units of a `WorkMeter`.
     private static let workLimit = 4_000_000
+    private static let differentResult = "The same input gives a different result."
 
     init(seed: UInt64, labs: [LogicTexts]) {
         self.seed = seed
@@ -32,6 +35,8 @@ struct FuzzCase {
             case 0: .lab
             case 1: .submission
             case 2: .progressFile
+            case 5 where seed % 64 == 5: .compose
+            case 5 where seed % 16 == 13: .commandLines
             case 6 where seed % 16 == 14: .wire
             case 7: .growth
             default: .script
@@ -45,6 +50,14 @@ struct FuzzCase {
         case .script: return try runScript(&input)
         case .growth: return runGrowth(input.growthScript())
         case .wire: return (try input.sendWireMessages(seed: seed), nil)
+        case .commandLines:
+            let lines = input.commandLines()
+            let outcomes = (0..<2).map { _ in Self.outcome(of: lines, seed: seed, hosts: ["a"]) }
+            return (lines.joined(separator: "\n"), outcomes[0] == outcomes[1] ? nil : Self.differentResult)
+        case .compose:
+            let file = input.composeFile()
+            _ = WorkMeter(limit: Self.workLimit).measure { ComposeSample.play(file, seed: seed) }
+            return (file, nil)
         case .lab: return runLab(&input)
         case .submission: return try runSubmission(&input)
         case .progressFile: return try openProgress(&input)
@@ -56,7 +69,7 @@ struct FuzzCase {
         let text = scripts.joined(separator: "\n\n")
         let first = Self.outcome(of: scripts, seed: seed)
         guard seed % 64 == 3 else { return (text, nil) }
-        return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : "The same input gives a different result.")
+        return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : Self.differentResult)
     }
 
     /// The script is limited by a small sandbox, so that it reaches the limit quickly.
@@ -69,9 +82,10 @@ struct FuzzCase {
         return (script.text, isInvalid ? "The generated script is invalid: \(error?.text ?? "")" : nil)
     }
 
-    private static func outcome(of scripts: [String], seed: UInt64) -> [String] {
+    private static func outcome(of scripts: [String], seed: UInt64, hosts: [String] = []) -> [String] {
         let configuration = SandboxConfiguration(
-            shards: Int(seed % 4), replicas: seed % 3 == 0 ? 1 : 3, memoryLimitBytes: 128 << 20)
+            shards: hosts.isEmpty ? Int(seed % 4) : 0, replicas: seed % 3 == 0 ? 1 : 3, hosts: hosts,
+            memoryLimitBytes: 128 << 20)
         var sandbox = Sandbox(configuration, seed: seed)
         var shell = Shell(database: "test")
         let start = sandbox

@@ -7,7 +7,8 @@ extension FuzzInput {
         "mongosh localhost:27001/shop <<EOF\nrs.add('localhost:27002')\ndb.c.insertOne({})\nexit\nEOF",
         "docker run -d --name c -p 27017:27017 -v v:/data/db mongo --replSet s",
         "echo 'rs.initiate()' | docker exec -i c mongosh", "docker exec -it c bash", "docker restart c; docker logs c",
-        "docker kill c; docker ps -a", "ssh a", "exit", "mongosh --port 27002", "db.getSiblingDB('admin').shutdownServer()",
+        "docker kill c; docker ps -a", "ssh a", "exit", "mongosh --port 27002",
+        "db.getSiblingDB('admin').shutdownServer()",
         "openssl rand -base64 756 > key; chmod 400 key; scp key a:/etc/", "cat > s.sh <<'EOF'\n./s.sh\nEOF\nbash s.sh",
         "ssh a \"mongos --configdb r/localhost:27001 &\"", "kill -9 1001", "pkill mongod", "rm -rf d1/*", "cp -r d2 d1",
         "cd d1; ls -l ..; cat ../1.log | grep -i 'port\\|x'", "sleep 20", "mongod --dbpath d2 --shutdown; ps aux",
@@ -15,7 +16,9 @@ extension FuzzInput {
 
     /// The start of a replica set, and then random lines, some of them damaged.
     mutating func commandLines() -> [String] {
-        let words = ["'", "\"", "\\", "$p", "${", "<<", ">", "|", "&", ";", "\n", " '' ", " / ", "..", " -", "é", "1e99"]
+        let words = [
+            "'", "\"", "\\", "$p", "${", "<<", ">", "|", "&", ";", "\n", " '' ", " / ", "..", " -", "é", "1e99",
+        ]
         return Self.lines.prefix(count(to: 4))
             + (0...count(to: 10)).map { _ in
                 let line = one(of: Self.lines)
@@ -24,6 +27,7 @@ extension FuzzInput {
     }
 
     mutating func composeFile() -> String {
-        mutated(ComposeSample.file, words: ["&a ", "*mongo", "<<: ", "${X}", "$$", "[]", "~", "volumes: ['.:/'], ", "é"])
+        mutated(
+            ComposeSample.file, words: ["&a ", "*mongo", "<<: ", "${X}", "$$", "[]", "~", "volumes: ['.:/'], ", "é"])
     }
 }

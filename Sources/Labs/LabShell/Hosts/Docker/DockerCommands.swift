@@ -61,6 +61,11 @@ extension Machine {
         if context.isInteractive, let inner = try? ProgramCall(definition.command), inner.readsCommands {
             throw .failure("docker run cannot open a shell here.", remedy: "Use docker exec in a running container.")
         }
+        if state.client.docker.container(named: definition.name) != nil {
+            throw .failure(
+                "\(Self.daemonError): Conflict. The container name \"/\(definition.name)\" is already in use.",
+                remedy: "Use docker start \(definition.name), or another name.")
+        }
         let container = DockerContainer(definition: definition, isTemporary: call.has("--rm"))
         try create(container, context)
         do { try start([container], isAttached: !call.has("--detach"), context) } catch {
