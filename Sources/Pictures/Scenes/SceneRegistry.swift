@@ -21,6 +21,7 @@ package enum SceneRegistry {
         IndexScene.self,
         AccountScene.self,
         LoadTestScene.self,
+        OplogScene.self,
     ]
 
     package static func scene(named kind: String) -> (any Scene.Type)? { all.first { $0.kind == kind } }

@@ -26,6 +26,7 @@ package struct ModelOptions: Sendable, Hashable {
     /// Whether the operating system caches data that does not fit in the storage engine's cache.
     package var hasFilesystemCache = false
     package var keepsFileSizes = false
+    package var hasRealisticOplog: Bool = false
     /// The version of shard_test.py.
     package var loadTestVersion = 1
 

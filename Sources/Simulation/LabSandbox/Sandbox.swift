@@ -71,7 +71,8 @@ package struct Sandbox: Sendable {
                 tier: tier.name, region: region.atlasName, memberRegions: configuration.regions ?? [],
                 shardRegions: configuration.shardRegions, sharded: sharded,
                 authorization: configuration.authorization, hosts: configuration.hosts,
-                keepsFileSizes: configuration.models.keepsFileSizes),
+                keepsFileSizes: configuration.models.keepsFileSizes,
+                hasRealisticOplog: configuration.models.hasRealisticOplog),
             generator: generator.split(), at: start)
         cluster.indexBuildRate = configuration.indexBuildRate
         cluster.nameLocalhost(configuration.localhostNames)

@@ -60,7 +60,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys that `init(parameters:)` knows.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "keepFileSizes", "loadTest", "indexBuildRate", "compose", "files", "settle", "localhost",
+        "keepFileSizes", "realisticOplog", "loadTest", "indexBuildRate", "compose", "files", "settle", "localhost",
     ]
 
     /// - Throws: BadValue (2) naming the key and its valid values.
@@ -86,6 +86,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "compose", "files": break  // LabFormat reads these files.
             case "settle": settle = try Self.settle(value)
             case "filesystemCache": models.hasFilesystemCache = try Self.flag(value, key)
+            case "realisticOplog": models.hasRealisticOplog = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)
             case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)

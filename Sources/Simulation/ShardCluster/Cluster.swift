@@ -119,6 +119,7 @@ package struct Cluster: Sendable {
         for name in topology.shards { join(makeReplicaSet(named: name), at: start) }
         disturbIfMultiRegion(.config)
         events.schedule(.balancerRound, at: start + BalancerTimes.idle)
+        if topology.hasRealisticOplog { events.schedule(.periodicNoop, at: start) }
         balancer.autoMergedAt = start
         events.schedule(.autoMergeRound, at: start + span(.autoMergerIntervalSecs, of: .config))
     }
@@ -147,6 +148,7 @@ package struct Cluster: Sendable {
         case .replicaSetReady(let operation): finishAddShard(operation)
         case .movePrimaryCopied(let operation): continueMovePrimary(operation)
         case .autoMergeRound: runAutoMerger()
+        case .periodicNoop: recordPeriodicNoops()
         case .expiryPass: runExpiryPass()
         case .indexBuilt(let operation): finishIndexBuild(operation)
         case .tierUpdate: runTierUpdate()

@@ -11,6 +11,7 @@ package enum ClusterEvent: Sendable, Hashable {
     /// A database has been copied to its new primary shard.
     case movePrimaryCopied(OperationID)
     case autoMergeRound
+    case periodicNoop
     /// The TTL monitors delete expired documents.
     case expiryPass
     /// The next step of a rolling update.
@@ -47,6 +48,7 @@ package enum ClusterEvent: Sendable, Hashable {
         case .autoMergeRound: 6
         case .expiryPass: 7
         case .tierUpdate: 0x20
+        case .periodicNoop: 0x21
         case .election(let event): 8 | event.traceWord << 8
         case .configServerPoll(let index, let pid): 60 | UInt64(index) << 8 | UInt64(pid) << 24
         case .transactionStep(let serial): 40 | UInt64(serial) << 8

@@ -208,4 +208,8 @@ package struct ClusterRules: Sendable, Hashable {
     var keepsContactWithinTimeout: Bool { behaviour >= 19 }
     /// Whether addShard refuses `maxSize`.
     var refusesShardMaxSize: Bool { behaviour >= 19 }
+    /// Whether each member has its own oplog size, and `applyOps` exists.
+    var hasMemberOplogs: Bool { behaviour >= 19 }
+    /// Whether an index build waits for its commit quorum.
+    var awaitsCommitQuorum: Bool { behaviour >= 19 }
 }

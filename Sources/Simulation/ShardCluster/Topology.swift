@@ -24,6 +24,8 @@ package struct Topology: Sendable, Hashable {
     package var hosts: [String]
     /// Whether a collection's file keeps its largest size. Otherwise it is always as large as its data.
     package var keepsFileSizes: Bool
+    /// Whether the documents of loads fill the oplog, only its size limits it, and idle primaries write no-ops.
+    package let hasRealisticOplog: Bool
 
     /// The maximum number of shards in a cluster, as in Atlas.
     package static let shardLimit = 50
@@ -31,7 +33,8 @@ package struct Topology: Sendable, Hashable {
     package init(
         shards: [String], replicas: Int = 3, routers: Int = 1, configServers: Int = 3, tier: String = "M40",
         region: String = "EU_WEST_2", memberRegions: [String] = [], shardRegions: [String: String] = [:],
-        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = false
+        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = false,
+        hasRealisticOplog: Bool = false
     ) {
         self.shards = shards
         self.replicas = replicas
@@ -45,5 +48,6 @@ package struct Topology: Sendable, Hashable {
         self.authorization = authorization
         self.hosts = hosts
         self.keepsFileSizes = keepsFileSizes
+        self.hasRealisticOplog = hasRealisticOplog
     }
 }

@@ -72,6 +72,16 @@ extension Canvas {
         stroke(.cross(centre, size: radius * 0.42), .failure)
     }
 
+    /// A small terminal, on the process that the learner's shell is connected to.
+    func shellMark(at centre: Point) {
+        named(["shell"]) {
+            rect(Rect(centre: centre, 20, 14), .solid, .text, radius: 3)
+            let tip = centre.moved(-2, 0)
+            let prompt: Path = .line(tip.moved(-4, -3), tip) + .line(tip, tip.moved(-4, 3))
+            stroke(prompt + .line(centre.moved(1, 3), centre.moved(6, 3)), .card)
+        }
+    }
+
     package func arrow(_ from: Point, _ to: Point, _ ink: Ink, _ style: Stroke = .solid, key: String? = nil) {
         stroke(.line(from, to), ink, style, key: key)
         stroke(.arrowhead(at: to, from: from), ink, key: key.map { $0 + "-head" })

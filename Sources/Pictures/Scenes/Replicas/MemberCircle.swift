@@ -138,6 +138,7 @@ struct MemberCircle {
     }
 
     private func drawLabels(of member: ReplicaMember, at seat: Point, on canvas: Canvas) {
+        if member.hasShell { canvas.shellMark(at: seat.moved(-radius, radius * 0.6)) }
         let maxLines: Int = layout.pick(seats.count > 5 ? 2 : 3, narrow: Int(rowHeight / 15))
         let isCrowded: Bool = maxLines < 3
         let remarks: [(text: String, ink: Ink)] =
@@ -171,7 +172,10 @@ struct MemberCircle {
         if view.showsTiers, let tier = member.tier { return tier }
         if let region = member.region { return region.lowercased().split(separator: "_").joined(separator: "-") }
         if view.isDatabase, let cpu = member.cpu { return "CPU \(Figure.percent(cpu / 100))" }
-        return view.isDatabase || !view.showsTerms ? String(member.name.prefix { $0 != ":" }) : "term \(member.term)"
+        if view.isDatabase { return String(member.name.prefix { $0 != ":" }) }
+        if view.showsTerms { return "term \(member.term)" }
+        let names = view.group.members.map(\.name)
+        return names.firstIndex(of: member.name).map { HostLabels.labels(of: names, maxLength: 14)[$0] } ?? member.name
     }
 
     private func goal(for member: ReplicaMember) -> String? {

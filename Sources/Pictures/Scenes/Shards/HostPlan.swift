@@ -61,7 +61,14 @@ struct HostPlan: Sendable, Equatable {
 
     private var processes: Int { hosts.count { $0.state != .empty && $0.state != .stopped } }
 
+    /// With its port if the host runs several processes.
+    func name(of host: HostSnapshot) -> String { hosts.count { $0.host == host.host } > 1 ? host.address : host.host }
+
     var caption: String {
+        if let odd = hosts.first(where: { $0.keyProblem != nil }) {
+            let problem = odd.key == .missing ? "runs without a key file" : "has a different key"
+            return "\(name(of: odd)) \(problem), so the others will not accept it."
+        }
         if processes == 0 { return "No process runs on these hosts yet." }
         if let router = hosts.first(where: { $0.state == .waiting }) {
             return "The router on \(router.host) is waiting, because it has not found its config servers."
@@ -91,7 +98,7 @@ struct HostPlan: Sendable, Equatable {
     var table: SceneTable {
         SceneTable(
             "Hosts", columns: ["host", "state", "replica set", "shard"],
-            rows: hosts.map { [$0.host, $0.word, $0.replicaSet ?? "", $0.shard ?? ""] })
+            rows: hosts.map { [name(of: $0), $0.summary, $0.replicaSet ?? "", $0.shard ?? ""] })
     }
 
     func events(since earlier: HostPlan) -> [SceneEvent] {
@@ -103,10 +110,10 @@ struct HostPlan: Sendable, Equatable {
             switch host.state {
             case .primary:
                 return SceneEvent(
-                    "\(host.host) has won the election and is the primary of \(host.replicaSet ?? "its set").")
+                    "\(name(of: host)) has won the election and is the primary of \(host.replicaSet ?? "its set").")
             case .running where old.state == .waiting:
                 return SceneEvent("The router on \(host.host) has found the config servers and accepts clients.")
-            case .stopped: return SceneEvent("The process on \(host.host) has stopped.", isFailure: true)
+            case .stopped: return SceneEvent("The process on \(name(of: host)) has stopped.", isFailure: true)
             default: return nil
             }
         }
@@ -118,6 +125,17 @@ struct HostPlan: Sendable, Equatable {
 }
 
 extension HostSnapshot {
+    var address: String { port.map { "\(host):\($0)" } ?? host }
+
+    var keyProblem: String? {
+        guard state != .stopped else { return nil }
+        return key == .missing ? "no key" : key == .different ? "other key" : nil
+    }
+
+    var summary: String {
+        [word, keyProblem, hasShell ? "shell connected" : nil].compactMap(\.self).joined(separator: ", ")
+    }
+
     var word: String {
         switch state {
         case .empty: file == nil ? "empty" : "no process"

@@ -82,11 +82,12 @@ struct HostPlanDrawing {
             let chips: [Rect] =
                 group.role == .router && !canvas.isNarrow
                 ? inner.rows(count, gap: count > 2 ? 3 : 8) : inner.columns(count, gap: canvas.pick(8, narrow: 4))
+            let names = HostLabels.labels(of: group.hosts.map(\.address), maxLength: canvas.pick(11, narrow: 9))
             for (index, chip) in chips.enumerated() {
                 if index == count - 1, group.hosts.count > count {
                     drawOthers(Array(group.hosts[index...]), in: chip)
                 } else {
-                    drawHost(group.hosts[index], in: chip, ink: ink)
+                    drawHost(group.hosts[index], named: names[index], in: chip, ink: ink)
                 }
             }
         }
@@ -116,24 +117,37 @@ struct HostPlanDrawing {
         }
     }
 
-    private func drawHost(_ host: HostSnapshot, in box: Rect, ink: Ink) {
+    private func drawHost(_ host: HostSnapshot, named name: String, in box: Rect, ink: Ink) {
         let isWorking = [.primary, .secondary, .running].contains(host.state)
-        let label = "\(host.host), \(host.word)"
-        canvas.part(host.host, label: label, ink: isWorking ? ink : nil, commands: commands(for: host)) {
+        let label = "\(plan.name(of: host)), \(host.summary)"
+        canvas.part(plan.name(of: host), label: label, ink: isWorking ? ink : nil, commands: commands(for: host)) {
             switch host.state {
             case .empty: canvas.frame(box, .planned)
             case .stopped: canvas.frame(box, .down)
-            case .waiting, .uninitiated, .other: canvas.frame(box, .starting)
+            case .waiting, .uninitiated, .other: canvas.rect(box, .outline, .dim, radius: 9, key: "box")
             case .primary: canvas.rect(box, .solid, ink, radius: 9, key: "box")
             case .secondary, .running: canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             }
             let lettering: Ink? = host.state == .primary ? .card : host.state == .stopped ? .failure : nil
             let width: Double = box.width - canvas.pick(8, narrow: 4)
-            canvas.text(host.host, at: box.centre.moved(0, -7.5), .bold, lettering, anchor: .middle, maxWidth: width)
+            canvas.text(name, at: box.centre.moved(0, -7.5), .bold, lettering, anchor: .middle, maxWidth: width)
             canvas.text(
-                host.word, at: box.centre.moved(0, 8), .small, lettering, anchor: .middle, maxWidth: width, key: "state"
+                isWorking ? host.word : host.keyProblem ?? host.word, at: box.centre.moved(0, 8), .small,
+                host.keyProblem == nil || isWorking ? lettering : .failure, anchor: .middle, maxWidth: width,
+                key: "state"
             )
+            if let key = host.key, host.state != .stopped { drawKey(key, at: Point(box.maxX - 5, box.y + 1)) }
+            if host.hasShell { canvas.shellMark(at: Point(box.x + 7, box.y)) }
         }
+    }
+
+    private func drawKey(_ key: HostSnapshot.Key, at centre: Point) {
+        let ink: Ink = key == .shared ? .good : .failure
+        canvas.circle(centre, radius: 8, .outline, ink)
+        canvas.circle(centre.moved(-3, 0), radius: 2.2, .outline, ink)
+        canvas.stroke(
+            .line(centre.moved(-1, 0), centre.moved(5, 0)) + .line(centre.moved(4, 0), centre.moved(4, 3)), ink)
+        if key != .shared { canvas.stroke(.line(centre.moved(-5.5, 5.5), centre.moved(5.5, -5.5)), ink) }
     }
 
     private func commands(for host: HostSnapshot) -> [SceneCommand] {

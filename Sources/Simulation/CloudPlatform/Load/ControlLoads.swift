@@ -31,6 +31,9 @@ extension Platform {
                 "The load's documents lack the shard key, so all may go to one shard. Add keys: { field: \"\(fields[0])\" }."
             reply.append("warning", .string(warning))
         }
+        if cluster.servers.isInUse, cluster.activeShards.isEmpty {
+            reply["warning"] = "A load goes through a router to shards, and fails until sh.addShard has added one."
+        }
         try start(load)
         updateQueries(&cluster)
         return .document(reply)

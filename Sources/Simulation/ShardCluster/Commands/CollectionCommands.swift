@@ -174,13 +174,13 @@ extension Cluster {
         default: return nil
         }
         let entries = oplogEntries(on: shard, of: node)
-        let oplog = self[shard].oplog
-        let bytes = oplog.usedBytes(of: entries)
+        let maximum = oplogSize(at: node, on: shard)
+        let bytes = min(maximum, Oplog.usedBytes(of: entries, limitsCount: !topology.hasRealisticOplog))
         return [
             "ns": .string(name.text), "size": rules.narrowed(bytes / scale), "count": .integer(entries.count),
             "avgObjSize": rules.narrowed(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
             "storageSize": rules.narrowed(bytes / scale), "capped": true,
-            "maxSize": rules.narrowed(oplog.maximumBytes / scale), "nindexes": 0, "scaleFactor": rules.narrowed(scale),
+            "maxSize": rules.narrowed(maximum / scale), "nindexes": 0, "scaleFactor": rules.narrowed(scale),
         ]
     }
 

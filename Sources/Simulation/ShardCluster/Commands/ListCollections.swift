@@ -79,7 +79,7 @@ extension Cluster {
         let isOplog = name.database == "local"
         let oplogBytes: Int64 =
             switch node {
-            case .primary(let shard), .member(let shard, _): self[shard].oplog.maximumBytes
+            case .primary(let shard), .member(let shard, _): oplogSize(at: node, on: shard)
             default: Oplog.bytesLimit
             }
         entry.append(

@@ -54,6 +54,10 @@ extension CommandTable {
             "replSetMaintenance", scope: .adminOnMember, requires: .onCluster(["replSetStateChange"]),
             traits: .isAboutReplicaSet, help: "take this secondary out of service"
         ) { try $0.maintain($1) },
+        CommandDefinition(
+            "applyOps", scope: .adminOnMember, requires: .login, traits: [.write, .mayStoreMore, .waitsForFsyncUnlock],
+            help: "apply oplog entries, each with the privileges that its write needs"
+        ) { try $0.applyOps($1) },
     ]
 }
 

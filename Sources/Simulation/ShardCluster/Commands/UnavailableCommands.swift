@@ -57,7 +57,7 @@ enum UnavailableCommands {
             + "transitionFromDedicatedConfigServer! transitionToDedicatedConfigServer! untrackUnshardedCollection!")
 
     private static let onMembers = table(
-        "abortShardSplit! applyOps autoCompact! checkShardingIndex cloneCollectionAsCapped "
+        "abortShardSplit! autoCompact! checkShardingIndex cloneCollectionAsCapped "
             + "clusterAbortTransaction! clusterAggregate clusterBulkWrite! clusterCommitTransaction! clusterCount "
             + "clusterDelete clusterFind clusterGetMore clusterInsert clusterUpdate commitShardSplit! dbCheck dbHash "
             + "donorAbortMigration! donorForgetMigration! donorStartMigration! forgetShardSplit! getChangeStreamState! "

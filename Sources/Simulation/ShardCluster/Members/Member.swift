@@ -31,6 +31,8 @@ package struct Member: Sendable, Hashable {
     package internal(set) var isPaused = false
     /// It fell off the oplog on a host, where only an empty data directory makes it sync again.
     var hasStaleFiles: Bool = false
+    /// Nil while it has the whole oplog of its history.
+    var oplog: MemberOplog?
     package internal(set) var ballot = Ballot()
     /// The version of the configuration that it uses.
     package internal(set) var installed = SetConfiguration.Version(term: 1, number: 1)

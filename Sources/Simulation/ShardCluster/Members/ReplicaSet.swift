@@ -408,6 +408,8 @@ extension ReplicaSet {
         return members[member].replication.batch
     }
 
+    mutating func setOplog(_ oplog: MemberOplog, of member: Int) { members[member].oplog = oplog }
+
     mutating func endFetch(of member: Int) { members[member].replication.fetching = nil }
 
     mutating func follow(_ history: HistoryID, _ member: Int) { members[member].history = history }

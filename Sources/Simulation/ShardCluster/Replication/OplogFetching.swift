@@ -23,7 +23,9 @@ extension Cluster {
     /// Starts fetching a batch if the sync source has newer entries.
     mutating func fetchFromSyncSource(_ member: Int, on shard: ShardID) {
         guard !self[shard, member].isPrimary, canFetch(member, on: shard) else { return }
-        let source = syncSource(of: member, on: shard)
+        let source = syncSource(of: member, on: shard).map {
+            sourceWithLongerOplog(than: $0, for: member, on: shard) ?? $0
+        }
         shards[shard.slot].replicaSet.sync(member, from: source)
         if let source { fetch(member, from: source, on: shard) }
     }

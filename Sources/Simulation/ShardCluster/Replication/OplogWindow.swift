@@ -26,10 +26,14 @@ extension Cluster {
     ///
     /// The operator of a rolling update resyncs such a member instead.
     mutating func stopIfTooStale(_ member: Int, for source: Int, on shard: ShardID) -> Bool {
-        let (applied, history) = (self[shard, member].applied, self[shard, source].history)
-        guard !shards[shard.slot].read(history, { $0.oplog.covers(from: applied) }), rules.keepsStaleMembersRecovering,
-            tierUpdate?.isInProgress != true
-        else { return false }
+        guard !oplogCovers(self[shard, member].applied, at: source, on: shard) else {
+            if self[shard, member].isTooStale, rules.hasMemberOplogs {
+                shards[shard.slot].replicaSet.becomeSecondary(member)
+                postponeElection(of: member, in: .shard(shard))
+            }
+            return false
+        }
+        guard rules.keepsStaleMembersRecovering, tierUpdate?.isInProgress != true else { return false }
         if case .secondary = self[shard, member].role {
             shards[shard.slot].replicaSet.markTooStale(
                 member, keepsFiles: servers.isInUse && rules.runsHostsLikeServers)
@@ -41,12 +45,12 @@ extension Cluster {
         return true
     }
 
-    /// replSetResizeOplog. The members of a set share one oplog, so the size applies to all of them.
+    /// replSetResizeOplog, for the member that receives it.
     ///
     /// - Throws: BadValue (2), InvalidOptions (72), TypeMismatch (14), CommandNotSupported (115).
     mutating func resizeOplog(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["size", "minRetentionHours"])
-        guard case (.shard(let shard), _) = try processAddressed(request) else {
+        guard case (.shard(let shard), let member) = try processAddressed(request) else {
             throw .unavailable("replSetResizeOplog on a config server")
         }
         if arguments["minRetentionHours"]?.truthy == true { throw .unavailable("minRetentionHours") }
@@ -57,9 +61,10 @@ extension Cluster {
                     ? ">= \(Self.oplogMegabytes.lowerBound)" : "<= \(Self.oplogMegabytes.upperBound)"
                 throw .badValue("BSON field 'size' value must be \(bound), actual value '\(megabytes)'")
             }
-            shards[shard.slot].oplog.resize(to: megabytes << 20)
-            for index in self[shard].branches.indices {
-                shards[shard.slot].branches[index].oplog.resize(to: megabytes << 20)
+            if rules.hasMemberOplogs {
+                resizeOplog(of: member, on: shard, to: megabytes << 20)
+            } else {
+                resizeSharedOplog(on: shard, to: megabytes << 20)
             }
         } else if arguments["minRetentionHours"] == nil {
             throw .invalidOptions("Provide at least one of size and minRetentionHours")

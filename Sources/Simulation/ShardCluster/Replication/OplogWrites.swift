@@ -8,7 +8,7 @@ extension Cluster {
     /// `change`.
     package mutating func record(
         _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, target: BSONDocument? = nil,
-        on shard: ShardID, undo: StorageUndo? = nil, as change: Change? = nil
+        on shard: ShardID, undo: StorageUndo? = nil, as change: Change? = nil, virtualBytes: Int64 = 0
     ) {
         let changed = change.map { changeRecord($0, in: name, on: shard) }
         if running.transaction != nil {
@@ -17,7 +17,7 @@ extension Cluster {
         }
         if transactions.hasLocks { noteObstacle(operation, in: name, object, target: target, on: shard) }
         if let undo, shards[shard.slot].replicaSet.isDisturbed { appendUndo(.storage(undo), of: name, on: shard) }
-        record(operation, namespace: name.text, object, target: target, changed, on: shard)
+        record(operation, namespace: name.text, object, target: target, changed, on: shard, virtualBytes: virtualBytes)
         if running.statement != nil {
             running.wrote(.init(shard: shard, namespace: name, point: shards[shard.slot].oplog.lastOptime))
         }
@@ -27,8 +27,13 @@ extension Cluster {
         record(.noop, namespace: "", ["msg": .string(message)], target: nil, nil, on: shard)
     }
 
+    mutating func recordPeriodicNoops() {
+        for slot in shards.indices { recordNoopIfIdle(on: ShardID(slot)) }
+        events.schedule(.periodicNoop, at: now + .seconds(10 as Int64))
+    }
+
     /// An idle server writes an entry every ten seconds, so that idle time does not count as lag. Here only sets with a
-    /// delayed member do, because a calm set has no events.
+    /// delayed member do, because a calm set has no events, unless the sandbox has `realisticOplog`.
     mutating func recordNoopIfIdle(on shard: ShardID) {
         guard rules.writesPeriodicNoops, self[shard, self[shard].acting].isWritablePrimary,
             self[shard, self[shard].acting].isResponsive,
@@ -39,7 +44,7 @@ extension Cluster {
 
     private mutating func record(
         _ operation: OplogOperation, namespace: String, _ object: BSONDocument, target: BSONDocument?,
-        _ changed: ChangeRecord?, on shard: ShardID
+        _ changed: ChangeRecord?, on shard: ShardID, virtualBytes: Int64 = 0
     ) {
         WorkMeter.spend(8 + object.bytes.count / 256)
         writtenBytes += Int64(object.bytes.count) + 256
@@ -48,8 +53,8 @@ extension Cluster {
         shards[shard.slot].oplog.append(
             OplogEntry(
                 optime: point, operation: operation, namespace: namespace, object: object, target: target,
-                record: changed),
-            limitsCount: !awaitedBatches.mayHaveReader(at: now), keeping: needed)
+                record: changed, virtualBytes: virtualBytes),
+            limitsCount: !topology.hasRealisticOplog && !awaitedBatches.mayHaveReader(at: now), keeping: needed)
         shards[shard.slot].history.writes.combine(point.timestamp.raw)
         shards[shard.slot].history.writes.combine(bytes: object.bytes)
         if let target { shards[shard.slot].history.writes.combine(bytes: target.bytes) }

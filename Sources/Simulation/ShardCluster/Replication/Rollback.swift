@@ -100,6 +100,10 @@ extension Cluster {
         let other = self[shard, source]
         if !wasRollback {
             shards[shard.slot].restore(member, to: other.applied, of: other.history)
+            if var oplog = me.oplog, me.applied == .none {
+                oplog.floor = other.applied.timestamp
+                shards[shard.slot].replicaSet.setOplog(oplog, of: member)
+            }
             for name in self[shard].collections.names where topology.keepsFileSizes {
                 shards[shard.slot].collections[name]?.files.rewrite(on: member)
             }

@@ -28,6 +28,16 @@ extension Cluster {
         return best?.member
     }
 
+    /// Another source if the chosen one has overwritten the entries that a member needs next.
+    func sourceWithLongerOplog(than source: Int, for member: Int, on shard: ShardID) -> Int? {
+        let applied = self[shard, member].applied
+        guard self[shard, source].oplog != nil, !oplogCovers(applied, at: source, on: shard) else { return nil }
+        return self[shard].replicaSet.members.indices.first {
+            self[shard, $0].applied > applied && isSuitableSource($0, for: member, on: shard)
+                && oplogCovers(applied, at: $0, on: shard)
+        }
+    }
+
     /// A member that is added to an idle set again is behind no other member, and copies the primary.
     func initialSyncSource(of member: Int, on shard: ShardID) -> Int? {
         if let source = syncSource(of: member, on: shard) { return source }

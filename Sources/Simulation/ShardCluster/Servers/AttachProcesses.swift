@@ -5,7 +5,7 @@ extension Cluster {
         guard let index = servers.index(at: host), fits(index, in: set) else {
             return self[set].markMissing(member, at: now)
         }
-        servers.processes[index].place = .member(set, member)
+        assign(index, to: member, in: set)
         note("New replica set config in use: \(self[set].name), version \(self[set].configVersion)", index)
     }
 
@@ -47,8 +47,15 @@ extension Cluster {
                 self[set].wipe(member)
             }
         }
-        servers.processes[index].place = .member(set, member)
+        assign(index, to: member, in: set)
         return member
+    }
+
+    /// `--oplogSize` counts only now, when the process creates its oplog.
+    private mutating func assign(_ index: Int, to member: Int, in set: SetRef) {
+        servers.processes[index].place = .member(set, member)
+        guard rules.hasMemberOplogs, case .shard(let shard) = set else { return }
+        resizeOplog(of: member, on: shard, to: (try? servers.processes[index].line.oplogBytes()) ?? Oplog.bytesLimit)
     }
 
     /// Whether a process has the set's name and role, belongs to no set yet, and can authenticate with the members.

@@ -69,6 +69,9 @@ extension Cluster {
         object.append("width", batch.width)
         object.append("count", part.count)
         object.append("first", batch.firstNumber)
-        record(.bulk, in: name, object.finished(), on: shard, as: .generated(batch, ranks: part.ranks))
+        let bytes = topology.hasRealisticOplog ? part.count * BulkShape(batch).documentBytes : 0
+        record(
+            .bulk, in: name, object.finished(), on: shard, as: .generated(batch, ranks: part.ranks), virtualBytes: bytes
+        )
     }
 }

@@ -30,6 +30,7 @@ package struct Shard: Sendable {
     /// Past rollbacks, oldest first.
     package internal(set) var rollbacks = PersistentArray<RollbackRecord>()
     var earlyAcknowledgements = EarlyAcknowledgements()
+    var backups: BackupMarks = BackupMarks()
     package var orphans: [OrphanRange] = []
     /// Users of the replica set itself, which exist only in a cluster that the learner has built.
     var users = UserDirectory()

@@ -92,6 +92,8 @@ package struct ReplicaMember: Sendable, Equatable {
     /// Running, but partitioned from the majority or, for PostgreSQL and Redis, from the other members.
     package var isCutOff = false
     package var isHidden = false
+    /// Whether the learner's shell is connected to it, in a cluster on hosts.
+    package var hasShell: Bool = false
     package var hasFullDisk = false
     /// A running primary that rejects writes so that they cannot be lost.
     package var refusesWrites = false

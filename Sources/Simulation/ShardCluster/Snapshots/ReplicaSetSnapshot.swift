@@ -83,6 +83,8 @@ extension Cluster {
         member.state = replicaState(of: own, index, on: shard)
         member.term = Int(own.ballot.term)
         member.votes = own.votes > 0
+        member.hasShell =
+            servers.isInUse && shellProcess.flatMap { servers.processes[$0].place } == .member(.shard(shard), index)
         member.isHidden = own.settings.hidden
         member.hasFullDisk = network.hasFullDisk(node(index))
         member.tier = set.tier(of: index)

@@ -44,7 +44,7 @@ package struct BulkShape: Sendable, Hashable {
     }
 
     /// The size of a document whose key is an int32.
-    private var documentBytes: Int64 {
+    package var documentBytes: Int64 {
         let pad = padBytes > 0 ? 10 + Int64(padBytes) : 0
         return 4 + 17 + 1 + Int64(field.utf8.count) + 1 + 4 + pad + 1
     }

@@ -47,7 +47,8 @@ extension Cluster {
             request, called: "FindCommandRequest",
             fields: [
                 "filter", "sort", "projection", "hint", "skip", "limit", "batchSize", "singleBatch", "let", "collation",
-                "allowDiskUse", "allowPartialResults", "noCursorTimeout", "showRecordId", "returnKey", "min", "max",
+                "allowDiskUse", "allowPartialResults", "noCursorTimeout", "oplogReplay", "showRecordId", "returnKey",
+                "min", "max",
                 "tailable", "awaitData",
             ])
     }

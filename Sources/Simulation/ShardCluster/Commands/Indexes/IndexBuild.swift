@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardStorage
 import SimKernel
 
-/// A createIndexes that waits because the cluster has an `indexBuildRate`. Its indexes appear on all shards at its end.
+/// A createIndexes that waits for `indexBuildRate` or its commit quorum. Its indexes appear on all shards at its end.
 package struct IndexBuild: Sendable {
     fileprivate let request: CommandRequest
     fileprivate let namespace: Namespace
@@ -19,13 +19,14 @@ package struct IndexBuild: Sendable {
 extension Cluster {
     /// Nil if the indexes can be created at once.
     mutating func startIndexBuild(_ request: CommandRequest, on name: Namespace) -> OperationID? {
-        guard let rate = indexBuildRate, !request.hasScannedForIndexes else { return nil }
+        guard indexBuildRate != nil || disturbedSets > 0, !request.hasScannedForIndexes else { return nil }
         let scans = storingShards.map { (shard: $0, documents: self[$0].collections[name]?.count ?? 0) }
         guard let documents = scans.map(\.documents).max(), documents > 0 else { return nil }
         let build = IndexBuild(
             request: request, namespace: name, startedAt: now, scans: scans.filter { $0.documents > 0 })
+        guard indexBuildRate != nil || !hasCommitQuorum(build) else { return nil }
         let operation = operations.open(.buildingIndex(build))
-        let duration = Micros.seconds(Double(documents) / Double(rate))
+        let duration = indexBuildRate.map { Micros.seconds(Double(documents) / Double($0)) } ?? 0
         riskHistory.lastIndexBuild = now + min(duration, request.timeLimit ?? duration)
         events.schedule(.indexBuilt(operation), at: now + duration)
         if let limit = request.timeLimit { events.schedule(.blockedCommandExpires(operation), at: now + limit) }
@@ -35,12 +36,41 @@ extension Cluster {
     /// Runs the command again, because the collection and the primaries may have changed.
     mutating func finishIndexBuild(_ operation: OperationID) {
         guard case .buildingIndex(let build) = operations[operation] else { return }
-        guard exists(build.namespace) else { return answer(operation, CommandError.interruptedOperation.reply) }
+        guard
+            exists(build.namespace)
+                || independentSet(at: build.request.node).map({ self[$0].collections.contains(build.namespace) })
+                    == true
+        else { return answer(operation, CommandError.interruptedOperation.reply) }
+        guard hasCommitQuorum(build) else {
+            return events.schedule(.indexBuilt(operation), at: now + IndexBuild.commitTime)
+        }
         var request = build.request
         request.hasScannedForIndexes = true
-        switch start(request) {
+        switch servers.isInUse ? beginOnProcess(request) : start(request) {
         case .reply(let reply, let latency): answer(operation, reply, latency: latency + IndexBuild.commitTime)
         case .waiting(let other): operations[operation] = .following(other)
+        }
+    }
+
+    /// Whether enough members of each shard have received the start of a build. By default, that is every voter with data.
+    private func hasCommitQuorum(_ build: IndexBuild) -> Bool {
+        guard rules.awaitsCommitQuorum else { return true }
+        let quorum = build.request.document["commitQuorum"] ?? "votingMembers"
+        return build.scans.allSatisfy { shard, _ in
+            let set = self[shard].replicaSet
+            // Without a primary, the command itself waits or fails.
+            guard set.isDisturbed, let primary = set.primary else { return true }
+            let builders = set.members.indices.filter { index in
+                let member = set.members[index]
+                return member.isDataBearing && member.settings.buildIndexes && (member.votes > 0 || quorum.isNumber)
+            }
+            let ready = builders.count { index in
+                index == primary
+                    || !set.members[index].isTooStale && isLinked(index, primary, on: shard)
+                        && (now - build.startedAt) / 1_000_000 >= set.members[index].settings.secondaryDelaySecs
+            }
+            return Double(ready) >= quorum.double
+                ?? Double(quorum == "votingMembers" ? builders.count : set.writeMajority)
         }
     }
 
@@ -82,6 +112,6 @@ extension Cluster {
     }
 
     private func scannedDocuments(of build: IndexBuild) -> Int {
-        Int((now - build.startedAt).inSeconds * Double(indexBuildRate ?? 0))
+        indexBuildRate.map { Int((now - build.startedAt).inSeconds * Double($0)) } ?? .max
     }
 }

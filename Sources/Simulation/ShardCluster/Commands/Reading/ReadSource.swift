@@ -150,9 +150,12 @@ extension Cluster {
 
     /// A member's own oplog.
     func oplogEntries(on shard: ShardID, of node: NodeAddress) -> [OplogEntry] {
-        guard case .member(_, let member) = node else { return self[shard].oplog.suffix(.max) }
-        let end = self[shard, member].applied
-        return self[shard].history(of: member).oplog.suffix(.max).filter { $0.optime <= end }
+        guard case .member(_, let member) = node else {
+            return self[shard].oplog.suffix(
+                self[shard].oplog.count - oplogWindow(of: self[shard].acting, on: shard).lowerBound)
+        }
+        let oplog = self[shard].history(of: member).oplog
+        return oplogWindow(of: member, on: shard).map { oplog[$0] }
     }
 
     /// `$$NOW` and similar constants for a command that starts now.

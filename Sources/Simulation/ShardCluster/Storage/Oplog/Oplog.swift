@@ -22,6 +22,12 @@ package struct Oplog: Sendable {
     private(set) var newestDropped = BSONTimestamp(raw: 0)
     /// How many of the oldest entries were dropped.
     private(set) var dropped = 0
+    /// The offset of the next entry, and of the oldest one.
+    private var endOffset: Int64 = 0
+    private var startOffset: Int64 = 0
+    /// The time and offset of one dropped entry in every ten seconds, for the history of writes.
+    private var droppedOffsets: [(seconds: UInt32, offset: Int64)] = []
+    private static let maxDroppedOffsets: Int = 4_096
     package var hasDropped: Bool { dropped > 0 }
 
     package init(maximumCount: Int = 65_536) { self.maximumCount = max(maximumCount, Self.blockCount) }
@@ -42,17 +48,41 @@ package struct Oplog: Sendable {
         if isLastBlockFull { blocks.append([]) }
         count += 1
         bytes += entry.bytes
+        entry.offset = endOffset
+        endOffset += entry.size
         blocks[blocks.count - 1].append(entry)
-        while bytes > maximumBytes, count > 1, mayDrop(1, keeping: needed) { dropOldest() }
+        while endOffset - startOffset > maximumBytes, count > 1, mayDrop(1, keeping: needed) { dropOldest() }
         guard limitsCount, count > maximumCount + Self.blockCount, mayDrop(blocks[0].count, keeping: needed) else {
             return
         }
         let oldest = blocks.removeFirst()
         missing = 0
         dropped += oldest.count
-        newestDropped = oldest.last?.optime.timestamp ?? newestDropped
+        for entry in oldest { noteDropped(entry) }
         count -= oldest.count
-        bytes -= oldest.reduce(0) { $0 + $1.bytes }
+    }
+
+    private mutating func noteDropped(_ entry: OplogEntry) {
+        newestDropped = entry.optime.timestamp
+        bytes -= entry.bytes
+        startOffset += entry.size
+        guard newestDropped.seconds / 10 > (droppedOffsets.last?.seconds ?? 0) / 10 else { return }
+        if droppedOffsets.count == Self.maxDroppedOffsets { droppedOffsets.removeFirst(Self.maxDroppedOffsets / 2) }
+        droppedOffsets.append((newestDropped.seconds, entry.offset))
+    }
+
+    /// The size of all entries before a time in seconds since 1970, including dropped ones.
+    package func bytesWritten(before seconds: Int64) -> Int64 {
+        let old = droppedOffsets.indices.partitioningIndex { droppedOffsets[$0].seconds >= seconds }
+        if old < droppedOffsets.count { return droppedOffsets[old].offset }
+        let index = index(notBefore: BSONTimestamp(seconds: UInt32(clamping: seconds), increment: 0))
+        return index < count ? self[index].offset : endOffset
+    }
+
+    /// The oldest entry from which those before the index `end` fit into a size.
+    func start(ofLast size: Int64, before end: Int) -> Int {
+        let lowest = (end < count ? self[end].offset : endOffset) - size
+        return (0..<end).partitioningIndex { self[$0].offset >= lowest }
     }
 
     private func mayDrop(_ oldest: Int, keeping needed: OpTime?) -> Bool {
@@ -65,9 +95,9 @@ package struct Oplog: Sendable {
         maximumCount = Int(size / Self.minEntryBytes)
     }
 
-    /// How much of `maximumBytes` these entries use, measured by size or by count, whichever is closer to its limit.
-    func usedBytes(of entries: [OplogEntry]) -> Int64 {
-        min(maximumBytes, max(entries.reduce(0) { $0 + $1.bytes }, Int64(entries.count) * Self.minEntryBytes))
+    /// How much of an oplog these entries use, measured by size or by count, whichever is closer to its limit.
+    static func usedBytes(of entries: [OplogEntry], limitsCount: Bool) -> Int64 {
+        max(entries.reduce(0) { $0 + $1.size }, limitsCount ? Int64(entries.count) * minEntryBytes : 0)
     }
 
     /// The entry at an index in `0..<count`.
@@ -91,8 +121,7 @@ package struct Oplog: Sendable {
     }
 
     private mutating func dropOldest() {
-        newestDropped = blocks[0][0].optime.timestamp
-        bytes -= blocks[0].removeFirst().bytes
+        noteDropped(blocks[0].removeFirst())
         count -= 1
         missing += 1
         dropped += 1
@@ -161,7 +190,7 @@ package struct Oplog: Sendable {
     }
 
     /// The number of entries at or before a point.
-    private func rank(behind point: OpTime) -> Int {
+    func rank(behind point: OpTime) -> Int {
         let block = blocks.indices.partitioningIndex { block in
             blocks[block].isEmpty || blocks[block][blocks[block].count - 1].optime > point
         }
@@ -227,6 +256,7 @@ package struct Oplog: Sendable {
             if blocks.isEmpty { missing = 0 }
             count -= 1
             bytes -= last.bytes
+            endOffset = last.offset
             removed.append(last)
         }
         return removed.reversed()

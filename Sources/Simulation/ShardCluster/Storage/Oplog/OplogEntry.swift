@@ -22,6 +22,10 @@ package struct OplogEntry: Sendable, Hashable {
     package private(set) var target: BSONDocument?
     /// What change streams report; entries are compared without it.
     private(set) var record: ChangeRecord?
+    /// The size of a batch's generated documents, which count towards the oplog's size but take no memory.
+    var virtualBytes: Int64 = 0
+    /// The size of all entries before it, including dropped ones.
+    var offset: Int64 = 0
 
     package static func == (left: Self, right: Self) -> Bool {
         left.optime == right.optime && left.operation == right.operation && left.namespace == right.namespace
@@ -34,7 +38,7 @@ package struct OplogEntry: Sendable, Hashable {
     /// `{op: "i", ns: "shop.orders", o: {_id: 1}, o2: {_id: 1}, ts: Timestamp(1767225600, 5), t: 1, v: 2, wall: …}`.
     package var document: BSONDocument {
         var document: BSONDocument = [
-            "op": .string(operation.rawValue), "ns": .string(shownNamespace), "o": .document(object),
+            "op": .string(operation.rawValue), "ns": .string(shownNamespace), "o": .document(shownObject),
         ]
         if let target = target ?? insertedTarget { document.append("o2", .document(target)) }
         document.append("ts", .timestamp(optime.timestamp))
@@ -50,12 +54,26 @@ package struct OplogEntry: Sendable, Hashable {
         return namespace[..<dot] + ".$cmd"
     }
 
+    /// An index's fields stand beside `createIndexes`. `object` keeps them nested, because state hashes include it.
+    private var shownObject: BSONDocument {
+        guard operation == .command, object.firstKey == "createIndexes", let index = object["spec"]?.document else {
+            return object
+        }
+        var shown = object
+        shown["spec"] = nil
+        shown.append(fieldsOf: index)
+        return shown
+    }
+
     private var insertedTarget: BSONDocument? {
         guard operation == .insert else { return nil }
         return object["_id"].map { ["_id": $0] }
     }
 
     /// The entry's part of the oplog's size.
+    var size: Int64 { bytes + virtualBytes }
+
+    /// The memory that it takes.
     var bytes: Int64 { Int64(object.bytes.count + (target?.bytes.count ?? 0) + namespace.utf8.count + 64) }
 }
 
