@@ -90,10 +90,9 @@ package struct ResultTable: Sendable, Hashable, Encodable {
                 + " }"
         case .objectID(let id): return "ObjectId(\(id.hex))"
         case .javascript(let code): return code
-        case .date:
-            let json = ExtendedJSON.relaxed(value)
-            let parts = json.split(separator: "\"")
-            return parts.count == 5 ? String(parts[3]).replacing("T00:00:00Z", with: "") : json
+        case .date(let milliseconds):
+            return CalendarTime.text(milliseconds: milliseconds)?.replacing("T00:00:00Z", with: "")
+                ?? ExtendedJSON.relaxed(value)
         default: return value.int64?.description ?? value.double?.description ?? ExtendedJSON.relaxed(value)
         }
     }

@@ -21,10 +21,11 @@ struct TaskFailure {
     init?(_ script: CheckScript, atLine fence: Int, in session: Session) {
         let run = session.evaluator.run(script, listsConstants: true)
         let failures = zip(script.assertions, run.outcomes).filter { !$1.holds && !$1.isConsequence }
-        guard let (first, _) = failures.first else { return nil }
+        guard let (first, outcome) = failures.first else { return nil }
         self.init(failures.map { Reason(assertion: $1.source, notes: $1.findings) })
         line = fence + script.line(of: first)
-        if text.contains("replSet"), text.contains("mongos") || text.contains("no such c") {
+        let code = script.source.slice(SourceSpan(start: 0, end: first.span.end))
+        if outcome.hasError, code.contains(/\brs\.|replSet/), !code.contains("connect(") {
             text +=
                 ". A check starts on the router: write `void (db = connect(\"shard-01-a/admin\"))` before `rs` methods"
         }

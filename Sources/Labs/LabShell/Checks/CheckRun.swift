@@ -11,7 +11,7 @@ package struct AssertionOutcome: Sendable, Hashable {
     package var findings: [String]
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
-    var hasError = false
+    package var hasError = false
 }
 
 /// What one run of a check found.

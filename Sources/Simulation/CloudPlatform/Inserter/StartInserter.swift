@@ -43,7 +43,7 @@ extension Platform {
         let index = inserters.count - 1
         try files.put(inserter.logName, "", at: place)
         if let refusal = refusal(of: inserter, cluster) {
-            endInserter(index, refusal)
+            endInserter(index, refusal.message)
         } else if reaches(inserter, cluster) {
             logInserter(
                 index,
@@ -73,7 +73,7 @@ extension Platform {
     }
 
     /// The server's error if authentication fails or the user may not write to the database.
-    func refusal(of inserter: Inserter, _ cluster: Cluster) -> String? {
+    func refusal(of inserter: Inserter, _ cluster: Cluster) -> AccessFailure? {
         guard reaches(inserter, cluster), let managed = atlas.cluster,
             let project = atlas.projects.first(where: { $0.id == managed.project })
         else { return nil }
@@ -81,13 +81,11 @@ extension Platform {
         guard let user = project.users.first(where: { $0.username == properties.username }),
             user.password == properties.password
         else {
-            return "pymongo.errors.OperationFailure: bad auth : authentication failed, "
-                + "code 18, codeName AuthenticationFailed (user \(properties.username ?? "none"))"
+            return .login(user: properties.username ?? "none")
         }
         let name = properties.namespace
         guard user.mayWrite(name.database) else {
-            return "pymongo.errors.OperationFailure: not authorized on \(name.database) to execute command "
-                + "{ insert: \"\(name.collection)\" }, code 13, codeName Unauthorized"
+            return .privilege(database: name.database, command: "{ insert: \"\(name.collection)\" }")
         }
         return nil
     }

@@ -36,33 +36,29 @@ extension Platform {
             queue.schedule(.script(index), at: now + ProofScript.serverSelection)
             return
         }
-        if let refusal = refusal(of: scripts[index].properties, in: project) { return end(index, refusal) }
+        if let refusal = refusal(of: scripts[index].properties, in: project) { return end(index, refusal.message) }
         guard prepareCollection(index, cluster: &cluster) else { return }
         beginInserting(index, region: present.region, cluster: &cluster)
     }
 
     /// The server's error if authentication fails or the user lacks a privilege that the script needs.
-    func refusal(of properties: ProofProperties, in project: Project) -> String? {
+    func refusal(of properties: ProofProperties, in project: Project) -> AccessFailure? {
         guard
             let user = project.users.first(where: { $0.username == properties.username }),
             user.password == properties.password
         else {
-            return "pymongo.errors.OperationFailure: bad auth : authentication failed, "
-                + "code 18, codeName AuthenticationFailed (user \(properties.username))"
+            return .login(user: properties.username)
         }
         guard user.mayShard(loadTestVersion: configuration.models.loadTestVersion) else {
-            return Self.notAuthorized("admin", "{ enableSharding: \"shard_test\" }")
+            return .privilege(database: "admin", command: "{ enableSharding: \"shard_test\" }")
         }
-        guard user.mayWrite("shard_test") else { return Self.notAuthorized("shard_test", "{ insert: \"test_coll\" }") }
+        guard user.mayWrite("shard_test") else {
+            return .privilege(database: "shard_test", command: "{ insert: \"test_coll\" }")
+        }
         guard user.mayWrite("test_results") else {
-            return Self.notAuthorized("test_results", "{ update: \"test_results\" }")
+            return .privilege(database: "test_results", command: "{ update: \"test_results\" }")
         }
         return nil
-    }
-
-    private static func notAuthorized(_ database: String, _ command: String) -> String {
-        "pymongo.errors.OperationFailure: not authorized on \(database) to execute command \(command), "
-            + "code 13, codeName Unauthorized"
     }
 
     /// Prepares the sharded collection, and clears the `latest` flag of earlier results.

@@ -187,11 +187,8 @@ extension Platform {
         return refusal(of: properties, in: project).map(Self.mistake(behind:))
     }
 
-    /// Reads the server's "not authorized on DATABASE".
-    private static func mistake(behind error: String) -> CloudSnapshot.Script.Mistake {
-        guard error.hasSuffix("Unauthorized"),
-            let database = error.split(separator: " ").drop(while: { $0 != "on" }).dropFirst().first
-        else { return .login }
+    private static func mistake(behind failure: AccessFailure) -> CloudSnapshot.Script.Mistake {
+        guard case .privilege(let database, _) = failure else { return .login }
         return .role(database == "admin" ? "shard a collection" : "write to \(database)")
     }
 }
