@@ -35,7 +35,7 @@ struct ShardLab: ParsableCommand {
     private static let examples = """
         EXAMPLES:
           shardlab run scale-out/overview        Start the first lab in the terminal.
-          shardlab serve --host 0.0.0.0          Run a class that joins in a browser.
+          shardlab serve                         Play the labs in your own browser.
           shardlab verify work --csv grades.csv  Grade a folder of submissions.
           shardlab docs late credit              Search the manual.
         """

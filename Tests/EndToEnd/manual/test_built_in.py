@@ -2,6 +2,7 @@
 
 import html
 import re
+import subprocess
 from functools import cache
 from urllib.parse import quote, unquote, urldefrag, urljoin
 from urllib.request import urlopen
@@ -60,6 +61,11 @@ def test_staff_pages_link_to_existing_sections(manual):
     ("pytest fixture", "connect/Drivers"),
     ("nginx https", "operate/Deployment"),
     ("file-encoding", "reference/Lint#rules"),
+    ("a student forgot their password", "teach/Classes"),
+    ("extend the deadline for one student", "teach/Assignments#dates-and-extra-time"),
+    ("export marks to Excel", "teach/Grades"),
+    ("plagiarism", "teach/Verifying#signs-of-copying"),
+    ("what is a chunk", "learn/Terms#chunk"),
 ])
 def test_search_finds_the_section(manual, question, section):
     hits = re.findall(r'<h2><a href="/class/docs/([^"]+)"', get(f"{manual}?q={quote(question)}"))
@@ -79,6 +85,17 @@ def test_the_command_lists_shows_and_searches(program):
     exams = program.output("docs", "assignments#exams")
     assert exams.startswith("Exams\n") and "\nTerms\n" not in exams
     assert "shardlab docs teach/Assignments#exams" in program.output("docs", "exam")
+
+
+def test_a_reader_may_stop_early(program_path):
+    line = '"$0" docs reference/Shell | head -1'
+    result = subprocess.run(["bash", "-o", "pipefail", "-c", line, program_path], capture_output=True, check=False)
+    assert (result.returncode, result.stderr) == (0, b"")
+
+
+def test_a_terminal_gets_a_pager(program):
+    with Terminal.running(program, "docs", "teach/Grades", PAGER="sed s/^/paged:/") as terminal:
+        terminal.read_until("paged:")
 
 
 def test_help_and_the_template_name_existing_pages(program):

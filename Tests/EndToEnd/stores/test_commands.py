@@ -118,3 +118,8 @@ def test_suggested_commands_repeat_the_store(program, url):
     program.output(*suggested, "--script", "-", env={"PGPASSWORD": PASSWORD})
     program.output("remove", "mine", "--store", url)
     assert "--store env:DB\n" in program.output("show", LAB, "--store", "env:DB", env={"DB": url})
+
+
+def test_class_reads_the_data_folder_of_its_option(program):
+    program.run("run", "mongodb/documents", "--data-dir", "work", "--learner", "learner-7", "--script", "-", input="1 + 1")
+    assert "learner-7" in program.output("class", "--data-dir", "work")

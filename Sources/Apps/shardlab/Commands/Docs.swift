@@ -35,6 +35,6 @@ struct Docs: ParsableCommand {
 
     func run() throws {
         let manual = ManualText(on: TerminalFacts.now().surface(isPlain: false))
-        try Console.print(words.isEmpty ? manual.contents : manual.lines(for: words.joined(separator: " ")))
+        try Pager.print(words.isEmpty ? manual.contents : manual.lines(for: words.joined(separator: " ")))
     }
 }

@@ -45,7 +45,7 @@ struct New: ParsableCommand {
             let line = Atomic(1)
             let label = { @Sendable in "Converting line \(line.load(ordering: .relaxed))" }
             let converted = try ProgressLine.during(
-                label, isShown: TerminalFacts.now().canRedraw(isPlain: false)
+                label, isShown: TerminalFacts.canRedrawErrors
             ) {
                 try LabCopy.convert(from, to: lab, in: folder, makesExercises: exercises) {
                     line.store($0, ordering: .relaxed)

@@ -11,7 +11,8 @@ import SystemIO
 /// The arguments with which `verify` and `class` find the work of a class.
 struct WorkOptions: ParsableArguments {
     @Argument(
-        help: "Submissions, folders and archives, or a data folder or database. Defaults to the database of --store.",
+        help:
+            "Submissions, folders and archives, or a data folder or database. Defaults to --store, or else --data-dir.",
         completion: .file())
     var files: [String] = []
 
@@ -41,10 +42,11 @@ struct WorkOptions: ParsableArguments {
             valueName: "url"))
     var database: String?
 
-    func validate() throws {
+    mutating func validate() throws {
         try DataFolder.checkIsFolder(dataPath)
         if files.isEmpty, database == nil, !StoreArgument.isInEnvironment {
-            throw ValidationError("Missing expected argument '<files> ...'")
+            guard let dataPath else { throw ValidationError("Missing expected argument '<files> ...'") }
+            files = [dataPath]
         }
         if files.contains(where: StoreArgument.namesDatabase), files.count > 1 || database != nil {
             throw ValidationError("A database cannot be read together with files or another database.")

@@ -39,7 +39,7 @@ package enum Manual {
     package static func sections(of page: Entry) -> [ManualSection] {
         var sections: [ManualSection] = []
         var uses: [String: Int] = [:]
-        for block in blocks(of: page.id) {
+        for block in blocks(of: page.id) + (page.id == termsPage ? terms : []) {
             if case .heading(let level, let title) = block {
                 let anchor = LinkTarget.anchor(ofHeading: title.plainText)
                 let suffix = uses[anchor].map { "-\($0)" } ?? ""
@@ -51,6 +51,24 @@ package enum Manual {
         }
         return sections
     }
+
+    /// The page to which the concepts of the bundled labs are appended.
+    static let termsPage: String = "learn/Terms"
+
+    /// A heading for each term, with its meaning in the first few labs that explain it.
+    private static let terms: [ProseBlock] = {
+        var meanings: [String: [String]] = [:]
+        for id in LabsFolder.bundled.ids() {
+            guard let lab = parseOutline(bytes: LabsFolder.bundled.bytes(id + ".md") ?? [], path: id) else { continue }
+            for concept in lab.concepts {
+                meanings[concept.term, default: []].append("\(lab.withoutValues(concept.means)) (`\(id)`)")
+            }
+        }
+        return meanings.sorted { ($0.key.lowercased(), $0.key) < ($1.key.lowercased(), $1.key) }.flatMap {
+            term, texts in
+            ProseBlock.blocks(of: (["### \(term)"] + texts.prefix(3)).joined(separator: "\n\n"))
+        }
+    }()
 
     private static func blocks(of id: String) -> [ProseBlock] {
         ProseBlock.blocks(of: String(decoding: BundledFiles.bytes("Docs/\(id).md") ?? [], as: UTF8.self))

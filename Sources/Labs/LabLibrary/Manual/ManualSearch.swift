@@ -34,7 +34,18 @@ package enum ManualSearch {
     private static let maxTerms: Int = 20
     private static let maxExcerptLength: Int = 240
     private static let stopWords: Set<Substring> = Set(
-        "a an and are can do does for how i in is my of on the to what with".split(separator: " "))
+        """
+        a an and are be can do does don for from get how i in is it m me my of on one s t that the their to vs what when \
+        where which why with
+        """.split(separator: " "))
+    /// The stems of everyday words, and of the manual's words for them.
+    private static let synonyms: [String: String] = Dictionary(
+        uniqueKeysWithValues: [
+            "learner": "student pupil participant", "instructor": "teacher lecturer professor", "grade": "mark score",
+            "csv": "excel spreadsheet", "copying": "plagiarism cheat", "due": "deadline", "extra": "extend extension",
+            "assignment": "homework coursework", "lost": "forgot forgotten lose", "quiz": "quizzes question",
+            "continue": "resume", "delete": "erase", "restart": "reset",
+        ].flatMap { word, others in others.split(separator: " ").map { (stem($0), stem(word[...])) } })
     private static let documents: [Document] = Manual.entries.flatMap(Manual.sections).map(Document.init)
 
     package static func hits(for query: String) -> [Hit] {
@@ -48,7 +59,12 @@ package enum ManualSearch {
             let matches = wanted.map { $0.rarity * document.weight(of: $0.term) }.filter { $0 > 0 }
             // Most questions are answered by a guide, and few by the pages for contributors.
             let id = document.section.page.id
-            let priority = id.hasPrefix("internals/") ? 0.6 : id.hasPrefix("reference/") ? 0.85 : 1
+            // A definition answers only a query that is mostly its term.
+            let shared = wanted.count { document.titleTerms.contains($0.term) }
+            let isDefined = shared * 2 > wanted.count && shared * 2 > document.titleTerms.count
+            let priority =
+                id == Manual.termsPage
+                ? (isDefined ? 1.3 : 0.5) : id.hasPrefix("internals/") ? 0.6 : id.hasPrefix("reference/") ? 0.85 : 1
             return (section: document.section, score: matches.reduce(0, +) * Double(matches.count) * priority)
         }
         return scored.filter { $0.score > 0 }.sorted { $0.score > $1.score }.prefix(maxHits).map { section, _ in
@@ -72,7 +88,7 @@ package enum ManualSearch {
             let parts = word.split(separator: "-")
             if parts.count > 1 { terms.append(stem(parts.joined()[...])) }
             if word == "up", let last = terms.last { terms.append(last + "up") }
-            terms += parts.filter { !stopWords.contains($0) }.map(stem)
+            terms += parts.filter { !stopWords.contains($0) }.map(stem).map { synonyms[$0] ?? $0 }
         }
         return terms
     }
