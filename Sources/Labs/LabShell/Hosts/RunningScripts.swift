@@ -88,6 +88,7 @@ extension Machine {
         case .ps: try listProcesses(call, context)
         case .kill, .pkill: try signalProcesses(call, context)
         case .mongosh: try runMongosh(call, context)
+        case .mongodump, .mongorestore: try runDumpTool(call, context)
         case .exit: try exitShell(call, &context)
         case .ssh: return try runOverSSH(call, context)
         case .bash, .sudo: return try runShell(call, context)

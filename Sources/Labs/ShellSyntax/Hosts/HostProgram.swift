@@ -1,6 +1,6 @@
 /// The programs of a simulated host. Parsing, help, completion and the reference follow from their declarations.
 package enum HostProgram: String, Sendable, CaseIterable {
-    case mongod, mongos, ps, kill, pkill, mongosh, exit, ssh, scp
+    case mongod, mongos, ps, kill, pkill, mongosh, mongodump, mongorestore, exit, ssh, scp
     case bash, cat, echo, grep, ls, mkdir, chmod, cp, rm, cd, sleep, sudo, openssl
     case opensslRand = "openssl rand"
     case docker
@@ -58,8 +58,17 @@ package enum HostProgram: String, Sendable, CaseIterable {
             Declaration(
                 "[ADDRESS] [FILE...]", "Connects from this host. Runs --eval, files or its input, or stays until exit.",
                 options:
-                    "--host= --port= -u|--username= -p|--password= --authenticationDatabase= --eval= -f|--file= --quiet"
+                    Self.connection + "--eval= -f|--file= --quiet"
             )
+        case .mongodump:
+            Declaration(
+                "[URI]", "Writes collections to a directory, by default dump.",
+                options: "-h|" + Self.connection + "--uri= -o|--out= -d|--db= -c|--collection= -q|--query= --oplog")
+        case .mongorestore:
+            Declaration(
+                "[URI] [DIRECTORY]", "Inserts the documents of a dump, and can replay an oplog.",
+                options: "-h|" + Self.connection
+                    + "--uri= --drop --oplogReplay --oplogFile= --oplogLimit= --nsInclude= --nsFrom= --nsTo=")
         case .exit: Declaration("[CODE]", "Leaves mongosh, another host or a script.")
         case .ssh: Declaration("HOST [COMMAND...]", "Runs a command on a host, or stays until exit.", options: "-t")
         case .scp: Declaration("FILE... TARGET", "Copies files. HOST:PATH is on another host.", options: "-r -p")
@@ -105,6 +114,7 @@ package enum HostProgram: String, Sendable, CaseIterable {
         }
     }
 
+    private static let connection: String = "--host= --port= -u|--username= -p|--password= --authenticationDatabase= "
     private static let signals = "-15|-TERM|-SIGTERM -9|-KILL|-SIGKILL"
 
     package static let aliases: [String: HostProgram] = ["mongo": .mongosh, "sh": .bash, "docker-compose": .compose]

@@ -1,0 +1,106 @@
+import BSON
+import ShardCluster
+import ShellSyntax
+import Wording
+
+extension Machine {
+    private static let restoreBatch: Int = 1_000
+    private static let maxPrintedRestoreErrors: Int = 5
+
+    /// As the real tool does, it builds indexes last, so that unique ones cannot refuse the replay of older entries.
+    mutating func restoreDump(at target: String, _ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        let plan = try RestorePlan(target, call, context)
+        state.client.calls.count(.writes)
+        for file in plan.skippedFiles { try print("don't know what to do with file \"\(file)\", skipping...") }
+        var indexes: [String: [BSONDocument]] = [:]
+        var restored = 0
+        for collection in plan.collections {
+            restored += try restore(collection, drops: call.has("--drop"), context)
+            indexes[collection.name.text] = collection.metadata["indexes"]?.array?.compactMap(\.document)
+        }
+        if let oplog = plan.oplog { try replay(oplog, indexes: &indexes, context) }
+        for (text, all) in indexes.sorted(by: { $0.key < $1.key }) {
+            let specs = all.filter { $0["name"] != "_id_" }.map(BSONValue.document)
+            guard !specs.isEmpty, let name = try? Namespace(parsing: text) else { continue }
+            try print("restoring indexes for collection \(text) from metadata")
+            _ = try command(
+                ["createIndexes": .string(name.collection), "indexes": .array(specs)], on: name.database,
+                at: context.span)
+        }
+        let failed = plan.collections.reduce(0) { $0 + $1.documents.count } - restored
+        try print("\(restored) document(s) restored successfully. \(failed) document(s) failed to restore.")
+    }
+
+    /// Returns the number of inserted documents. One that exists already stays as it is.
+    private mutating func restore(_ collection: RestorePlan.Collection, drops: Bool, _ context: HostContext)
+        throws(Interruption) -> Int
+    {
+        let name = collection.name
+        let subject = BSONValue.string(name.collection)
+        let existing = try documents(
+            [("listCollections", 1), ("filter", ["name": subject])], on: name.database, "$cmd.listCollections",
+            context.span)
+        if !existing.isEmpty {
+            try print(
+                drops
+                    ? "dropping collection \(name) before restoring"
+                    : "restoring to existing collection \(name) without dropping")
+            if drops { _ = try command(["drop": subject], on: name.database, at: context.span) }
+        }
+        if existing.isEmpty || drops {
+            var create: BSONDocument = ["create": subject]
+            create.append(fieldsOf: collection.metadata["options"]?.document ?? [:])
+            _ = try command(create, on: name.database, at: context.span)
+        }
+        try print("restoring \(name) from \(collection.file)")
+        var errors: [String] = []
+        for start in stride(from: 0, to: collection.documents.count, by: Self.restoreBatch) {
+            let batch = collection.documents[start...].prefix(Self.restoreBatch).map(BSONValue.document)
+            let reply = try command(
+                ["insert": subject, "documents": .array(batch), "ordered": false], on: name.database, at: context.span)
+            errors += (reply["writeErrors"]?.array ?? []).map { $0.document?["errmsg"]?.string ?? "" }
+        }
+        for error in errors.prefix(Self.maxPrintedRestoreErrors) { try print("continuing through error: \(error)") }
+        let inserted = collection.documents.count - errors.count
+        try print("finished restoring \(name) (\(counted(inserted, "document")), \(counted(errors.count, "failure")))")
+        if case .timestamp(let time)? = collection.metadata["dumpedAt"] {
+            try markBackups(context) { marks in
+                marks.restored = time
+                if drops || existing.isEmpty { marks.replayed = nil }
+            }
+        }
+        return inserted
+    }
+
+    private mutating func replay(
+        _ oplog: [BSONDocument], indexes: inout [String: [BSONDocument]], _ context: HostContext
+    ) throws(Interruption) {
+        try print("replaying oplog")
+        let entries = oplog.filter { $0["op"] != "n" && $0["ns"]?.string?.hasPrefix("config.") != true }
+        let writes = entries.filter { !Self.postponesIndex(of: $0, in: &indexes) }.map(BSONValue.document)
+        for start in stride(from: 0, to: writes.count, by: Self.restoreBatch) {
+            _ = try command(
+                ["applyOps": .array(Array(writes[start...].prefix(Self.restoreBatch)))], on: "admin", at: context.span)
+        }
+        try print("applied \(entries.count) oplog entries")
+    }
+
+    /// Updates the indexes that are still to be built. Returns true if nothing else is to be done for the entry.
+    private static func postponesIndex(of entry: BSONDocument, in indexes: inout [String: [BSONDocument]]) -> Bool {
+        guard entry["op"] == "c", var object = entry["o"]?.document, let subject = object.firstValue?.string else {
+            return false
+        }
+        let name = String((entry["ns"]?.string ?? "").prefix { $0 != "." }) + "." + subject
+        switch object.firstKey {
+        case "createIndexes":
+            object["createIndexes"] = nil
+            indexes[name] = (indexes[name] ?? []).filter { $0["name"] != object["name"] } + [object]
+            return true
+        case "dropIndexes": indexes[name]?.removeAll { $0["name"] == object["index"] }
+        case "drop": indexes[name] = nil
+        case "renameCollection": indexes[object["to"]?.string ?? ""] = indexes.removeValue(forKey: subject)
+        default: break
+        }
+        return false
+    }
+}
