@@ -123,8 +123,8 @@ def test_a_solution_stays_folded(author):
 
 
 @pytest.mark.parametrize(("answers", "correct"), [
-    (["db.pets.find({}, { _id: 0 }).sort({ age: -1 })", "db.pets.deleteOne({ _id: 2 })", "2"], 3),
-    (["db.pets.find()", "db.pets.deleteOne({ _id: 1 })", "3"], 0),
+    (["db.pets.find({}, { _id: 0 }).sort({ age: -1 })", "db.pets.deleteOne({ _id: 2 })", "db.pets.find().count()"], 3),
+    (["db.pets.find()", "db.pets.deleteOne({ _id: 1 })", "db.pets.countDocuments({ age: 7 })"], 0),
 ])
 def test_a_sheet_becomes_graded_exercises(author, answers, correct):
     author.save(PETS, "book/pets.json")

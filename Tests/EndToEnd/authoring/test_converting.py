@@ -37,7 +37,7 @@ FORMS = {
         + block("js", 'const { MongoClient } = require("Text4")', FIND) + block("output", "Text5"), 1),
     "placeholders": (CODE + block("js", "db.COLLECTION_NAME.find()", "db.a.find(<Text1>)", "db.a.find(Text2)"), 1),
     "Liquid": (f"Text1\n\n{{% highlight javascript %}}\n> {INSERT}\n{{% endhighlight %}}\n\nText2\n", 1),
-    "MDX": (f"import A from 'a';\n\n:::tip Text1\nText2\n:::\n\n<details>\n<summary>Text3</summary>\n\n{CODE}</details>", 1),
+    "MDX": (f"import A from 'a';\n\n:::tip Text1\nText2\n:::\n\n<details>\n<summary>Text3</summary>\n\n{CODE}</details>", 0),
     "MkDocs": (f"!!! note\n    Text1\n\n    ```js\n    var n = 1\n    ```\n\nText2\n\n{CODE}", 2),
     "undeclared variables": (block("js", "age=7") + "Text1\n\n" + block("js", "db.pets.find({ age })"), 2),
     "replica set": (block("", "conf=rs.conf()", "rs.status()", INSERT), 3),
@@ -104,7 +104,7 @@ def test_overwrites_nothing(author, tmp_path, existing):
 
 def test_runs_nothing_outside_the_sandbox(author, tmp_path):
     author.save(INSERT, "seed.js")
-    assert "runs 1 of 2" in author.convert(CODE + block("shell", "touch made") + block("js", 'load("seed.js")'))
+    assert "runs 1 of 3" in author.convert(CODE + block("shell", "touch made") + block("js", 'load("seed.js")'))
     assert list(tmp_path.rglob("made")) == []
 
 

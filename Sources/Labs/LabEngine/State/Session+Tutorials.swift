@@ -16,13 +16,11 @@ extension Session {
     /// Whether a process that was started on a host has joined a replica set.
     package var hasStartedSet: Bool { state.sandbox.cluster.servers.processes.contains { $0.place != nil } }
 
-    /// Those of the names that no collection or view has. Without a database, looks in all of them.
-    package func missingCollections(_ names: [String], in database: String?) -> [String] {
+    /// The databases that have a collection or a view with this name.
+    package func databases(with collection: String) -> [String] {
         let cluster = state.sandbox.cluster
-        let known = (cluster.shards.flatMap(\.collections.names) + cluster.catalog.views.names).filter {
-            $0.database == database ?? $0.database
-        }
-        return names.filter { name in !known.contains { $0.collection == name } }
+        return (cluster.shards.flatMap(\.collections.names) + cluster.catalog.views.names)
+            .filter { $0.collection == collection }.map(\.database)
     }
 
     /// The attributes of an exercise with this answer; nil if it fails, finds nothing, or is no query or write.
@@ -32,7 +30,7 @@ extension Session {
         guard run.error == nil, let trace = run.result.trace, !answer.contains(/explain\(|\$sample\b/) else {
             return nil
         }
-        let rows = run.returnsData ? run.value?.rows.filter { !$0.isNull } ?? [] : []
+        let rows = run.returnsData ? run.value?.rows.filter { !$0.isNull && $0.double != 0 } ?? [] : []
         guard trace.mayHaveWritten || !rows.isEmpty && !run.commands.isEmpty else { return nil }
         let command = run.commands.last ?? [:]
         let stages = command["pipeline"]?.array?.compactMap(\.document) ?? []

@@ -114,6 +114,7 @@ struct ComposeReader {
                 if contents == nil { omit("the missing file `\(path)`") }
                 container.environment.merge(ComposeVariables(file: contents ?? "").values) { own, _ in own }
             }
+        case "deploy": if value["replicas"]?.text ?? "1" != "1" { omit("`deploy.replicas`") }
         case "links":
             for link in try texts(value) where Set(link.split(separator: ":")).count > 1 {
                 omit("the alias in `\(link)`")

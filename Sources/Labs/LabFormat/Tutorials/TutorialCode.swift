@@ -88,7 +88,7 @@ package struct TutorialCode {
         let isTranscript = lines.contains { Self.withoutPrompt($0).map(Self.isCommand) == true }
         let hasJavaScript =
             Self.scriptLanguages.contains(language) || isTranscript
-            || lines.contains { Self.usesDatabase($0) || $0.starts(with: /(?:var |let |const )?\w+ = ./) }
+            || lines.contains { Self.usesDatabase($0) || $0.starts(with: /(?:var|let|const) \w+ = |\w+ = [\[{]/) }
         var rest = lines[...]
         var comments: [String] = []
         var isInComment = false
@@ -192,7 +192,7 @@ package struct TutorialCode {
 
     /// Results such as `{ ok: 1 }` and `WriteResult(...)` parse too, so a line must also start like a statement.
     private static func isCommand(_ line: String) -> Bool {
-        if usesDatabase(line) || line == "it" { return true }
+        if usesDatabase(line) || line == "it" || line == "help" { return true }
         let name = line.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
         guard name.first?.isLetter == true, !["exit", "quit"].contains(name) else { return false }
         let next = line.dropFirst(name.count).trimmed

@@ -65,8 +65,8 @@ package struct ConvertedTutorial {
         var played = hasOwnSandbox ? play(sandbox: nil) : cluster.sandbox.flatMap(play)
         if !hasOwnSandbox, played?.runner.hasStartedSet != true {
             if cluster.usesCluster {
-                // The first failures show why.
-                findings = Array(played?.runner.report.findings.prefix(findings.count + 5) ?? findings[...])
+                // The failures on its own cluster show why.
+                findings += played?.runner.report.findings.filter(\.isSkip) ?? []
                 findings.insert(cluster.fallbackFinding, at: 0)
             }
             played = play(sandbox: nil)

@@ -44,7 +44,7 @@ struct ShownResult {
         guard !isError else { return false }
         if command.isCommandLine { return !["db.", "rs.status", "sh.status"].contains(where: command.code.contains) }
         return command.code.starts(
-            with: /use\b|rs\.(?:initiate|add|reconfig)|sh\.(?:addShard|enableSharding|shardCollection)\(/)
+            with: /use\b|help|show d|rs\.(?:initiate|add|reconfig)|sh\.(?:addShard|enableSharding|shardCollection)\(/)
             || command.code.prefix(100).contains(/\.(?:insert\w*|createIndex)\(/)
     }
 
@@ -54,8 +54,11 @@ struct ShownResult {
         return ExpectedOutput(text: pattern).matches(printed) ? pattern : nil
     }
 
-    /// The first lines that differ. Of a replica set's status, only the states count.
+    /// The first lines that differ. Of a replica set's status, only the states count, and a plan may be shown by its stages.
     func difference(from printed: String) -> String? {
+        let stages = text.utf8.count < 80 && !text.contains(where: \.isNumber) ? text.matches(of: /[A-Z_]{4,}/) : []
+        let plan = printed.split(separator: "rejectedPlans").first ?? ""
+        if !stages.isEmpty, stages.allSatisfy({ plan.contains("stage: '\($0.output)'") }) { return nil }
         func essence(_ text: String) -> String {
             guard text.contains("stateStr") else { return text }
             return text.matches(of: /stateStr\W+?["']([\w\/ ()]+)["']/).map(\.1).sorted().joined(separator: ", ")

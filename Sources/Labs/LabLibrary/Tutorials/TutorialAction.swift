@@ -30,7 +30,7 @@ struct TutorialTranslator {
             let remedy = command.code.hasPlaceholder ? Self.placeholderRemedy : "Rewrite the line without that."
             return [.skip(reason: command.code.hasPlaceholder ? Self.placeholder : error.message, remedy: remedy)]
         }
-        if command.code.contains(/\s<\w[\w -]*>/), !isIncidental(command.code) {
+        if command.code.contains(/[\s\/=:@]<\w[\w -]*>/), !isIncidental(command.code) {
             return [.skip(reason: Self.placeholder, remedy: Self.placeholderRemedy)]
         }
         if hasHosts, !commands.contains(where: { $0.words.first == "mongoimport" }) { return [.run(command.code)] }
@@ -60,7 +60,7 @@ struct TutorialTranslator {
 
     /// Whether nothing depends on a command line, so that it may be skipped without a finding.
     func isIncidental(_ line: String) -> Bool {
-        line.split { "|;&".contains($0) }.allSatisfy { part in
+        line.replacing(/"[^"]*"|'[^']*'/, with: "").split { "|;&".contains($0) }.allSatisfy { part in
             let words = part.split(whereSeparator: \.isWhitespace).map { String($0) }.drop { $0 == "sudo" }
             guard let name = words.first, !words.contains("--version") else { return true }
             let verb = name.hasPrefix("docker") ? words.dropFirst().first { $0 != "compose" } : nil

@@ -7,6 +7,7 @@ struct TutorialReport {
         let line: Int
         var problem: String
         let remedy: String
+        var isSkip: Bool = false
 
         /// The comment that stays in the lab until its author removes it.
         var comment: String {
@@ -22,6 +23,7 @@ struct TutorialReport {
     var unnecessary: Int = 0
     var folded: Int = 0
     var exercises: Int = 0
+    var ungradedLines: [Int] = []
     var equalResults: Int = 0
 
     /// The verdict, and the counts.
@@ -35,7 +37,7 @@ struct TutorialReport {
             ? "The lab may not show what the tutorial teaches: \(counted(findings.count, "problem")) to repair."
             : equalResults > 0
                 ? "No problems were found, and the sandbox reproduces \(counted(equalResults, "result"))."
-                : "No problems were found, but the tutorial shows no result to compare. Play the lab to check it."
+                : "No problems were found, but no result was compared. Play the lab to check it."
         let others = [(unnecessary, "not needed"), (folded, "folded"), (skipped, "skipped")].filter { $0.0 > 0 }
             .map { "\($0) \($1)" }
         return "\(verdict)\nThe sandbox runs \(runnable) of \(counted(total, "command")) in \(path)"
@@ -44,6 +46,10 @@ struct TutorialReport {
     }
 
     func notes(on path: String) -> [String] {
-        findings.sorted { $0.line < $1.line }.map { "\(path):\($0.line): \($0.problem)\n  \($0.remedy)" }
+        let ungraded =
+            "These lines are not exercises, because they fail, find nothing or insert sample data: "
+            + ungradedLines.map(String.init).joined(separator: ", ") + "."
+        return findings.sorted { $0.line < $1.line }.map { "\(path):\($0.line): \($0.problem)\n  \($0.remedy)" }
+            + (ungradedLines.isEmpty ? [] : [ungraded])
     }
 }

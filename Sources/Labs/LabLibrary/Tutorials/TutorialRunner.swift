@@ -15,8 +15,14 @@ struct TutorialRunner {
     /// The index of each missing collection's finding.
     private(set) var missingCollections: [String: Int] = [:]
 
+    /// HostUnreachable, AlreadyInitialized, CommandNotFound and NotWritablePrimary.
+    private static let wrongServerErrors: Set<Int32> = [6, 23, 59, 10107]
+
     /// - Parameter note: What learners read.
     mutating func add(_ finding: TutorialReport.Finding, note: String = "") {
+        // A command may already have failed on the tutorial's own cluster.
+        let isKnown = finding.isSkip && report.findings.contains { $0.isSkip && $0.line == finding.line }
+        guard !isKnown else { return draft.add(nil, [note]) }
         report.findings.append(finding)
         draft.add(nil, [finding.comment, "", note])
     }
@@ -46,7 +52,7 @@ struct TutorialRunner {
     mutating func skip(line: Int, _ reason: String, _ remedy: String) {
         report.skipped += 1
         add(
-            .init(line: line, problem: "does not run: \(reason)", remedy: remedy),
+            .init(line: line, problem: "does not run: \(reason)", remedy: remedy, isSkip: true),
             note: "*This command does not run in the sandbox, so later results may differ:* `` \(reason) ``")
     }
 
@@ -109,7 +115,13 @@ struct TutorialRunner {
         let again = "Correct this line or one that it depends on, and convert again."
         for case .refused(let refusal) in effects { return (refusal.message, again) }
         if let error, !shown.expects(error) {
-            return (String(error.text.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(300)), again)
+            let reason = error.text.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(300)
+            let connect =
+                "Before it, connect to the right server with `mongosh --port PORT` or `docker exec -it NAME mongosh`, and convert again."
+            return (
+                String(reason),
+                Self.wrongServerErrors.contains(error.code ?? 0) && translator.hasHosts ? connect : again
+            )
         }
         // Lint also finds unknown names in code that has not run, such as the body of a function.
         guard case .success(let program) = Parser.parseBlock(code) else {
@@ -127,7 +139,7 @@ struct TutorialRunner {
         let names = code.prefix(1_000).matches(of: read).compactMap { $0.1 ?? $0.2 ?? $0.3 }.map { String($0) }
         let database = code.contains("DB(") || HostScript.starts(code) ? nil : session.state.database
         guard !["admin", "config", "local"].contains(where: { database.map($0.elementsEqual) ?? code.contains($0) }),
-            let name = session.missingCollections(names, in: database).first
+            let name = names.first(where: { !session.databases(with: $0).contains { $0 == database ?? $0 } })
         else { return false }
         let fullName = [database, name].compactMap(\.self).joined(separator: ".")
         let note = "*The collection `\(fullName)` does not exist at this point.*"
@@ -142,8 +154,8 @@ struct TutorialRunner {
         missingCollections[fullName] = report.findings.count
         let file = translator.cluster.find(name + ".json") ?? translator.cluster.find(name + ".csv") ?? "FILE"
         let edit =
-            session.missingCollections([name], in: nil).isEmpty
-            ? "use DATABASE" : "mongoimport -d \(database ?? "DATABASE") -c \(name) --file \(file)"
+            session.databases(with: name).first.map { "use \($0)" }
+            ?? "mongoimport -d \(database ?? "DATABASE") -c \(name) --file \(file)"
         add(
             .init(
                 line: line, problem: "reads \(fullName), which does not exist.",

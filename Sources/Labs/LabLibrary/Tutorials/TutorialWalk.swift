@@ -10,6 +10,7 @@ struct TutorialWalk {
     private(set) var context: String = ""
     /// Whether the last commands have become an exercise.
     private(set) var isAfterExercise: Bool = false
+    private(set) var titles: Set<String> = []
 
     /// - Parameter progress: Receives the line of each block.
     mutating func run(progress: (Int) -> Void) {
@@ -76,6 +77,7 @@ struct TutorialWalk {
             }
             isAfterExercise = false
             runner.convert(command, language: code.language, shown: result(of: command, isLast: commands.isEmpty))
+            if isAsked, command.isQuery { runner.report.ungradedLines.append(command.line) }
         }
         if !code.commands.isEmpty { context = "" }
     }
@@ -94,7 +96,7 @@ struct TutorialWalk {
         else { return false }
         runner.report.exercises += 1
         runner.report.runnable += commands.count
-        let title = "Exercise \(runner.report.exercises)".quoted
+        let title = exerciseTitle().quoted
         runner.draft.add(block: (["exercise"] + attributes + ["points=1", title]).joined(separator: " "), "")
         runner.draft.add(block: "exercise answer", answer)
         let shown = result(of: last, isLast: true)
@@ -108,6 +110,17 @@ struct TutorialWalk {
         runner.draft.add("", last.below)
         (context, isAfterExercise) = ("", true)
         return true
+    }
+
+    /// The start of the question, which is unique in the lab.
+    private mutating func exerciseTitle() -> String {
+        let lines = context.split(separator: "\n").map(String.init)
+        let question = lines.last(where: Self.isNumbered) ?? lines.last ?? ""
+        let words = question.split { $0.isWhitespace || "*`\"\\{}<>".contains($0) }.drop {
+            !$0.contains(where: \.isLetter)
+        }
+        let title = words.prefix(12).joined(separator: " ") + (words.count > 12 ? " \u{2026}" : "")
+        return !title.isEmpty && titles.insert(title).inserted ? title : "\(title) (\(runner.report.exercises))".trimmed
     }
 
     /// A fold with headings or command lines is a section of the tutorial, which is opened. Others stay folded.
@@ -128,6 +141,7 @@ struct TutorialWalk {
             runner.convert(command, language: "", shown: ShownResult([]))
         }
         if makesExercises, addExercise(queries) { return }
+        if makesExercises { runner.report.ungradedLines += queries.prefix(1).map(\.line) }
         addFolded(summary, pieces)
         let session = runner.session
         for command in queries {
