@@ -91,6 +91,7 @@ package enum TypedLine: Sendable, Hashable {
 
     /// Whether the line exits mongosh: `exit`, `quit()`, `exit(0);`. A non-zero exit code is left to the shell.
     private static func isExit(_ line: String) -> Bool {
+        guard line.utf8.count <= 64 else { return false }
         var words = line.split { $0 == "(" || $0 == ")" || $0 == ";" || $0 == " " }
         if words.count == 2, Int(words[1]) == 0, line.contains("(") { words.removeLast() }
         return words == ["exit"] || words == ["quit"]

@@ -16,6 +16,9 @@ final class ConcurrencyMiddleware: RouterMiddleware {
     /// The limit per person. Over HTTP/2, a browser requests all images of a lab at once.
     private static let maxRequests = 128
     private static let maxTotalUploadBytes = 128 << 20
+    /// More than a browser opens over HTTP/1. Each further one delays a person's next request.
+    private static let maxUndelayedRequests: Int = 7
+    private static let maxDelaySeconds: Int = 2
 
     private let usages = Mutex<[PersonID: Usage]>([:])
 
@@ -27,7 +30,18 @@ final class ConcurrencyMiddleware: RouterMiddleware {
         let bytes: Int = context.knownMembership == nil ? 0 : Self.uploadBytes(of: request)
         if let refusal = admit(person, uploading: bytes) { throw SiteError(.tooManyRequests, refusal) }
         defer { release(person, uploading: bytes) }
+        let excess = usages.withLock { $0[person]?.requests ?? 0 } - Self.maxUndelayedRequests
+        if excess > 0, Self.mayDelay(route: context.endpointPath ?? "") {
+            try await Task.sleep(for: min(.milliseconds(100 * excess), .seconds(Self.maxDelaySeconds)))
+        }
         return try await next(request, context)
+    }
+
+    /// A page requests its files all at once, and a draft must not miss its deadline.
+    private static func mayDelay(route: String) -> Bool {
+        !route.split(separator: "/").contains {
+            ["files", ImageRoutes.folder, Thumbnails.fileName, DraftRoutes.part].contains(String($0))
+        }
     }
 
     private static func uploadBytes(of request: Request) -> Int {

@@ -82,7 +82,10 @@ package struct FormFields: Sendable {
     }
 
     private static func digit(_ byte: UInt8?) -> UInt8? {
-        byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
+        guard let byte else { return nil }
+        if byte >= 0x30, byte <= 0x39 { return byte - 0x30 }
+        let lowercase = byte | 0x20
+        return lowercase >= 0x61 && lowercase <= 0x66 ? lowercase - 0x57 : nil
     }
 }
 
