@@ -63,24 +63,25 @@ package struct QueryNetwork {
         load: Int, query: Int, rate: Double, visits: [(slot: Int, service: Double)], error: CommandError?
     )
 
-    private let stations: [QueryStation]
+    private let stations: [(cores: Int, roundTrip: Double, backlog: Double, batches: Double, maintenance: Double)]
     private let clients: [Double]
     private let streams: [Stream]
     private let minLatency: Double
     private var fractions: [Double]
-    package private(set) var pressures: [QueryPressure] = []
+    package private(set) var pressures: [QueryPressure]
 
     /// `clients` are by load, and `stations` by shard slot.
     package init(_ streams: [Stream], clients: [Double], on stations: [QueryStation], minLatency: Double) {
         self.streams = streams
         self.clients = clients
-        self.stations = stations
+        self.stations = stations.map { ($0.cores, $0.roundTrip, $0.backlog, $0.batches, $0.maintenance) }
+        pressures = stations.map { _ in QueryPressure() }
         self.minLatency = minLatency
         fractions = clients.map { _ in 1 }
         guard !fits(fractions) else { return }
         // Loads that share a shard slow down together, each according to its clients. Then each takes what is left.
         for _ in 0..<(clients.count > 1 ? 3 : 0) {
-            let weights = zip(clients, demand).map { $0 / max($1, 1e-3) }
+            let weights = clients.indices.map { clients[$0] / max(demand(of: $0), 1e-3) }
             let smallest = weights.min() ?? 1
             maximise { scale in weights.map { min(1, scale * $0 / smallest) } }
         }
@@ -97,7 +98,8 @@ package struct QueryNetwork {
         var flow = QueryFlow()
         flow.rates = stations.map { _ in 0 }
         var tails: [(seconds: Double, rate: Double)] = []
-        for stream in streams where stream.load == load && stream.query == query {
+        for index in streams.indices where streams[index].load == load && streams[index].query == query {
+            let stream = streams[index]
             let rate = stream.rate * fractions[load]
             flow.offered += stream.rate
             guard stream.error == nil else {
@@ -107,11 +109,13 @@ package struct QueryNetwork {
             }
             guard rate > 0 else { continue }
             flow.answered += rate
-            flow.mean += (latency(of: stream) { $0.wait } - flow.mean) * rate / flow.answered
+            flow.mean += (latency(ofStream: index) { $0.wait } - flow.mean) * rate / flow.answered
             for visit in stream.visits { flow.rates[visit.slot] += rate }
             // Waits for a core are exponential, and each shard that is asked is another chance of a long one.
             let odds = Double(stream.visits.count) / 0.05
-            let tail = latency(of: stream) { $0.backlog + $0.waitIfBusy * Arithmetic.log(max(1, $0.waitChance * odds)) }
+            let tail = latency(ofStream: index) {
+                $0.backlog + $0.waitIfBusy * Arithmetic.log(max(1, $0.waitChance * odds))
+            }
             tails.append((tail, rate))
         }
         var slower = 0.0
@@ -122,16 +126,19 @@ package struct QueryNetwork {
         return flow
     }
 
-    private func latency(of stream: Stream, wait: (QueryPressure) -> Double) -> Double {
-        stream.visits.reduce(minLatency) {
+    /// Takes an index, because copying a stream is slow.
+    private func latency(ofStream index: Int, wait: (QueryPressure) -> Double) -> Double {
+        streams[index].visits.reduce(minLatency) {
             max($0, stations[$1.slot].roundTrip + $1.service + wait(pressures[$1.slot]))
         }
     }
 
-    /// The clients that each load would need for its full rates at the current latencies.
-    private var demand: [Double] {
-        var demand = clients.map { _ in 0.0 }
-        for stream in streams { demand[stream.load] += stream.rate * latency(of: stream) { $0.wait } }
+    /// The clients that a load would need for its full rates at the current latencies.
+    private func demand(of load: Int) -> Double {
+        var demand = 0.0
+        for index in streams.indices where streams[index].load == load {
+            demand += streams[index].rate * latency(ofStream: index) { $0.wait }
+        }
         return demand
     }
 
@@ -150,25 +157,27 @@ package struct QueryNetwork {
     private mutating func fits(_ trial: [Double]) -> Bool {
         fractions = trial
         var moments = stations.map { _ in (first: 0.0, second: 0.0) }
-        for stream in streams {
-            for (slot, service) in stream.visits {
-                let busy = stream.rate * trial[stream.load] * service
+        for index in streams.indices {
+            let rate = streams[index].rate * trial[streams[index].load]
+            for (slot, service) in streams[index].visits {
+                let busy = rate * service
                 moments[slot].first += busy
                 moments[slot].second += busy * service
             }
         }
         WorkMeter.spend(1 + streams.count * stations.count / 64)
-        pressures = zip(stations, moments).map { station, moment in
+        for slot in stations.indices {
+            let (station, moment) = (stations[slot], moments[slot])
             let cores = Double(station.cores)
             let total = moment.first / cores + station.batches + station.maintenance
             let offered = min(total, Self.maxUtilisation) * cores
             // Lee and Longton's approximation for M/G/c: the M/M/c wait with the mean residual service time.
             let residual = moment.first > 0 ? moment.second / moment.first / 2 : 0
-            return QueryPressure(
+            pressures[slot] = QueryPressure(
                 share: moment.first / cores, waitChance: Queueing.erlangC(servers: station.cores, offeredLoad: offered),
                 waitIfBusy: residual / (cores - offered),
                 backlog: max(0, station.backlog + (total - 1) * Self.step.inSeconds))
         }
-        return demand.enumerated().allSatisfy { $1 * trial[$0] <= clients[$0] }
+        return clients.indices.allSatisfy { demand(of: $0) * trial[$0] <= clients[$0] }
     }
 }

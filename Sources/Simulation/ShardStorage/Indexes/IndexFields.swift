@@ -22,6 +22,7 @@ package struct IndexFields: Sendable {
     }
 
     let fields: [Field]
+    let directions: [Int]
     package let paths: [[String]]
     package let collation: Collation
     private let hash: HashedKeyFunction
@@ -55,6 +56,7 @@ package struct IndexFields: Sendable {
             throw .location(31303, "A maximum of one index field is allowed to be hashed")
         }
         self.fields = fields
+        directions = fields.map { $0.isDescending ? -1 : 1 }
         paths = fields.map(\.path)
         self.hash = hash
         self.collation = collation
@@ -65,8 +67,6 @@ package struct IndexFields: Sendable {
         plainName = fields[0].path.count == 1 ? ascendingName : nil
         hashedName = isSingle && fields[0].isHashed && fields[0].path.count == 1 ? fields[0].name : nil
     }
-
-    var directions: [Int] { fields.map { $0.isDescending ? -1 : 1 } }
 
     /// The key bytes of fields that are missing in a document.
     func nullKey(of fields: some Sequence<Field>) -> [UInt8] {
@@ -85,10 +85,15 @@ package struct IndexFields: Sendable {
             let value = document[hashedName] ?? .null
             if case .array = value {} else { return .one(IndexKey(KeyString(.int64(hash(value))))) }
         }
+        if fields.allSatisfy({ $0.path.count == 1 && !$0.isHashed }) {
+            let values = fields.map { document[$0.name] ?? .null }
+            if values.allSatisfy({ $0.array == nil }) {
+                return .one(IndexKey(KeyString(collation.keys(values), directions: directions)))
+            }
+        }
         let found = try KeyRows(paths, of: document)
         let isHashed = fields.contains(where: \.isHashed)
         if isHashed { try checkHashed(found.arrays) }
-        let directions = directions
         var keys: Set<IndexKey> = []
         for values in found.rows {
             let row = collation.keys(values)
