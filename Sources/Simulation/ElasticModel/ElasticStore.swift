@@ -9,7 +9,7 @@ package struct ElasticStore: Subsystem, Sendable {
     package var assumesPodBehavior = false
     package var outbox = Outbox<ElasticEvent>()
     package internal(set) var nodes: NodeRegistry
-    package internal(set) var data = PartitionMap()
+    package internal(set) var data: PartitionMap = .empty
     package internal(set) var rebalancing = RebalancerState()
     package internal(set) var scaling = ScalerRegistry()
     var manager = ElasticManager()

@@ -120,4 +120,17 @@ import Testing
         #expect(Micros.seconds(Double.infinity) == .max)
         #expect(Micros.seconds(Double.nan) == 0)
     }
+
+    @Test(arguments: [2, 50, 1_000] as [UInt64])
+    func aSeriesKeepsEverySample(odds: UInt64) {
+        var (generator, series) = (Generator(seed: odds), Series())
+        var (times, values) = ([Micros](), [Double]())
+        for _ in 0..<2_000 {
+            times.append((times.last ?? 0) + (generator.below(odds) == 0 ? 0 : 10))
+            values.append(generator.below(odds) == 0 ? Double(generator.below(3)) : values.last ?? 1)
+            series.append(at: times[times.count - 1], values[values.count - 1])
+        }
+        #expect(series.points().map(\.time) == times)
+        #expect(series.values() == values)
+    }
 }

@@ -26,6 +26,10 @@ struct StepPlanner {
     /// The step's written questions that have not been planned yet.
     private var written: [WrittenQuestion]
 
+    private static let texts: SourceCache<String> = SourceCache()
+    private static let scripts: SourceCache<Result<CheckScript, SyntaxDiagnostic>> = SourceCache()
+    private static let commandLists: SourceCache<[String]> = SourceCache()
+
     init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
         self.lab = lab.id
         scene = lab.scene?.name
@@ -44,6 +48,7 @@ struct StepPlanner {
 
     mutating func plan() throws(SessionError) -> StepPlan {
         var nodes: [PlannedNode] = []
+        nodes.reserveCapacity(step.nodes.count)
         for node in step.nodes {
             if case .view(let block) = node, dashboard?.blocks.contains(block) == true { continue }
             nodes.append(try planned(node))
@@ -75,7 +80,7 @@ struct StepPlanner {
         sources += variants.flatMap(\.solutions).map(\.source.text)
         sources += step.checks.map(\.source.text)
         sources += step.goals.map(\.value.text)
-        return sources.map(words.shell).joined(separator: "\n")
+        return Self.texts.value(for: sources.map(words.shell).joined(separator: "\n")) { $0 }
     }
 
     /// The methods that `help: words` lists. Empty in challenge and expert mode, where the learner must find them.
@@ -111,7 +116,9 @@ struct StepPlanner {
     /// In expert mode the commands are not shown, and so have no blanks and no numbers.
     private mutating func shell(_ block: ShellBlock) throws(SessionError) -> ShellPlan {
         let complete = words.shell(block.fragment.filled)
-        let solution = try parsed(block.line) { () throws(SyntaxDiagnostic) in try CommandSplit.commands(complete) }
+        let solution = try parsed(block.line) { () throws(SyntaxDiagnostic) in
+            try Self.commandLists.value(for: complete, derive: CommandSplit.commands)
+        }
         let output = block.output.map { ExpectedOutput(text: words.text($0.text), line: block.line) }
         guard mode != .expert else {
             return ShellPlan(commands: [], blanks: [], solution: solution, expectedOutput: output)
@@ -139,7 +146,9 @@ struct StepPlanner {
         let source = words.shell(block.source.text)
         var check = CheckPlan(
             kind: block.kind, title: words.text(block.title), points: block.points,
-            script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
+            script: try parsed(block.line) { () throws(SyntaxDiagnostic) in
+                try Self.scripts.value(for: source, derive: CheckScript.parse).get()
+            },
             line: block.line)
         check.isSecret = secrets.contains(where: block.source.text.hasName) || variants.count > 1 && source.readsCause
         check.shows = block.shows
@@ -292,8 +301,10 @@ extension StepPlanner {
     private func route(
         _ name: String, _ isOwn: Bool, _ source: String, fails: [String], line: Int
     ) throws(SessionError) -> Route {
-        let text = words.shell(source)
-        let commands = try parsed(line) { () throws(SyntaxDiagnostic) in try CommandSplit.commands(text) }
+        let text = Self.texts.value(for: words.shell(source)) { $0 }
+        let commands = try parsed(line) { () throws(SyntaxDiagnostic) in
+            try Self.commandLists.value(for: text, derive: CommandSplit.commands)
+        }
         return Route(name: name, isOwn: isOwn, commands: commands, text: text, fails: fails, line: line)
     }
 

@@ -5,6 +5,9 @@ import SimKernel
 ///
 /// A key's partition is its hash modulo the number of partitions and never changes; only partitions move.
 package struct PartitionMap: Sendable {
+    /// Sandboxes that never use their map share its storage.
+    static let empty: PartitionMap = PartitionMap()
+
     static let countLimit: Int64 = 4_096
     static let defaultCount = 1_024
     /// The maximum number of keys per insert.

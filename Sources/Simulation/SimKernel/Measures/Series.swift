@@ -1,13 +1,13 @@
 /// A measured value over virtual time, with every sample.
 ///
-/// Samples are in order of time. Windows are half-open, `[from, to)`. Copying is cheap (see `PersistentArray`).
+/// Samples are in order of time. Windows are half-open, `[from, to)`. Copying is cheap, because copies share full blocks.
 package struct Series: Sendable, Hashable {
     package struct Point: Sendable, Hashable {
         package let time: Micros
         package let value: Double
     }
 
-    private var points = PersistentArray<Point>()
+    private var points = Points()
 
     package init() {}
 
@@ -20,7 +20,7 @@ package struct Series: Sendable, Hashable {
     }
 
     /// The samples in the window, found in O(log n).
-    package func points(from: Micros = .min, to: Micros = .max) -> Slice<PersistentArray<Point>> {
+    package func points(from: Micros = .min, to: Micros = .max) -> Slice<Points> {
         let low = firstIndex(notBefore: from)
         let high = to == .max ? points.count : firstIndex(notBefore: to)
         return points[low..<Swift.max(low, high)]

@@ -74,7 +74,8 @@ extension Cluster {
                 firstOf: statement.matcher, sort: statement.sort, hint: effectiveHint(statement.hint))
             found = try findForSingleWrite(name, query, isUpsert: statement.isUpsert, request, &batch)
         }
-        let sharing = DocumentSharing.current
+        // A script replaces its result again and again, and the pool would keep every version.
+        let sharing = statement.update.isReplacement ? nil : DocumentSharing.current
         for document in found {
             do throws(CommandError) {
                 let changed = try statement.changed(document.document)
