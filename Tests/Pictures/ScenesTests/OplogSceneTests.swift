@@ -1,0 +1,49 @@
+import LabSandbox
+import ShardCluster
+import Testing
+
+@testable import Scenes
+
+@Suite struct OplogSceneTests {
+    private var playground: Playground = Playground(SandboxConfiguration(shards: 0, hosts: ["a", "b", "c", "spare"]))
+
+    init() throws {
+        try playground.run(
+            """
+            const start = host => servers.start(host, "mongod --replSet shop --bind_ip_all --oplogSize 1")
+            for (const host of "abc") start(host)
+            servers.start("spare", "mongod --replSet spare --bind_ip_all")
+            connect("spare").adminCommand({ replSetInitiate: {} })
+            db = connect("a")
+            rs.initiate({ _id: "shop", members: ["a", "b", "c"].map((host, _id) => ({ _id, host, priority: _id ? 0 : 1 })) })
+            wait("1m")
+            db.orders.insertOne({ _id: 1 })
+            """)
+    }
+
+    @Test(arguments: [false, true]) mutating func aMemberIsStaleOnlyIfNoOplogCoversIt(isOneEnlarged: Bool) throws {
+        if isOneEnlarged { try playground.run("connect('b').adminCommand({ replSetResizeOplog: 1, size: 990 })") }
+        try playground.run(
+            "servers.stop('c'); for (let i = 0; i < 20; i++) { db.orders.insertOne({ text: 'x'.repeat(1e5) }); sleep(5000) }")
+        let scene = playground.scene(OplogScene.self)
+        #expect(scene.rows.map(\.member.isStale) == [false, false, !isOneEnlarged])
+        #expect(scene.rows.map(\.member.size) == ["1 MB", isOneEnlarged ? "990 MB" : "1 MB", "1 MB"])
+        #expect((2_000_000...2_100_000).contains(scene.writes.reduce(0, +)))
+        playground.expectUsable(scene)
+        try playground.run("start('c'); wait('30s')")
+        #expect(playground.scene(OplogScene.self).rows[2].state == (isOneEnlarged ? "SECONDARY" : "RECOVERING"))
+    }
+
+    @Test mutating func aReplayPastTheDropIsAFailure() throws {
+        for input in [
+            "mongodump --host a", "wait('1h'); db.orders.drop(); wait('10m')", "mongorestore --host spare",
+            "mongodump --host a -d local -c oplog.rs -o log",
+        ] { try playground.run(input) }
+        let parts = ["shop", "spare", "test.orders"]
+        #expect(playground.scene(OplogScene.self, parts: parts).rows.map(\.member.documents) == [0, 0, 0, 1])
+        try playground.run("mongorestore --host spare --oplogReplay log")
+        let scene = playground.scene(OplogScene.self, parts: parts)
+        #expect(scene.caption == "The replay went too far: it repeated the drop on spare.")
+        playground.expectUsable(scene)
+    }
+}
