@@ -56,9 +56,9 @@ struct OplogDrawing {
     private func drawWrites() {
         canvas.text("writes", at: Point(0, chart.centre.y), .small, maxWidth: chart.x)
         let step = chart.width / Double(scene.writes.count)
-        let highest = Double(max(scene.writes.max() ?? 1, 1))
+        let highest = Double(OplogScene.fullBar(of: scene.writes))
         for (index, bytes) in scene.writes.enumerated() where bytes > 0 {
-            let height = max(3, (chart.height - 12) * Double(bytes) / highest)
+            let height = max(3, (chart.height - 12) * min(1, Double(bytes) / highest))
             let bar = Rect(chart.x + step * (Double(index) + 0.15), chart.maxY - 5 - height, step * 0.7, height)
             let isKept = scene.start + Int64(index + 1) * scene.barSeconds > scene.windowStart
             canvas.rect(bar, .solid, isKept ? .accent : .rule, radius: 1.5)

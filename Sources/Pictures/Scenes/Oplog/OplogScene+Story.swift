@@ -94,7 +94,7 @@ extension OplogScene {
             (time: start + Int64(index) * barSeconds, bytes: writes[index...].prefix(group).reduce(0, +))
         }
         let blocks = Array(" ▁▂▃▄▅▆▇█")
-        let highest = max(columns.map(\.bytes).max() ?? 1, 1)
+        let highest = Self.fullBar(of: columns.map(\.bytes))
         func line(_ name: String, _ cells: [Character]) -> String {
             let label = TerminalText.cleanLine(String(name.prefix(11)))
             return label + String(repeating: " ", count: max(1, 12 - label.count)) + String(cells)
@@ -102,7 +102,7 @@ extension OplogScene {
         func cells(upTo time: Int64) -> Int { max(0, columns.count { $0.time <= time } - 1) }
         var lines = [
             "From \(clock(start)) to \(clock(now)). The oplog holds the last \(reach).",
-            line("writes", columns.map { blocks[Int(($0.bytes * 8 + highest - 1) / highest)] }),
+            line("writes", columns.map { blocks[Int((min($0.bytes, highest) * 8 + highest - 1) / highest)] }),
             line("oplog", columns.indices.map { $0 < cells(upTo: windowStart) ? "·" : "═" }),
         ]
         for (name, time) in [("dump", backup), (set.accident?.word ?? "", set.accident.map { Int64($0.time.seconds) })]

@@ -79,6 +79,12 @@ package struct OplogScene: Scene {
 
     package var extraParts: [String] { collection.map { [$0.text] } ?? [] }
 
+    /// The bytes of a full bar. A single burst is cut off, so that it does not flatten all other bars.
+    static func fullBar(of bars: [Int64]) -> Int64 {
+        let highest = bars.filter { $0 > 0 }.sorted().suffix(2)
+        return min(highest.last ?? 1, 2 * (highest.first ?? 1))
+    }
+
     var windowStart: Int64 { self.set?.leader.window?.lowerBound ?? now }
     var backup: Int64? { self.set?.marks.dumped.map { Int64($0.seconds) } }
 

@@ -65,7 +65,7 @@ struct HostPlan: Sendable, Equatable {
     func name(of host: HostSnapshot) -> String { hosts.count { $0.host == host.host } > 1 ? host.address : host.host }
 
     var caption: String {
-        if let odd = hosts.first(where: { $0.keyProblem != nil }) {
+        if let odd = hosts.first(where: { $0.keyProblem != nil && !$0.isWorking }) {
             let problem = odd.key == .missing ? "runs without a key file" : "has a different key"
             return "\(name(of: odd)) \(problem), so the others will not accept it."
         }
@@ -92,7 +92,7 @@ struct HostPlan: Sendable, Equatable {
     var headlines: [Headline] { [Headline("\(processes) of \(hosts.count)", "Processes up", measure: "processes")] }
 
     var level: Level {
-        Level("Working processes", Double(hosts.count { [.primary, .secondary, .running].contains($0.state) }))
+        Level("Working processes", Double(hosts.count(where: \.isWorking)))
     }
 
     var table: SceneTable {
@@ -126,6 +126,8 @@ struct HostPlan: Sendable, Equatable {
 
 extension HostSnapshot {
     var address: String { port.map { "\(host):\($0)" } ?? host }
+
+    var isWorking: Bool { [.primary, .secondary, .running].contains(state) }
 
     var keyProblem: String? {
         guard state != .stopped else { return nil }

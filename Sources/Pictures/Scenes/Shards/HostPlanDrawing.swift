@@ -118,7 +118,7 @@ struct HostPlanDrawing {
     }
 
     private func drawHost(_ host: HostSnapshot, named name: String, in box: Rect, ink: Ink) {
-        let isWorking = [.primary, .secondary, .running].contains(host.state)
+        let isWorking = host.isWorking
         let label = "\(plan.name(of: host)), \(host.summary)"
         canvas.part(plan.name(of: host), label: label, ink: isWorking ? ink : nil, commands: commands(for: host)) {
             switch host.state {
@@ -136,8 +136,10 @@ struct HostPlanDrawing {
                 host.keyProblem == nil || isWorking ? lettering : .failure, anchor: .middle, maxWidth: width,
                 key: "state"
             )
-            if let key = host.key, host.state != .stopped { drawKey(key, at: Point(box.maxX - 5, box.y + 1)) }
-            if host.hasShell { canvas.shellMark(at: Point(box.x + 7, box.y)) }
+            if let key = host.key, host.state != .stopped {
+                drawKey(key, at: Point(box.maxX - 5, box.y - canvas.pick(0, narrow: 2)))
+            }
+            if host.hasShell { canvas.shellMark(at: Point(box.x + 7, box.y - canvas.pick(0, narrow: 3))) }
         }
     }
 

@@ -24,6 +24,21 @@ package struct Container: Sendable, Hashable {
     }
 }
 
+extension ServerRegistry {
+    /// A container holds its published ports only while it runs.
+    func isRunning(_ container: Container) -> Bool {
+        processes.contains { $0.host == container.name && $0.state != .stopped }
+    }
+
+    func container(publishing port: Int) -> Container? { containers.first { $0.ports[port] != nil && isRunning($0) } }
+
+    func requireFreePorts(of container: Container) throws(CommandError) {
+        for port in container.ports.keys.sorted() where isTaken(port, on: Self.localhost) {
+            throw .badValue("Bind for 0.0.0.0:\(port) failed: port is already allocated")
+        }
+    }
+}
+
 extension Cluster {
     package mutating func addContainer(_ container: Container) throws(CommandError) {
         guard !servers.hosts.contains(container.name), !HostNames.isLocal(container.name) else {
@@ -32,9 +47,7 @@ extension Cluster {
         guard servers.containers.count < Container.limit else {
             throw .badValue("A sandbox has at most \(Container.limit) containers.")
         }
-        for port in container.ports.keys.sorted() where servers.isTaken(port, on: ServerRegistry.localhost) {
-            throw .badValue("Bind for 0.0.0.0:\(port) failed: port is already allocated")
-        }
+        try servers.requireFreePorts(of: container)
         for mount in container.mounts where !servers.exists(mount.source) {
             try makeDirectory(mount.source, withParents: true)
         }

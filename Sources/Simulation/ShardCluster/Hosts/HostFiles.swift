@@ -93,7 +93,10 @@ extension ServerRegistry {
         if case .text(let text) = content, text.utf8.count > Self.fileBytes {
             throw .badValue("\(path.path) is larger than the limit of \(Self.fileBytes) bytes.")
         }
-        if case .documents(_, let bytes) = content, dumpBytes + bytes > Self.maxDumpBytes { throw .dumpsTooLarge }
+        if case .documents(_, var growth) = content {
+            if case .documents(_, let replaced)? = self.file(at: path)?.content { growth -= replaced }
+            guard dumpBytes + growth <= Self.maxDumpBytes else { throw .dumpsTooLarge }
+        }
         let file = HostFile(
             location: location(of: path), content: content, isPrivate: isPrivate ?? self.isPrivate(path))
         if let index = files.firstIndex(where: { $0.location == file.location }) {

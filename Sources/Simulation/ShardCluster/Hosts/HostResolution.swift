@@ -31,7 +31,7 @@ extension ServerRegistry {
         guard var host = host(named: HostNames.host(of: address)), var port = HostNames.port(of: address) else {
             return nil
         }
-        if host == Self.localhost, let container = containers.first(where: { $0.ports[port] != nil }) {
+        if host == Self.localhost, let container = container(publishing: port) {
             host = container.name
             port = container.ports[port] ?? port
         }
@@ -61,7 +61,7 @@ extension ServerRegistry {
 
     func isTaken(_ port: Int, on host: String) -> Bool {
         processes.contains { $0.host == host && $0.line.port == port && $0.state != .stopped }
-            || host == Self.localhost && containers.contains { $0.ports[port] != nil }
+            || host == Self.localhost && container(publishing: port) != nil
     }
 
     /// Whether `bindIp` includes the loopback interface, or else the one that other hosts connect to.

@@ -2,12 +2,14 @@
 package struct ShellSeat: Sendable {
     /// The address that `db` is connected to, which scenes mark.
     package var node: String?
+    /// The host on which a typed `mongosh` runs.
+    package let host: String?
     /// The processes that the shell reaches over the network, which get no localhost exception.
     var remoteProcesses: Set<Int> = []
     /// Only filled in a seat that was taken out of the cluster.
     fileprivate var logins: [ClientTable.Client] = []
 
-    package init() {}
+    package init(host: String? = nil) { self.host = host }
 }
 
 /// Where a client's connection to an address ends.

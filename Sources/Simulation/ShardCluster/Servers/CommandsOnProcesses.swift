@@ -38,7 +38,7 @@ extension Cluster {
     private static let clients: Int32 = 10_000
 
     private static let connectionRefused = CommandError.hostUnreachable(
-        "connect ECONNREFUSED: no process listens there")
+        "connect ECONNREFUSED: no process listens there. Connect to a running one with mongosh or db = connect(...).")
 
     private func refuse(_ error: CommandError) -> CommandOutcome {
         .reply(error.reply, latency: CommandCosts.roundTrip)

@@ -73,7 +73,10 @@ extension Cluster {
     private mutating func slot(for line: ServerCommandLine, _ data: HostPath?, on host: String) throws(CommandError)
         -> Int
     {
-        if data != nil, let old = servers.processes.firstIndex(where: { $0.data == data }) {
+        let old = servers.processes.firstIndex {
+            $0.data == data && (rules.runsHostsLikeServers || $0.line.dbPath == line.dbPath)
+        }
+        if data != nil, let old {
             try requireSameSet(old, line, on: host)
             return old
         }
@@ -105,6 +108,9 @@ extension Cluster {
                     + "unavailable). Another mongod instance is already running on the \(line.dbPath) directory",
                 exit: 100)
         }
+        if let container = servers.container(host), !servers.isRunning(container) {
+            try servers.requireFreePorts(of: container)
+        }
         if servers.isTaken(line.port, on: host) {
             throw .serverFailed(
                 "Error setting up listener: SocketException: Address already in use (port \(line.port))", exit: 48)
@@ -117,7 +123,8 @@ extension Cluster {
         guard case .member(let set, _) = old.place else { return }
         guard line.port == old.line.port, host == old.host else {
             throw .badValue(
-                "\(old.name) is in the configuration of \(self[set].name). Start it on port \(old.line.port) again.")
+                "\(old.name) is in the configuration of \(self[set].name). Start it on \(host == old.host ? "port \(old.line.port)" : old.host) again."
+            )
         }
         guard line.replicaSet == self[set].name else {
             throw .serverFailed(

@@ -48,7 +48,8 @@ extension Cluster {
         let hosts = servers.hosts.filter { $0 != ServerRegistry.localhost } + (local ? [ServerRegistry.localhost] : [])
         let shell = shellProcess.map { servers.processes[$0].pid }
         let keyFiles = hosts.map(keyFile(on:))
-        let keys = listed.filter { $0.state != .stopped }.compactMap(\.key) + keyFiles.compactMap(\.self)
+        let keysInUse = listed.filter { $0.state != .stopped }.compactMap(\.key)
+        let keys = keysInUse + keyFiles.compactMap(\.self)
         let counts = Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
         let usual = keys.max { counts[$0, default: 0] < counts[$1, default: 0] }
         return zip(hosts, keyFiles).flatMap { host, key -> [HostSnapshot] in
@@ -61,8 +62,9 @@ extension Cluster {
             return processes.map { process in
                 var snapshot = snapshot(of: process, on: empty)
                 snapshot.hasShell = process.pid == shell
-                if usual != nil, process.state != .stopped {
-                    snapshot.key = process.key == nil ? .missing : process.key == usual ? .shared : .different
+                if process.state != .stopped {
+                    snapshot.key =
+                        process.key.map { $0 == usual ? .shared : .different } ?? (keysInUse.isEmpty ? nil : .missing)
                 }
                 return snapshot
             }

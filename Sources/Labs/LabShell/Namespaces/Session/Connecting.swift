@@ -50,7 +50,7 @@ extension Machine {
         to text: String, at span: SourceSpan
     ) throws(Interruption) -> (connection: Connection, database: String) {
         if let cluster = world.remote { return try connect(to: text, on: cluster, at: span) }
-        let address = try address(text, at: span)
+        let address = try addressFromShell(text, at: span)
         let node = try simulation(for: "connect", at: span).discover(address, at: span)
         try admit(address, on: node, at: span)
         return (numbered(Connection(node: node, options: address.options)), address.database)
@@ -68,7 +68,7 @@ extension Machine {
 
     /// Opens the connection for `Mongo(...)`. If the address is a single node, a failure is reported as a ping error.
     mutating func openAndPing(_ text: String, at span: SourceSpan) throws(Interruption) -> Connection {
-        let address = world.remote == nil ? try address(text, at: span) : nil
+        let address = world.remote == nil ? try addressFromShell(text, at: span) : nil
         guard let address, address.hosts.count == 1, address.replicaSet == nil else {
             return try connect(to: text, at: span).connection
         }

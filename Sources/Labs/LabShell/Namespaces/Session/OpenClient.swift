@@ -34,11 +34,27 @@ extension Machine {
                 throw .error(found[0].error(for: members[0], at: span))
             }
         }
-        sandbox.shellSeat = ShellSeat()
+        sandbox.shellSeat = ShellSeat(host: origin)
         sandbox.admitShell(to: node, isLoopback: isLoopback)
         if let login = login ?? address.login { try logIn(login, of: address, on: node, at: span) }
         sandbox.markShell(at: node)
         return (numbered(Connection(node: node, options: address.options)), address.database)
+    }
+
+    /// In a typed `mongosh`, `connect` and `Mongo` first look for `localhost` on the host where that runs.
+    mutating func addressFromShell(_ text: String, at span: SourceSpan) throws(Interruption) -> Address {
+        var address = try address(text, at: span)
+        guard let sandbox = world.simulation, let origin = sandbox.shellSeat.host,
+            sandbox.shellSeat.node == state.client.connection.node
+        else { return address }
+        address.hosts = address.hosts.map { host in
+            if case .open(let process, isLoopback: true) = sandbox.cluster.route(to: host, from: origin) {
+                process
+            } else {
+                host
+            }
+        }
+        return address
     }
 
     mutating func logIn(_ login: Login, of address: Address, on node: String?, at span: SourceSpan) throws(Interruption)

@@ -12,6 +12,7 @@ package struct IndexBuild: Sendable {
 
     /// Long enough for loads to have switched to the new indexes when the reply arrives.
     fileprivate static let commitTime: Micros = .seconds(1 as Int64)
+    static let maxQuorumWaitMinutes: Int64 = 10
     /// Lower `opid`s belong to migrations.
     fileprivate static let firstOperationNumber: Int64 = 1_000_000
 }
@@ -41,15 +42,27 @@ extension Cluster {
                 || independentSet(at: build.request.node).map({ self[$0].collections.contains(build.namespace) })
                     == true
         else { return answer(operation, CommandError.interruptedOperation.reply) }
-        guard hasCommitQuorum(build) else {
-            return events.schedule(.indexBuilt(operation), at: now + IndexBuild.commitTime)
-        }
+        guard hasCommitQuorum(build) else { return awaitCommitQuorum(of: build, operation) }
         var request = build.request
         request.hasScannedForIndexes = true
         switch servers.isInUse ? beginOnProcess(request) : start(request) {
         case .reply(let reply, let latency): answer(operation, reply, latency: latency + IndexBuild.commitTime)
         case .waiting(let other): operations[operation] = .following(other)
         }
+    }
+
+    /// A server waits for ever, but a learner has no second terminal in which to bring a member back.
+    private mutating func awaitCommitQuorum(of build: IndexBuild, _ operation: OperationID) {
+        let delay =
+            build.scans.flatMap { self[$0.shard].replicaSet.members.map(\.settings.secondaryDelaySecs) }.max() ?? 0
+        let isOverdue = (now - build.startedAt) / 1_000_000 - 60 * IndexBuild.maxQuorumWaitMinutes >= delay
+        guard isOverdue, build.request.timeLimit == nil, network.faults.allSatisfy({ $0.until == nil }) else {
+            return events.schedule(.indexBuilt(operation), at: now + IndexBuild.commitTime)
+        }
+        let error = CommandError.maxTimeMSExpired(
+            "The index build cannot reach its commit quorum, for which a server would keep waiting. "
+                + "Bring all voting members back, or pass \"majority\" as the third argument of createIndex.")
+        answer(operation, error.reply)
     }
 
     /// Whether enough members of each shard have received the start of a build. By default, that is every voter with data.

@@ -25,7 +25,7 @@ package struct Oplog: Sendable {
     /// The offset of the next entry, and of the oldest one.
     private var endOffset: Int64 = 0
     private var startOffset: Int64 = 0
-    /// The time and offset of one dropped entry in every ten seconds, for the history of writes.
+    /// The time and offset of one dropped entry per second, for the history of writes. Older ones are thinned out.
     private var droppedOffsets: [(seconds: UInt32, offset: Int64)] = []
     private static let maxDroppedOffsets: Int = 4_096
     package var hasDropped: Bool { dropped > 0 }
@@ -66,8 +66,10 @@ package struct Oplog: Sendable {
         newestDropped = entry.optime.timestamp
         bytes -= entry.bytes
         startOffset += entry.size
-        guard newestDropped.seconds / 10 > (droppedOffsets.last?.seconds ?? 0) / 10 else { return }
-        if droppedOffsets.count == Self.maxDroppedOffsets { droppedOffsets.removeFirst(Self.maxDroppedOffsets / 2) }
+        guard newestDropped.seconds > droppedOffsets.last?.seconds ?? 0 else { return }
+        if droppedOffsets.count == Self.maxDroppedOffsets {
+            droppedOffsets = stride(from: 0, to: droppedOffsets.count, by: 2).map { droppedOffsets[$0] }
+        }
         droppedOffsets.append((newestDropped.seconds, entry.offset))
     }
 
