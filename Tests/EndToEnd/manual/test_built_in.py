@@ -83,7 +83,7 @@ def test_the_command_lists_shows_and_searches(program):
     assert set(re.findall(r"(?m)^  (\S+)", program.output("docs"))) == PAGES
     assert program.output("docs", "lab", "format") == program.output("docs", "reference/LabFormat")
     exams = program.output("docs", "assignments#exams")
-    assert exams.startswith("Exams\n") and "\nTerms\n" not in exams
+    assert exams.startswith("Exams\n") and "Dates and extra time" not in exams
     assert "shardlab docs teach/Assignments#exams" in program.output("docs", "exam")
 
 
