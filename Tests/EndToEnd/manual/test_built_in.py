@@ -66,6 +66,9 @@ def test_staff_pages_link_to_existing_sections(manual):
     ("export marks to Excel", "teach/Grades"),
     ("plagiarism", "teach/Verifying#signs-of-copying"),
     ("what is a chunk", "learn/Terms#chunk"),
+    ("connect with pymongo", "connect/Drivers#connect-your-application"),
+    ("I'm stuck, can I get a hint?", "learn/Labs#hints-and-solutions"),
+    ("add a multiple choice question", "reference/LabFormat#quizzes"),
 ])
 def test_search_finds_the_section(manual, question, section):
     hits = re.findall(r'<h2><a href="/class/docs/([^"]+)"', get(f"{manual}?q={quote(question)}"))
