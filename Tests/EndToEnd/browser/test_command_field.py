@@ -205,3 +205,32 @@ def test_folding(learner):
     person.page.get_by_role("log").get_by_text("Whole reply").click()
     person.type("1 + 1")
     assert "clusterId" in person.answers[0], "The unfolded value is gone after the next command."
+
+
+def test_command_lines(learner):
+    """Enter waits for the end of a loop or a here-document, and each input is logged with its prompt."""
+    person = learner()
+    person.open("/sandbox?start=hosts")
+    keyboard, field = person.page.keyboard, person.field("Command")
+    field.fill("ssh db-1 mongod --repl")
+    person.page.get_by_role("option", name="replSet").click()
+    assert field.input_value() == "ssh db-1 mongod --replSet"
+    field.fill("")
+    inputs = [
+        ("$", "ssh db-1"),
+        ("db-1$", "for d in a b; do\nmkdir $d\ndone"),
+        ("db-1$", "cat > f <<EOF\nit's (\nEOF"),
+        ("db-1$", "rm -rf a/*"),
+        ("db-1$", "mongod \\\n--dbpath a"),
+        ("db-1$", "mongosh"),
+        ("db-1:27017 test>", "db.hello().ok"),
+        ("db-1:27017 test>", "exit"),
+        ("db-1$", "exit"),
+    ]
+    for _, text in inputs:
+        keyboard.type(text + "\n")
+        person.wait()
+    logged = person.page.locator("#log .typed").all()
+    assert [(line.get_attribute("data-prompt"), line.text_content()) for line in logged] == inputs
+    assert not person.page.locator("#log .error").count()
+    assert person.page.locator(".command").get_attribute("data-prompt") == "$"

@@ -56,7 +56,12 @@ extension Shell {
 
             \(HostHelp.introduction) `mongo`, `sh` and `docker-compose` work too. A variable with a program's name hides that program.
 
-            \(HostHelp.syntax) Anything else is refused before the line runs.
+            \(HostHelp.syntax) Anything else is refused before the line runs. After an error, the
+            rest of a line still runs, as in bash, but the input counts as failed.
+
+            A container runs while it has a server. As in Docker's image, a plain `mongod` gets `--bind_ip_all`. A health check runs
+            once per start, and only if it initiates a set. `MONGO_INITDB_ROOT_USERNAME` and `/docker-entrypoint-initdb.d` are not
+            simulated. A file is either private or readable by all.
 
             | program | what it does | options |
             |---|---|---|
