@@ -74,7 +74,7 @@ extension StartingPoint {
             rs.initiate({ _id: "rs0", members: [1, 2, 3].map(n => ({ _id: n, host: "db-" + n })) })
             ```
 
-            Then try `ssh db-1 pkill -9 mongod`, or add a `mongos`. `help hosts` lists the programs, Docker among them.
+            Then try `ssh db-1 pkill -9 mongod`. `help hosts` lists the other programs, such as `mongos` and `docker`.
             """)
 
     private static let balancers = StartingPoint(

@@ -81,9 +81,16 @@ extension Machine {
         }
     }
 
-    /// Removes what was printed since there were `count` outputs, and returns it.
+    /// Prints an error or a remark of the sandbox. The brief keeps it apart from a value before it.
+    mutating func printNote(_ text: String) throws(Interruption) {
+        try print(text, brief: .text(text, hasCut: false))
+        if let last = outputs.indices.last { outputs[last].isNote = true }
+    }
+
+    /// Removes and returns what was printed since there were `count` outputs, except for notes.
     mutating func takeOutputs(after count: Int) -> String {
-        defer { outputs.removeSubrange(count...) }
-        return outputs[count...].map { $0.text + "\n" }.joined()
+        let printed = Array(outputs[count...])
+        outputs.replaceSubrange(count..., with: printed.filter(\.isNote))
+        return printed.filter { !$0.isNote }.map { $0.text + "\n" }.joined()
     }
 }

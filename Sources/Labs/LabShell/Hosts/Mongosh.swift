@@ -25,6 +25,9 @@ extension Machine {
     }
 
     mutating func runMongosh(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        if let name = call.address, !name.contains("."), !call.has("--host"), context.servers.host(named: name) != nil {
+            try printNote("mongosh takes \(name) for a database. For the host, use --host \(name).")
+        }
         if call.readsCommands, context.isInteractive { return try stayConnected(call, context) }
         let before = savedClient(on: context.sandbox)
         let wasLabCode = runsLabCode

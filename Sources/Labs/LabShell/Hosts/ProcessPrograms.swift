@@ -19,7 +19,7 @@ extension Machine {
             if context.isForeground { try warn("A real one would occupy this terminal, unless you add --fork or &.") }
         }
         if process.state == .waitingForConfig {
-            try print("mongos takes no connections until it reaches the primary of its config servers.")
+            try printNote("mongos takes no connections until it reaches the primary of its config servers.")
         }
     }
 
@@ -37,7 +37,7 @@ extension Machine {
             throw .error(failure)
         }
         state.client.calls.count(.writes)
-        for notice in context.servers.processes[index].notices { try warn(notice) }
+        for notice in context.servers.processes[index].notices { try printNote(notice) }
         return index
     }
 

@@ -13,14 +13,14 @@ extension Machine {
         _ = try run(script, HostContext(sandbox: sandbox, directory: state.client.terminal.directory, span: span))
         guard var failure = passedFailure else { return }
         failure.span = failure.span ?? span
-        failure.hint = "This was the first error. The commands after it have still run."
+        failure.details = "This was the first error. The commands after it still ran."
         throw .error(failure)
     }
 
     /// Prints an error after which a script continues.
     mutating func continueAfter(_ failure: ShellError) throws(Interruption) {
         passedFailure = passedFailure ?? failure
-        try print(failure.text)
+        try printNote(failure.text)
     }
 
     /// Throws the error of the last command. Returns false if that failed without a message, as grep does.
@@ -123,6 +123,7 @@ extension Machine {
             if context.isInteractive { try openShell(in: context.directory) }
             return true
         }
+        try step(text.utf8.count)
         let script: HostScript
         do throws(SyntaxDiagnostic) {
             script = try HostScript.parse(text, variables: context.variables)
@@ -130,7 +131,6 @@ extension Machine {
         } catch {
             throw .failure("\(file ?? "bash"): line \(SourceText(text).line(of: error.span.start)): \(error.text)")
         }
-        try step(text.utf8.count)
         // A learner can edit the file that a shown command runs.
         let wasLabCode = runsLabCode
         defer { runsLabCode = wasLabCode }
@@ -144,7 +144,7 @@ extension Machine {
         guard context.depth <= HostScript.maxDepth else {
             throw .error(.limit(HostScript.tooDeep.message, remedy: HostScript.tooDeep.remedy))
         }
-        do { try script.validate() } catch { throw .error(ShellError(error)) }
+        do { steps += try script.validate() } catch { throw .error(ShellError(error)) }
         do { return try run(script, context) } catch {
             try endProgram("The script", after: error)
             return true

@@ -44,6 +44,6 @@ extension Machine {
         try wait(span, at: place)
         let passed = "\(Unit.span(span)) passed"
         let summary = waitSummary()
-        try print(summary.hasPrefix(passed) ? summary : "\(passed); \(summary)")
+        try printNote(summary.hasPrefix(passed) ? summary : "\(passed); \(summary)")
     }
 }

@@ -35,12 +35,12 @@ extension Shell {
             "", "This is a command line, and this shell only takes JavaScript.", at: SourceSpan(start: 0, end: 1),
             remedy: isRemote
                 ? "Run it in another terminal."
-                : "The cluster is ready-made, and you are connected to it. To build one, see help(\"hosts\").")
+                : "This sandbox has no hosts: its cluster is ready-made. To build one, see help(\"hosts\").")
     }
 
     /// Puts a lab's files into the working directory on `localhost`. They are private, as a key file must be.
     package mutating func install(_ folder: HostFolder, on sandbox: inout Sandbox) throws(ShellError) {
-        docker.projects = folder.projects
+        docker.folder = folder
         for file in folder.files {
             let path = HostPath.learnersHome.resolving(file.path)
             do throws(CommandError) {

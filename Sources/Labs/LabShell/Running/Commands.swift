@@ -11,6 +11,12 @@ extension Machine {
     mutating func command(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
         -> BSONDocument
     {
+        guard connection.node != ServerRegistry.disconnected else {
+            throw .error(
+                ShellError(
+                    "MongoNotConnectedError", "The last mongosh did not connect.", at: span,
+                    remedy: "Run mongosh again, or leave with exit."))
+        }
         try charge(for: command, on: database, at: span)
         try checkMarks(in: database, at: span)
         for field in command { if case .string(let name) = field.value { try checkMarks(in: name, at: span) } }

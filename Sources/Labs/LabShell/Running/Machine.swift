@@ -216,4 +216,6 @@ package struct Output: Sendable, Hashable {
     package var text: String
     /// The shortened form for display, if there is one.
     package var brief: Brief?
+    /// Like standard error, a note does not go into a pipe or a file.
+    var isNote = false
 }

@@ -59,7 +59,7 @@ extension Machine {
     mutating func shellError(_ interruption: Interruption) -> ShellError {
         switch interruption {
         case .error(var error):
-            error.details = details(of: error)
+            if error.details.isEmpty { error.details = details(of: error) }
             return error
         case .noData(let what, let span): return ShellError("", "There is no data yet: \(what).", at: span)
         case .thrown(let value, let span):

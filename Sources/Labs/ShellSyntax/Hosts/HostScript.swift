@@ -3,6 +3,8 @@
 /// Loops are unrolled while parsing, so a script is a flat list of commands with literal words.
 package struct HostScript: Sendable, Hashable {
     package let commands: [HostCommand]
+    /// What its loops and variables have added to its text.
+    var expandedBytes = 0
 
     /// The limit on the commands of a script, with its loops unrolled.
     package static let maxCommands = 1_000
@@ -15,7 +17,7 @@ package struct HostScript: Sendable, Hashable {
     ) throws(SyntaxDiagnostic) -> HostScript {
         var parser = HostParser(scanner: WordScanner(bytes: Array(text.utf8), variables: variables))
         while parser.scanner.current != nil { try parser.line() }
-        return HostScript(commands: parser.commands)
+        return HostScript(commands: parser.commands, expandedBytes: parser.scanner.expandedBytes)
     }
 
     /// Splits a text at white space and removes quotes and backslashes, as Compose does with `command`.
@@ -39,23 +41,29 @@ package struct HostScript: Sendable, Hashable {
     }
 
     /// Throws for the first unsupported program or option, also inside `ssh`, `docker exec` and `bash -c`.
-    package func validate() throws(SyntaxDiagnostic) {
-        var budget = Self.maxCommands
-        try validate(depth: 0, budget: &budget)
+    ///
+    /// - Returns: The bytes that all loops and variables have added.
+    @discardableResult
+    package func validate() throws(SyntaxDiagnostic) -> Int {
+        var total = (commands: 0, bytes: 0)
+        try validate(depth: 0, total: &total)
+        return total.bytes
     }
 
-    private func validate(depth: Int, budget: inout Int) throws(SyntaxDiagnostic) {
+    private func validate(depth: Int, total: inout (commands: Int, bytes: Int)) throws(SyntaxDiagnostic) {
+        total.bytes += expandedBytes
         for command in commands {
             do throws(SyntaxDiagnostic) {
-                budget -= 1
-                guard budget >= 0 else { throw Self.tooLong }
+                total.commands += 1
+                guard total.commands <= Self.maxCommands else { throw Self.tooLong }
+                guard total.bytes <= WordScanner.maxExpandedBytes else { throw WordScanner.tooLarge }
                 guard depth <= Self.maxDepth else { throw Self.tooDeep }
                 let call = try ProgramCall(command.words)
                 if command.link == .pipe, !call.program.readsInput {
                     throw SyntaxDiagnostic(
                         unsupported: "A pipe into \(call.program.rawValue)", remedy: "Pipe into mongosh or grep.")
                 }
-                try call.innerScript()?.validate(depth: depth + 1, budget: &budget)
+                try call.innerScript()?.validate(depth: depth + 1, total: &total)
             } catch {
                 throw SyntaxDiagnostic(command.span, error.message, remedy: error.remedy)
             }

@@ -76,11 +76,10 @@ extension Parser {
             }
         }
         var parser = HostParser(scanner: scanner)
-        parser.scanner.expandedBytes = expandedBytes
         try parser.line()
-        expandedBytes = parser.scanner.expandedBytes
-        let script = HostScript(commands: parser.commands)
-        try script.validate()
+        let script = HostScript(commands: parser.commands, expandedBytes: parser.scanner.expandedBytes)
+        expandedBytes += try script.validate()
+        try scanner.countExpansion(expandedBytes)
         var end = parser.scanner.position
         while lexer.bytes[end - 1].isWhitespace { end -= 1 }
         lexer.position = end

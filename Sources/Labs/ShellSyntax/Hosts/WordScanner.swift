@@ -8,7 +8,9 @@ struct WordScanner {
     /// The bytes that variables and repeated loop bodies have added.
     var expandedBytes = 0
 
-    private static let maxExpandedBytes = 256 << 10
+    static let maxExpandedBytes = 256 << 10
+    static let tooLarge = SyntaxDiagnostic(
+        message: "Loops and variables add more than \(maxExpandedBytes / 1024) KiB to this.")
 
     /// The byte at the position. Those outside of ASCII have no meaning, and all look the same.
     var current: Unicode.Scalar? {
@@ -142,8 +144,7 @@ struct WordScanner {
 
     mutating func countExpansion(_ count: Int) throws(SyntaxDiagnostic) {
         expandedBytes += count
-        guard expandedBytes > Self.maxExpandedBytes else { return }
-        throw SyntaxDiagnostic(span, "Loops and variables add more than \(Self.maxExpandedBytes / 1024) KiB to this.")
+        if expandedBytes > Self.maxExpandedBytes { throw located(Self.tooLarge) }
     }
 
     var span: SourceSpan { SourceSpan(start: position, end: min(position + 1, bytes.count)) }

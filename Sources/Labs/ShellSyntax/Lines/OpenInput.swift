@@ -9,6 +9,9 @@ package struct OpenInput: Sendable {
     package private(set) var parsedBytes = 0
 
     package let isCommandLine: Bool
+    /// The open loops and here-document of a command line, found without the parser.
+    private var blocks = 0
+    private var delimiter: Substring?
 
     package init(isCommandLine: Bool = false) { self.isCommandLine = isCommandLine }
 
@@ -20,7 +23,7 @@ package struct OpenInput: Sendable {
         let isFirst = text.isEmpty
         if !isFirst { text += "\n" }
         text += line
-        if isCommandLine { return commandLineContinues }
+        if isCommandLine { return commandLineContinues(after: Substring(line)) }
         brackets.scan(line)
         if !brackets.isUncertain {
             if brackets.isOpen { return true }
@@ -33,29 +36,45 @@ package struct OpenInput: Sendable {
         return diagnostic.span.start == text.utf8.count || brackets.isOpen
     }
 
-    private var commandLineContinues: Bool {
-        guard text.utf8.count <= Parser.sizeLimit else { return false }
-        do { _ = try HostScript.parse(text) } catch { return error.needsMoreLines || looksOpen }
-        return false
+    private mutating func commandLineContinues(after line: Substring) -> Bool {
+        if let delimiter {
+            guard line.split(whereSeparator: \.isWhitespace) == [delimiter] else { return true }
+            self.delimiter = nil
+        } else {
+            noteBlocks(in: line)
+        }
+        if text.utf8.count <= Parser.sizeLimit {
+            do {
+                _ = try HostScript.parse(text)
+                return false
+            } catch {
+                // This `<<` is inside a quote that began on an earlier line.
+                if error.needsMoreLines, text.utf8.dropFirst(error.span.start).first != UInt8(ascii: "<") {
+                    delimiter = nil
+                }
+                if error.needsMoreLines { return true }
+            }
+        }
+        // The rest of a refused loop or here-document must not run on its own.
+        return blocks > 0 || delimiter != nil || line.last == "\\"
     }
 
-    /// A guess for a refused command line, so that the rest of its loop or here-document does not run on its own.
-    private var looksOpen: Bool {
-        var blocks = 0
-        var delimiter: Substring?
-        for line in text.split(whereSeparator: \.isNewline) {
-            guard delimiter == nil else {
-                if line.drop(while: \.isWhitespace) == delimiter { delimiter = nil }
-                continue
+    private mutating func noteBlocks(in line: Substring) {
+        for command in line.split(separator: ";") {
+            switch command.split(whereSeparator: \.isWhitespace).first {
+            case "for", "while", "until", "if": blocks += 1
+            case "done", "fi": blocks -= 1
+            default: break
             }
-            let heads = line.split(separator: ";").compactMap { $0.split(whereSeparator: \.isWhitespace).first }
-            blocks +=
-                heads.count { ["for", "while", "until", "if"].contains($0) }
-                - heads.count { $0 == "done" || $0 == "fi" }
-            guard let mark = line.firstRange(of: "<<"), line[mark.upperBound...].first != "<" else { continue }
-            delimiter = line[mark.upperBound...].split(whereSeparator: "- '\"\\;&|>".contains).first
         }
-        return blocks > 0 || delimiter != nil || text.last == "\\"
+        var scanner = WordScanner(bytes: Array(line.utf8), isLiteral: true)
+        while scanner.current != nil, !scanner.take("<<") {
+            if scanner.isAt(anyOf: "'\"") { _ = try? scanner.fields() } else { scanner.position += 1 }
+        }
+        _ = scanner.take("-")
+        scanner.skipBlanks()
+        scanner.isLiteral = false
+        delimiter = (try? scanner.fields())?.first?[...]
     }
 
     /// Whether a line can only continue the one before: no statement begins with `.find()`, `&&` or `else`.

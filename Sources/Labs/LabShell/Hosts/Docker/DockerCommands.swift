@@ -124,7 +124,10 @@ extension Machine {
     }
 
     private mutating func printLogs(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
-        let count = call["--tail"].flatMap { UInt16($0) } ?? .max
+        let tail = call["--tail"] ?? "all"
+        guard let count = tail == "all" ? .max : UInt32(tail) else {
+            throw .failure("--tail takes a number, not \(tail).")
+        }
         for container in try containers(call.operands, of: call, context) {
             let host = container.host(in: context.servers)
             let lines = context.servers.processes.filter { $0.host == host }.flatMap(\.log) + container.output
@@ -136,6 +139,12 @@ extension Machine {
 
     private mutating func composeUp(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
         let project = try state.client.docker.project(for: call, in: context.directory)
+        let original = state.client.docker.folder.files.first { $0.path == project.path }?.text
+        guard context.servers.text(at: HostPath.learnersHome.resolving(project.path)) == original else {
+            throw .failure(
+                "\(project.path) has changed, but a sandbox reads its Compose files only when it starts.",
+                remedy: "Undo the change.")
+        }
         for name in call.operands { try project.require(service: name) }
         var wanted = Set(call.operands)
         for service in project.services.reversed() where wanted.contains(service.service ?? "") {
@@ -188,6 +197,13 @@ extension ContainerDefinition {
         }
         command = Array(call.operands.dropFirst())
         aliases = call.values(of: "--hostname")
+        for name in [name] + aliases {
+            guard (1...63).contains(name.utf8.count),
+                name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) })
+            else {
+                throw .failure("Invalid container name (\(name)), only up to 63 of [a-zA-Z0-9_.-] are allowed.")
+            }
+        }
         for text in call.values(of: "--publish") {
             guard let port = Port(text) else { throw .failure("docker: -p takes HOST_PORT:PORT here, not \(text).") }
             ports.append(port)

@@ -3,8 +3,10 @@ import ShellSyntax
 
 /// What Docker knows beyond the cluster's hosts. A container is running while it has a server.
 package struct DockerState: Sendable {
-    var projects: [ComposeProject] = []
+    var folder = HostFolder()
     var containers: [DockerContainer] = []
+
+    var projects: [ComposeProject] { folder.projects }
 
     func container(named name: String) -> DockerContainer? {
         containers.first { $0.name.lowercased() == name.lowercased() }

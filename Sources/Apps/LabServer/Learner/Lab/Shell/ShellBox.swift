@@ -97,7 +97,7 @@ struct ShellBox {
         let state = page.live.shown.session.state
         let placeholder =
             if state.takesCommandLines {
-                state.shell.hasOpenProgram ? "Type a command, or exit" : "Type a command, or help hosts"
+                state.shell.hasOpenProgram ? "Leave with exit" : "A command, or help hosts"
             } else {
                 "Type a command, or help" + (state.sandbox.platform.hasCluster ? ". Database: \(state.database)" : "")
             }
