@@ -44,6 +44,9 @@ extension Machine {
     /// Docker says nothing when a container exits with an error. Here, the first such error is thrown at the end.
     mutating func start(_ containers: [DockerContainer], isAttached: Bool, _ context: HostContext) throws(Interruption)
     {
+        // An error that a job continues after is printed, but only the job's exit code counts.
+        let earlierFailure = passedFailure
+        defer { passedFailure = earlierFailure }
         var failures: [ShellError?] = []
         var jobs: [(DockerContainer, [String])] = []
         var servers: [DockerContainer] = []
