@@ -65,7 +65,9 @@ package enum ManualSearch {
             let priority =
                 id == Manual.termsPage
                 ? (isDefined ? 1.3 : 0.5) : id.hasPrefix("internals/") ? 0.6 : id.hasPrefix("reference/") ? 0.85 : 1
-            return (section: document.section, score: matches.reduce(0, +) * Double(matches.count) * priority)
+            return (
+                section: document.section, score: matches.reduce(0, +) * Double(matches.count).squareRoot() * priority
+            )
         }
         return scored.filter { $0.score > 0 }.sorted { $0.score > $1.score }.prefix(maxHits).map { section, _ in
             let passages = section.blocks.flatMap(\.passages).map { text in
