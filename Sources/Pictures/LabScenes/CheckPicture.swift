@@ -8,7 +8,7 @@ import Wording
 /// What a check saw: one of its runs, simulated again and stopped at the deciding moment.
 package struct CheckPicture: Sendable {
     package let run: ShownRun
-    /// Its goals are the quantities of the verdicts.
+    /// Its goal is the quantity of the check's verdict.
     package let stage: Stage
     package let playback: Playback
     /// The virtual time of `stage`.
@@ -22,7 +22,9 @@ package struct CheckPicture: Sendable {
     package init?(_ run: ShownRun, in session: Session, verdicts: [Verdict]) {
         let span = (run.end - run.start).inSeconds
         let interval = Micros.seconds((span / Self.maxSamples).rounded(.up))
-        let stage = Stage(session, verdicts: verdicts).showing(run, of: session)
+        // A quantity that disagrees with the run has measured something else.
+        let quantities = [verdicts[run.check - 1].quantity].compactMap(\.self).filter { $0.isMet != run.hasFailed }
+        let stage = Stage(session, quantities: quantities).showing(run, of: session)
         let frames = FrameRecorder(type(of: stage.scene), focus: stage.focus, span: span)
         let recorder = PlaybackRecorder(frames, goals: nil) { _ in false }
         let meter = WorkMeter(limit: MomentFinder.workLimit)

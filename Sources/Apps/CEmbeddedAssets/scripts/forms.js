@@ -25,7 +25,7 @@ document.addEventListener('submit', (event) => {
   data.delete('n')
   const typed = form === field.form ? field.value : undefined
   if (typed?.trim() === '') return
-  const stepper = form.closest('.stepper')?.id
+  const stepper = form.closest('.resize')?.id
   if (typed === undefined && !stepper && queue.some((input) => `${input.data}` === `${data}`)) return setStatus('Still running.')
   const command = form.classList.contains('line') ? shownCommand(form) : data.get('line')
   if (command) addToHistory(command)

@@ -18,7 +18,7 @@ function openMenu(part, pointer) {
   const menu = menuOf(part)
   if (!menu) return
   // A place to split, a + and a − have only one command.
-  if (part.matches('.split, .stepper')) return menu.querySelector(ENTRY).click()
+  if (part.matches('.split, .resize')) return menu.querySelector(ENTRY).click()
   menu.classList.add('open')
   part.setAttribute('aria-expanded', 'true')
   open = { part, menu }

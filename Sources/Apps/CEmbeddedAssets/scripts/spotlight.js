@@ -17,7 +17,8 @@ function highlight(term) {
 function update() {
   const candidates = hovered?.isConnected ? [hovered] : document.querySelectorAll('#text [aria-current="step"] [data-spotlight]')
   const terms = [...candidates].filter(term => term.checkVisibility?.() ?? true)
-  const dim = `#scene:has(${terms.map(selector).join()}) { --fade: .3; --muted: var(--dim); --muted-inverse: var(--ink) }`
+  // The card is not about a check's run.
+  const dim = `${hovered ? '' : ':where(#sandbox:not(:has([data-shown]))) '}#scene:has(${terms.map(selector).join()}) { --fade: .3; --muted: var(--dim); --muted-inverse: var(--ink) }`
   const wanted = terms.length ? dim + terms.map(highlight).join('') : ''
   if (wanted !== rules) sheet.replaceSync(rules = wanted)
 }

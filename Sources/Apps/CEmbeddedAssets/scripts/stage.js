@@ -197,7 +197,8 @@ async function showCheck(address) {
 /** Shows the reply to an input. A check's run stays, for the new state, unless the input has a playback of its own. */
 function follow(section, { isSceneAction, isResize }) {
   const isChecked = section.querySelector('[data-checked]') !== null
-  const hasPlayback = section.querySelector('#player').dataset.input !== latest.querySelector('#player').dataset.input
+  const { input } = section.querySelector('#player').dataset
+  const hasPlayback = input && input !== latest.querySelector('#player').dataset.input
   const isKept = checkStep === currentStep() && (isResize || !hasPlayback)
   const address = isChecked ? byId('show-check')?.href : isKept && (wantedCheck?.address ?? shownCheck())
   latest = section

@@ -27,7 +27,7 @@ extension Session {
     /// - Parameter kept: A check whose run is on the stage. It stays there after it passes, unless another run fails.
     package func shownRun(in verdicts: [Verdict], keeping kept: Int? = nil) -> ShownRun? {
         guard showsAdvice, !hidesCase, scenarioWarning == nil,
-            step.quizzes.allSatisfy({ !$0.predict || isAnswered(quiz: $0.number) })
+            !hasOpenPrediction
         else { return nil }
         let failing = verdicts.firstIndex { !$0.holds }
         return failing.flatMap { shownRun(ofCheck: $0 + 1, in: verdicts, hasFailed: true) }
@@ -35,6 +35,14 @@ extension Session {
                 shownRun(ofCheck: $0, in: verdicts, hasFailed: true)
                     ?? shownRun(ofCheck: $0, in: verdicts, hasFailed: false)
             }
+    }
+
+    /// A learner who has started on the task without making an optional prediction has skipped it.
+    private var hasOpenPrediction: Bool {
+        let hasStarted = state.hasOwnWrites || state.tries.start != nil
+        return zip(step.quizzes, answers).contains { quiz, answer in
+            quiz.predict && !isAnswered(quiz: quiz.number) && !(quiz.isOptional && answer == .open && hasStarted)
+        }
     }
 
     /// Ignores whether the learner may see it yet.

@@ -105,7 +105,7 @@ package final class Canvas {
     func stepper(_ key: String, _ command: SceneCommand, at centre: Point, isPlus: Bool) {
         let id = ids.make(key)
         parts.append(Part(id: id, name: key, label: command.title, ink: nil, commands: [command], isStepper: true))
-        markup += "<a id=\"\(id)\" class=\"part stepper\" href=\"#menu-\(id)\" aria-label=\"\(command.title)\">"
+        markup += "<a id=\"\(id)\" class=\"part resize\" href=\"#menu-\(id)\" aria-label=\"\(command.title)\">"
         roundButton(at: centre, isPlus: isPlus, ink: .accent)
         markup += "</a>"
     }

@@ -7,7 +7,7 @@ extension Canvas {
 }
 
 extension CloudScene {
-    private static let maxDetails = 4
+    private static let maxDetails = 6
 
     package func draw(on canvas: Canvas, target: Self?) {
         canvas.named(["path"]) { drawAll(on: canvas, target: target) }
@@ -146,7 +146,9 @@ extension CloudScene {
         if station.isGate {
             if isUntried(station) { return ("not tried", .dim) }
             if learner != nil, station == .firewall, passed == 0 { return ("refuses you", .failure) }
-            if station == .login, case .role? = snapshot.script?.mistake { return ("missing role", .failure) }
+            if station == .login, !hidesReasons, case .role? = snapshot.script?.mistake {
+                return ("missing role", .failure)
+            }
             if station == .login, acceptsLeakedPassword { return ("old password", .failure) }
             return obstacle(at: station).map { ("closed", $0.isRefusal ? .failure : .dim) } ?? ("open", .good)
         }
@@ -173,7 +175,7 @@ extension CloudScene {
             lines = lines.prefix(Self.maxDetails - 1) + [("\(lines.count - Self.maxDetails + 1) more", .dim)]
         }
         for (row, line) in lines.enumerated() {
-            let point = top.moved(0, 21 + Double(row) * 17.5)
+            let point = top.moved(0, lines.count > 4 ? 16 + Double(row) * 14.2 : 21 + Double(row) * 17.5)
             canvas.text(line.text, at: point, .small, line.ink, anchor: .middle, maxWidth: column.width - 2)
         }
     }

@@ -60,6 +60,7 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
     private func isCounted(_ silence: Silence) -> Bool { silence.outage.start.inSeconds >= start }
     private var longestCrash: Silence? { silences.filter { !$0.outage.beganAsPause }.max { $0.seconds < $1.seconds } }
 
+    var isFailing: Bool { silences.contains(where: \.isFalsePositive) }
     var extents: [Scale: Double] { [.timeSpan: now - start] }
 
     var caption: String? {
@@ -76,10 +77,7 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
         let count = silences.count(where: \.isFalsePositive)
         let downtime = longestCrash.map { Headline("\(Int($0.seconds)) s", "Longest downtime", measure: "downtime") }
         let restarts = Headline("\(count)", "Needless restarts", isFailure: count > 0, measure: "restarts")
-        let active = Headline(
-            "\(store.activeCount) of \(store.members.count)", "Active nodes", isFailure: !store.isHealthy,
-            measure: "active")
-        return [restarts, downtime, active].compactMap(\.self)
+        return [restarts, downtime, Headline("\(Int(store.timeoutSeconds)) s", "Timeout")].compactMap(\.self)
     }
 
     var table: SceneTable {
@@ -129,7 +127,9 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
             canvas.stroke(.line(Point(4, 2), Point(4, 12)), .dim, width: 2)
             canvas.text("heartbeat", at: Point(11, 7), .small, maxWidth: 70)
             canvas.rect(Rect(84, 1, 26, 12), .dashed, .accent, radius: 2)
-            canvas.text("timeout: \(Int(store.timeoutSeconds)) s", at: Point(116, 7), .bold, .accent, maxWidth: 130)
+            canvas.text(
+                canvas.pick("timeout", narrow: "timeout: \(Int(store.timeoutSeconds)) s"), at: Point(116, 7), .bold,
+                .accent, maxWidth: 130)
         }
         guard hiddenCount > 0 else { return }
         canvas.text(
@@ -166,10 +166,10 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
                 canvas.rect(bar(killed.inSeconds, silence.end ?? now), .solid, ink, radius: 2)
             }
             canvas.rect(
-                bar(silence.start, silence.start + store.timeoutSeconds).inset(0, -1.5), .dashed, .accent, radius: 2)
+                bar(silence.start, silence.start + store.timeoutSeconds), .dashed, .accent, radius: 2)
             for text in silence.wordings {
                 let left = min(box.x, lane.maxX - TextStyle.small.width(of: text))
-                if canvas.textIfFree(text, at: Point(left, lane.y - 8), .small, ink) { break }
+                if canvas.textIfFree(text, at: Point(left, lane.y - canvas.pick(8.5, narrow: 7)), .small, ink) { break }
             }
         }
     }

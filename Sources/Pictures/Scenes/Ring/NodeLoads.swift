@@ -26,12 +26,13 @@ struct NodeLoads: NodeRows, Sendable, Equatable {
     }
 
     var extents: [Scale: Double] { [.demand: highestRate] }
-    var level: Level { Level("Longest queue", longestQueue, isFailing: traffic.contains(where: \.isLate)) }
+    var isFailing: Bool { traffic.contains(where: \.isLate) }
+    var level: Level { Level("Longest queue", longestQueue, isFailing: isFailing) }
 
     var headlines: [Headline] {
         [
             Headline(whole(late), "Late requests", isFailure: late >= 1, measure: "late"),
-            Headline(whole(longestQueue), "Longest queue", isFailure: level.isFailing),
+            Headline(whole(longestQueue), "Longest queue", isFailure: isFailing),
         ]
     }
 
@@ -87,7 +88,8 @@ struct NodeLoads: NodeRows, Sendable, Equatable {
         canvas.text(activity(of: member), at: name.right.moved(6, 0), .small, maxWidth: 60, key: "activity")
         let excessInk = node.isLate || node.capacity == 0 ? Ink.failure : .warning
         canvas.text(
-            "\(whole(node.rate)) of \(whole(node.capacity)) req/s", at: Point(track.maxX, track.y - 9), .small,
+            "\(whole(node.rate)) of \(whole(node.capacity))\(canvas.pick(" req/s", narrow: "/s"))",
+            at: Point(track.maxX, track.y - 9), .small,
             node.rate > node.capacity ? excessInk : .dim, anchor: .end, maxWidth: track.width - 122, key: "rate")
         canvas.rect(bar(0, node.fullCapacity), .wash, .dim, radius: 2, key: "track")
         canvas.rect(bar(node.capacity, node.fullCapacity), .hatched, .dim, radius: 2, key: "lost")

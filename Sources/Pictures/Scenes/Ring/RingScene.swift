@@ -63,6 +63,7 @@ package struct RingScene: Scene {
         return store.hasData || store.isConfigured ? .data : .heartbeats
     }
 
+    package var captionIsFailure: Bool { rows?.isFailing ?? false }
     package var extents: [Scale: Double] { rows?.extents ?? [.nodeSize: largest] }
 
     package func draw(on canvas: Canvas, target: RingScene?) {
@@ -216,6 +217,7 @@ package struct RingScene: Scene {
 protocol NodeRows {
     /// Nil if the scene's usual caption applies.
     var caption: String? { get }
+    var isFailing: Bool { get }
     var headlines: [Headline] { get }
     var table: SceneTable { get }
     var extents: [Scale: Double] { get }

@@ -83,7 +83,7 @@ extension DemandChart {
         }
         if shape.lane.showsUsable {
             let text = labels.canvas.pick(
-                "solid: usable capacity; dashed: with nodes that fill or send data counted in full",
+                "solid: usable capacity; dashed: once the data has moved",
                 narrow: "solid: usable")
             labels.canvas.textIfFree(text, at: Point(plot.x + 4, plot.y - 15), .small, shape.lane.ink)
         }

@@ -56,6 +56,7 @@ struct DemandChart {
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
         for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
+        for shape in shapes { canvas.stroke(shape.shortStairs, .failure, width: 4.5) }
         let past = Rect(plot.x, plot.y, fadedUntil - plot.x, strip.maxY - plot.y)
         for _ in 0..<2 where past.width > 0 { canvas.rect(past, .shade, .card, radius: 0) }
         drawAlerts(on: canvas)

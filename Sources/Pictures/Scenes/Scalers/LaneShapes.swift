@@ -58,11 +58,12 @@ struct LaneShapes {
         )
     }
 
-    /// The waiting requests, at the bottom of the plot. Full queues reach a third of the capacity's height.
+    /// The waiting requests, at the bottom of the plot. The longest queue takes up to a sixth of its height.
     var queue: [Point] {
-        guard lane.showsUsable, columns.contains(where: { $0.sample.queued >= 1 }) else { return [] }
+        guard lane.showsUsable, let longest = columns.map(\.sample.queued).max(), longest >= 1 else { return [] }
+        let scale = chart.plot.height / 6 / max(longest, lane.unitCapacity)
         let ends = [columns[columns.count - 1].right, columns[0].left].map { Point($0, chart.plot.maxY) }
-        return Self.thinned(columns.map { Point($0.middle, chart.y($0.sample.queued / 30)) }) + ends
+        return Self.thinned(columns.map { Point($0.middle, chart.plot.maxY - $0.sample.queued * scale) }) + ends
     }
 
     var levels: [Stair] {
@@ -79,6 +80,11 @@ struct LaneShapes {
         }
         levels[levels.count - 1].width += chart.plot.maxX - columns[columns.count - 1].right
         return levels
+    }
+
+    /// The parts of the usable capacity that made requests late.
+    var shortStairs: Path {
+        runs { lane.showsUsable && isShort($0) && $0.sample.hasFailures }.reduce(Path()) { $0 + .line(steps($1)) }
     }
 
     var unusable: Path { lane.showsUsable ? .polygon(installed + stairs.reversed()) : Path() }

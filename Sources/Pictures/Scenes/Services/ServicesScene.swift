@@ -84,11 +84,15 @@ package struct ServicesScene: Scene {
             shown = [.errors, .p95]
             if calls.contains(where: { $0.cache != nil }) { shown.append(.hits) }
         }
-        return shown.compactMap(level).map { level in
-            let figure = level.unit == "%" ? TrafficWords.smallShare(level.value / 100) : level.text(of: level.value)
-            let isFailure = level.measure == MapMeasure.errors.rawValue && clients.contains(where: \.isFailing)
-            return Headline(figure, level.title, isFailure: isFailure, measure: level.measure)
-        }
+        let lost = calls.reduce(0) { $0 + $1.lost }
+        let losses = lost > 0 ? [Headline(Figure.whole(lost), "Lost messages", isFailure: true, measure: "lost")] : []
+        return losses
+            + shown.compactMap(level).map { level in
+                let figure =
+                    level.unit == "%" ? TrafficWords.smallShare(level.value / 100) : level.text(of: level.value)
+                let isFailure = level.measure == MapMeasure.errors.rawValue && clients.contains(where: \.isFailing)
+                return Headline(figure, level.title, isFailure: isFailure, measure: level.measure)
+            }
     }
 
     package var tables: [SceneTable] {

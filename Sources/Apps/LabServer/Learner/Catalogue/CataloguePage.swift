@@ -33,7 +33,7 @@ struct CataloguePage {
         """
         <form class="lab-search" role="search" action="\(url: "/")">
           <input type="search" name="q" value="\(query)" maxlength="\(Self.maxQueryLength)" aria-label="Search the labs"
-            placeholder="A topic or a command, such as failover">
+            placeholder="A topic or a command">
           <button>Search</button>
         </form>
         """

@@ -14,7 +14,7 @@ struct PartMenu {
     func markup() -> Markup {
         guard !part.commands.isEmpty else { return "" }
         return """
-            <div id="menu-\(part.id)" class="part-menu popup\(if: part.isStepper, " stepper")" role="group" aria-label="\(part.label)" tabindex="-1">
+            <div id="menu-\(part.id)" class="part-menu popup\(if: part.isStepper, " resize")" role="group" aria-label="\(part.label)" tabindex="-1">
               \(page.form("\(Markup.hidden("do", "line"))<ul role=\"list\">\(part.commands.map(entry))</ul>"))
               <a class="close" href="#\(part.id)">Close</a>\(drops)
             </div>

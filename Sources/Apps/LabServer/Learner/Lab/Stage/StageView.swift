@@ -54,7 +54,7 @@ struct StageView {
     }
 
     private var checkBanner: Markup {
-        let isChecked = page.live.exchanges.last?.isCheck == true
+        let isChecked = !page.isOnCopy && page.live.exchanges.last?.isCheck == true
         guard let picture = page.checkPicture else {
             return "<div id=\"check-run\"\(if: isChecked && page.reply == nil, " data-checked")></div>"
         }
@@ -63,7 +63,7 @@ struct StageView {
             !run.hasFailed ? "Preview: this run passes" : isChecked ? "What the check saw" : "Preview: this run fails"
         return """
             <div id="check-run" class="\(run.hasFailed ? "failed" : "passed")" data-shown="\(url: page.address.path("", run.query))">
-              <p role="status"><b>\(title)</b>, on a copy<span\(if: page.still != nil, " hidden")>, \(picture.place)</span></p>
+              <p><b>\(title)</b>, on a copy<span\(if: page.still != nil, " hidden")>, \(picture.place)</span></p>
               <a class="tool" href="\(url: page.address.path())">Back to your sandbox</a>
             </div>
             """
