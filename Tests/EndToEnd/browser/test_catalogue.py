@@ -6,6 +6,7 @@ from support.browser import Person
 from support.first_lab import LAB_ID, PATH
 
 from .layout import IMAGES_LOADED
+from .samples import LAB, serve
 from .terminal import run_lab, verified_points
 
 MAX_FIRST_PAGE_BYTES = 80_000
@@ -40,6 +41,46 @@ def test_catalogue(learner):
     person.page.goto(card.locator("img").get_attribute("src"))
     fill = person.page.locator(".solid").first.evaluate("shape => getComputedStyle(shape).fill")
     assert fill != "rgb(0, 0, 0)", "The content security policy blocks the style of a thumbnail."
+
+
+def test_search(learner, assert_accessible):
+    person = learner()
+    person.open("/")
+    for query, titles in (("<b>zebra", []), ("HEARTBEAT gossip", ["Node discovery and health"])):
+        person.page.get_by_role("searchbox").fill(query)
+        with person.page.expect_navigation():
+            person.button("Search").click()
+        assert person.page.locator(".lab-cards h3").all_inner_texts() == titles
+        assert person.page.get_by_role("searchbox").input_value() == query
+    assert_accessible(person, "Search results")
+    link(person, "Show all labs").click()
+    link(person, "Start").wait_for()
+
+
+def test_the_proposed_lab_is_one_that_the_learner_is_ready_for(browser, program):
+    labs = {"basics": "", "one": "prerequisites: [shop/basics]\n", "two": "", "three": ""}
+    files = {f"shop/{name}": LAB.replace("title: The shop\n", f"title: Lab {name}\n{keys}") for name, keys in labs.items()}
+    story = "New here? Start with [the basics](../shop/basics.md). Then open a shop."
+    files["courses/shops"] = f"---\ntitle: Shops\nlabs: [shop/one, shop/two, shop/three]\nstory: {story}\n---\n"
+    for name, text in files.items():
+        path = program.folder / f"labs/{name}.md"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+    with serve(program) as site:
+        person = browser.person(site.address, "Learner 07")
+        run_lab(program, "shop/two", [":solution run", ":check"], "Learner 07")
+        person.open("/")
+        assert person.page.locator("#feature-title").inner_text() not in ("Lab one", "Lab three")
+        assert "Start with the basics" in person.text
+        person.open("/labs/shop/one")
+        assert "Builds on Lab basics, which you have not finished." in person.text
+        run_lab(program, "shop/basics", [":solution run", ":check"], "Learner 07")
+        person.page.reload()
+        assert "Builds on" not in person.text
+        run_lab(program, "shop/three", [":solution run", ":check"], "Learner 07")
+        person.open("/")
+        assert person.page.locator("#feature-title").inner_text() == "Lab one"
+        assert "Start with the basics" not in person.text and "Then open a shop." in person.text
 
 
 def test_closing_views(browser, site, program, tmp_path, assert_accessible):

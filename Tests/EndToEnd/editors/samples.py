@@ -105,6 +105,8 @@ SAMPLES = [
     ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
     ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),
     ("quantity", "{ value: cluster.shards().length, label: serve }"),
+    ("show", "{ of: cluster, skip: 5, when: elapsed > 2, scene: shards, parts: [cpu] }"),
+    ("show", "{ peak: cluster.shards().length }"),
     ("chart", "{ title: Chunks, series: chunk_counts, x: ts, y: value, type: bar, last: 1h, place: scene }"),
     ("chart", "{ title: Queue, series: queue, tab: Shards, max: 2 }"),
     ("chart", "{ title: Inserts, series: documents_inserted, rate: true }"),
@@ -136,10 +138,11 @@ def save(project: Project, number: int, kind: str, value) -> str:
         path = f"labs/topic-{number}/enhancements.md"
         content = f"---\ntitle: A topic\n---\n\n## topic-{number}.text\n\n```{kind}\n{text}```\n"
     else:
-        before = {"step": "## Look\n\n", "quantity": '```check "Served"\ncluster.shards().length >= 2\n```\n\n'}.get(kind, "")
+        check = '```check "Served"\ncluster.shards().length >= 2\n```\n\n'
+        before = {"step": "## Look\n\n", "quantity": check, "show": check}.get(kind, "")
         if "waits" in text:
             before = "```quiz points=0\nask: Which router\ntext: mongos\n```\n\n"
-        title = {"goal": ' "Few shards"', "quiz": " points=0"}.get(kind, "")
+        title = {"goal": ' "Few shards"', "quiz": " points=0", "show": ' "the run"'}.get(kind, "")
         cases = CASES if "rightIn" in text else ""
         setup = '```shell setup\nwait("1m")\n```\n\n' if "playback" in text else ""
         content = f"---\n{LAB}{cases}scenario: fixed\n---\n\n{setup}{STEP}\n{before}```{kind}{title}\n{text}```\n"

@@ -106,6 +106,15 @@ import Testing
         #expect(playground.scene(AccountScene.self).headlines.first?.figure == "$0.00")
     }
 
+    @Test func theAccountTellsAStrangerFromTheLearnerAndListsAllRoles() throws {
+        var playground = try playground(stops: 3)
+        try playground.run(#"atlas.addAccessListEntry({ project: "p", ipAddress: "198.51.100.7" })"#)
+        try playground.run(#"atlas.createApiKey({ project: "p", roles: ["GROUP_READ_ONLY", "GROUP_OWNER"] })"#)
+        let texts = RenderedScene(playground.scene(AccountScene.self, parts: ["203.0.113.10"])).texts.map(\.text)
+        #expect(texts.contains("admits a stranger"))
+        #expect(texts.contains("role: owner"))
+    }
+
     @Test func harmToAnotherTeamsHostIsDrawn() throws {
         var playground = try playground()
         try playground.run(Self.setup[1].replacing(#""host""#, with: #""theirs", tags: { owner: "search" }"#))

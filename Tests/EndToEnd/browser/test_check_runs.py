@@ -1,0 +1,208 @@
+"""A failed check shows the run that it rests on."""
+
+import re
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+from support.program import Program
+
+from .samples import SHARED, serve, write_lab
+
+PATH = "/labs/shop/first"
+LAB = Path(__file__).with_name("drill-lab.md").read_text()
+SHOW = '```show "the drill"\n```\n'
+NOTHING = "No failed check has a run to show."
+PREDICTION = """
+```quiz points=0
+ask: What happens in the rush?
+predict: true
+after: wait("3s")
+text: a queue
+```
+
+```shell
+wait("3s")
+```
+"""
+CASES = """cases:
+  - { id: one, title: One cause, observe: 'true' }
+  - { id: two, title: Another cause, observe: 'false' }
+"""
+
+
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("drill")
+    write_lab(folder, LAB)
+    with serve(Program(program_path, folder)) as server:
+        yield server
+
+
+@pytest.fixture
+def checked(learner, browser):
+    def checked(**options):
+        person = learner(**options)
+        person.open(PATH)
+        person.press("Check")
+        return person
+
+    yield checked
+    assert not [fault for person in browser.people for fault in person.faults]
+
+
+def link(person, name):
+    return person.page.get_by_role("link", name=name, exact=True)
+
+
+def with_check(lines, shows=SHOW):
+    return f'{LAB[: LAB.index("```check")]}```check "It holds"\n{lines}\n```\n\n{shows}\n{LAB[LAB.index("```shell solution") :]}'
+
+
+def play(program, lab, *lines):
+    write_lab(program.folder, lab)
+    result = program.run("run", "shop/first", "--seed", 1, "--plain", input="\n".join(lines) + "\n")
+    return result.stdout + result.stderr
+
+
+def test_the_stage_has_the_figures_of_the_verdict(checked, assert_accessible):
+    person = checked()
+    page = person.page
+    expect(page.locator("#check-run p")).to_have_text("What the check saw, on a copy, 10 s into the rush")
+    verdict = re.search(r"rush: ([\d,]+) ms", page.locator(".quantity").inner_text())[1]
+    drawn = re.search(r"p95 ([\d.]+) s", page.locator("#s-clients-pages").text_content())[1]
+    assert float(drawn) == pytest.approx(int(verdict.replace(",", "")) / 1000, abs=0.05)
+    assert f"{verdict} ms" in page.locator("#scene").text_content()
+    expect(page.locator(".part-menu:visible")).to_have_count(0)
+    assert_accessible(person, "A check's run")
+
+
+def test_playing_and_leaving_the_run(checked):
+    person = checked()
+    page = person.page
+    caption = page.locator("#caption")
+    expect(caption).to_contain_text("queued")
+    page.locator("#timeline input").press("Home")
+    expect(caption).to_have_text("All services keep up.")
+    person.press("Play")
+    expect(page.locator("#sandbox")).to_have_attribute("data-state", "playing")
+    person.press("Result")
+    expect(page.locator("#timeline input")).to_have_value("10")
+    link(person, "Back to your sandbox").click()
+    expect(caption).to_have_text("All services keep up.")
+    link(person, "Show what the check saw").click()
+    expect(caption).to_contain_text("queued")
+
+
+def test_fast_clicks_all_count_and_only_the_last_is_previewed(checked):
+    person = checked()
+    page = person.page
+    page.locator("[data-shown]").wait_for()
+    previews = []
+    page.on("request", lambda request: "check=" in request.url and previews.append(request.url))
+    with person.slow_network():
+        link(person, "Add a worker to db").click(click_count=3)
+        link(person, "Remove a server from web").click(click_count=2)
+    expect(page.locator("#check-run")).to_contain_text("Preview: this run passes")
+    assert re.findall(r"traffic\..*\)", "\n".join(person.answers)) == [
+        *(f'traffic.configure("db", {{ workers: {count} }})' for count in (2, 3, 4)),
+        'traffic.scale("web", 1)',
+    ]
+    assert len(previews) == 1
+    assert "Ready to check" in person.text, "A preview passes no step."
+    person.press("Check")
+    expect(page.locator("#check-run")).to_be_hidden()
+
+
+def test_without_scripts(checked):
+    person = checked(java_script_enabled=False)
+    link(person, "Show what the check saw").click()
+    assert "10 s into the rush" in person.text
+    link(person, "Play").click()
+    assert "All services keep up." in person.text
+    link(person, "Add a worker to db").click()
+    person.page.locator(".part-menu:target button").click()
+    expect(person.page.locator("#s-size-db")).to_have_text("2 workers")
+
+
+def test_a_check_ends_a_playback_that_is_still_loading(learner):
+    person = learner(reduced_motion="no-preference")
+    person.open(PATH)
+    person.page.route("**/film?*", lambda _: None)
+    person.type('traffic.configure("db", { workers: 3 }); wait("20s")')
+    expect(person.page.locator("#sandbox")).to_have_attribute("data-state", "loading")
+    person.type(":check")
+    expect(person.page.locator("#clock")).to_have_text("0:00:30")
+    expect(person.page.locator("#sandbox")).to_have_attribute("data-state", "now")
+
+
+def test_an_exam_withholds_the_run(browser, program):
+    write_lab(program.folder, LAB)
+    with serve(program, *SHARED) as site:
+        instructor = browser.person(site.address, java_script_enabled=False)
+        instructor.open(site.instructor_link)
+        instructor.open("/classes/1" + PATH)
+        instructor.page.get_by_role("button", name="One timed attempt").click()
+        instructor.page.fill("#opens", "2020-01-01T00:00")
+        instructor.page.fill("#due", "2098-01-01T00:00")
+        for _ in range(2):
+            instructor.page.get_by_role("button", name="Save").click()
+        person = browser.person(site.address, "Learner 07", java_script_enabled=False)
+        person.open(PATH)
+        person.page.get_by_role("button", name="Start").click()
+        person.press("Check")
+        person.type(":scene check")
+        assert NOTHING in person.text
+        person.open(PATH + "?check=1")
+        assert "Pages are slow." in person.text and "check saw" not in person.text
+        assert person.context.request.get(PATH + "/film?check=1").status == 404
+
+
+BOTH = '```show "the calm"\nof: calm\n```\n\n```show "the rush"\nof: rush\n```\n'
+RUNS = {
+    "first false": ("calm() < 500\nrush() < 500\ncalm() < 1", BOTH, "at the end of the rush"),
+    "constant": ("const a = rush()\nconst b = calm()\nconst c = a + 1\nc < 500\nb < 500", BOTH, "the end of the rush"),
+    "own wait": ("void load(25)\np95() < 500", SHOW, "at the end of the drill"),
+    "peak": ("rush() < 500", '```show "it"\npeak: 0 - Math.abs(elapsed - 7)\n```\n', "7 s into it"),
+    "failing when": ("rush() < 500", '```show "it"\nskip: 999\nwhen: p95().a.b\n```\n', "at the end of it"),
+    "guard": ("const a = calm()\na > 500 || p95() < 1", SHOW, NOTHING),
+    "no time": ("fork(() => p95()) < 1", SHOW, NOTHING),
+    "throws": ('fork(() => { wait("5s"); return traffic.servers("none").length }) > 0', SHOW, NOTHING),
+    "unmarked": ("rush() < 500", "", NOTHING),
+}
+
+
+@pytest.mark.parametrize("name", RUNS)
+def test_which_run_the_terminal_draws(program, name):
+    lines, shows, expected = RUNS[name]
+    assert expected in play(program, with_check(lines, shows), ":check", ":scene check")
+
+
+WITHHELD = {
+    "before a check": (LAB, [], False),
+    "open prediction": (LAB + PREDICTION, [":check"], False),
+    "made prediction": (LAB + PREDICTION, [":answer nothing", 'traffic.add("web")', ":check"], False),
+    "skipped prediction": (LAB + PREDICTION, ['traffic.add("web")', ":check"], True),
+    "settled prediction": (LAB + PREDICTION, [":1", ":check"], True),
+    "case": (LAB.replace("scene: services\n", "scene: services\n" + CASES), [":check"], False),
+}
+
+
+@pytest.mark.parametrize("name", WITHHELD)
+def test_when_a_run_is_withheld(program, name):
+    lab, lines, is_shown = WITHHELD[name]
+    assert ("10 s into the rush" if is_shown else NOTHING) in play(program, lab, *lines, ":scene check")
+
+
+def test_lint_reports_mistakes_in_show_blocks(program):
+    shows = '```show "it"\nof: sale\nwhen: nope > 1\npeak: p95()\nscene: none\n```\n\nText.\n\n' + SHOW
+    result = program.run("lint", write_lab(program.folder, with_check("rush() < 500", shows)))
+    for words in ("does not use `sale`", "both `when` and `peak`", "does not follow a `check`", "nope", "scene `none`"):
+        assert words in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("release", ["0.9.0", "0.10.0"])
+def test_a_new_lab_loses_only_its_marked_sentences_in_a_terminal(program, release):
+    text = play(program, LAB.replace("0.10.0", release))
+    assert "The rush is served" in text and "Watch its queue" not in text
+    assert ("Resize the shop. See that db copes." in text) == (release == "0.10.0")
