@@ -63,7 +63,9 @@ package struct OplogScene: Scene {
         }
         for id in shards.dropFirst().prefix(2) {
             let other = cluster.oplogSnapshot(of: id, collection: collection)
-            let time = [other.marks.restored, other.marks.replayed].compactMap { $0?.seconds }.max()
+            var time = [other.marks.restored, other.marks.replayed].compactMap { $0?.seconds }.max()
+            // What an earlier restore brought has been dropped again.
+            if other.leader.documents == 0, time ?? 0 < set.marks.dumped?.seconds ?? 0 { time = nil }
             guard time != nil || !names.isEmpty else { continue }
             rows.append(
                 Row(name: other.name, member: other.leader, restore: other.marks, position: time.map { Int64($0) }))

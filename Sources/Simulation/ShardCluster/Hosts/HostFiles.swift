@@ -60,11 +60,20 @@ extension ServerRegistry {
 
     package func isPrivate(_ path: HostPath) -> Bool { file(at: path)?.isPrivate ?? false }
 
-    package func exists(_ path: HostPath) -> Bool { path.path == "/" || entries(of: path.parent).contains(path.name) }
+    package func exists(_ path: HostPath) -> Bool {
+        if file(at: path) != nil || isDirectory(path) { return true }
+        let location = location(of: path)
+        return processes.contains {
+            $0.logFile == location || Self.dataFiles.contains(location.name) && $0.data == location.parent
+        }
+    }
 
     package func isDirectory(_ path: HostPath) -> Bool {
         if let file = file(at: path) { return file.content == .directory }
-        return builtInPaths(on: path.host).contains(path) || !entries(of: path).isEmpty
+        let location = location(of: path)
+        return builtInPaths(on: path.host).contains(where: path.contains)
+            || files.contains { location.contains($0.location) }
+            || processes.flatMap { [$0.data, $0.logFile?.parent] }.contains { $0.map(location.contains) == true }
     }
 
     /// The sorted names in a directory.

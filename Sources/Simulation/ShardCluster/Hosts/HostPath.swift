@@ -28,7 +28,7 @@ package struct HostPath: Sendable, Hashable {
 
     /// Whether `other` is this path or lies below it.
     func contains(_ other: HostPath) -> Bool {
-        guard host == other.host, other.path.utf8.starts(with: path.utf8) else { return false }
+        guard other.path.hasPrefix(path), host == other.host else { return false }
         return path == "/" || [nil, UInt8(ascii: "/")].contains(other.path.utf8.dropFirst(path.utf8.count).first)
     }
 

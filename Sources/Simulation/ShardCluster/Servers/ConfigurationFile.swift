@@ -66,6 +66,7 @@ struct ConfigurationFile {
             if value == "syslog" { options.append((value, nil)) }
         case _ where setting.hasPrefix("setParameter."):
             options.append(("setParameter", "\(setting.dropFirst("setParameter.".count))=\(value)"))
+        case _ where value.hasPrefix("{"): throw .unavailableOption("A section in braces (\(setting))")
         default: throw .badOptions("Unrecognized option: \(setting)", program)
         }
     }

@@ -10,6 +10,7 @@ extension Cluster {
         guard case .member(let set, let member) = servers.processes[index].place else { return }
         servers.processes[index].place = nil
         self[set].wipe(member)
+        if configServers.hasLostData, servers.members(of: .config).isEmpty { try? discardLostCluster() }
         if case .shard(let shard) = set, self[shard].state == .unattached, servers.members(of: set).isEmpty {
             discard(shard)
         }

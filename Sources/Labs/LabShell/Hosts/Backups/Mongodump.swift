@@ -39,6 +39,7 @@ extension Machine {
         if case .timestamp(let latest)? = hello["operationTime"] { time = max(time, latest) }
         let newest = call.has("--oplog") ? try oplog([("sort", ["$natural": -1]), ("limit", 1)], context) : []
         let out = call["--out"] ?? "dump"
+        guard out != "-" else { throw .failure("mongodump --out - is not supported.", remedy: "Name a directory.") }
         let databases = if let database { [database] } else { try userDatabases(context) }
         for name in databases {
             let all = try documents([("listCollections", 1)], on: name, "$cmd.listCollections", context.span)

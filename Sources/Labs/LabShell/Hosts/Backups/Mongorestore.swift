@@ -97,6 +97,14 @@ extension Machine {
             indexes[name] = (indexes[name] ?? []).filter { $0["name"] != object["name"] } + [object]
             return true
         case "dropIndexes": indexes[name]?.removeAll { $0["name"] == object["index"] }
+        case "collMod":
+            let change = object["index"]?.document ?? [:]
+            guard
+                let index = indexes[name]?.firstIndex(where: {
+                    $0["name"] == change["name"] || $0["key"] == change["keyPattern"]
+                })
+            else { break }
+            for (key, value) in change where key != "keyPattern" { indexes[name]?[index][key] = value }
         case "drop": indexes[name] = nil
         case "renameCollection": indexes[object["to"]?.string ?? ""] = indexes.removeValue(forKey: subject)
         default: break

@@ -1,4 +1,5 @@
 package import BSON
+import ShardStorage
 
 /// `op` of an oplog entry.
 package enum OplogOperation: String, Sendable, Hashable {
@@ -54,8 +55,11 @@ package struct OplogEntry: Sendable, Hashable {
         return namespace[..<dot] + ".$cmd"
     }
 
-    /// An index's fields stand beside `createIndexes`. `object` keeps them nested, because state hashes include it.
+    /// Commands in the server's form. `object` keeps its own, because state hashes include it.
     private var shownObject: BSONDocument {
+        if operation == .command, object.firstKey == "create" {
+            return object.setting("idIndex", .document(IndexSpec.id.document))
+        }
         guard operation == .command, object.firstKey == "createIndexes", let index = object["spec"]?.document else {
             return object
         }
