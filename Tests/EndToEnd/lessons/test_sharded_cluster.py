@@ -1,0 +1,125 @@
+"""mongodb/sharded-cluster: command lines, `servers` and the lab's Compose file all build the same cluster."""
+
+import re
+
+import pytest
+from support.paths import ROOT
+
+LAB = ROOT / "labs/mongodb/sharded-cluster.md"
+DESCRIBE = """
+for (const s of servers.list()) print("process", s.host, s.port, s.role, s.state, s.set, s.member, s.shard, s.auth)
+"""
+# The numbers of the answers are those of the learner "servers".
+WITH_SERVERS = """
+const launch = (host, line) => servers.start(host, line + " --bind_ip_all --keyFile /etc/mongo.key")
+function build(name, set, role, port) {
+  for (const n of [1, 2, 3]) launch(name + "-" + n, "mongod " + role + " --replSet " + set)
+  const config = { _id: set, configsvr: set == "cfg", members: membersOf(name, port) }
+  connect(name + "-1:" + port + "/admin").runCommand({ replSetInitiate: config })
+  wait("20s")
+}
+function add(name) {
+  sh.addShard("rs-" + name + "/" + name + "-1:27018")
+  const primary = connect(name + "-1:27018/admin").hello().primary
+  connect(primary + "/admin").createUser({ user: "ops", pwd: opsPassword, roles: ["root"] })
+}
+servers.write(servers.hosts(), "/etc/mongo.key", "bW9iaWxlYXBw")
+build("cfg", "cfg", "--configsvr", 27019)
+:answer 2 1
+:check
+:next
+for (const n of [1, 2]) launch("router-" + n, "mongos --configdb cfg/cfg-1:27019,cfg-2:27019,cfg-3:27019")
+db = connect("router-1:27017/admin")
+db.createUser({ user: "admin", pwd: adminPassword, roles: ["root"] })
+:check
+:next
+db.getSiblingDB("admin").auth("admin", adminPassword)
+build("a", "rs-a", "--shardsvr", 27018)
+add("a")
+add("b")
+:answer 3
+:check
+:next
+use mobileapp
+db.createUser({ user: "app", pwd: appPassword, roles: ["readWrite"] })
+sh.shardCollection("mobileapp.users", { _id: "hashed" })
+db.users.insertMany(users)
+:check
+:next
+servers.write(servers.hosts(), "/etc/mongo.key", "bW9iaWxlYXBw")
+build("c", "rs-c", "--shardsvr", 27018)
+add("c")
+:answer 3
+:check
+"""
+
+
+def processes(output):
+    return sorted(
+        re.findall(r"^process .*", re.sub("PRIMARY|SECONDARY", "member", output), re.M)
+    )
+
+
+@pytest.fixture
+def built_in_lab(program):
+    script = (
+        ":solution run\n:check\n:next\n" * 4 + ":solution run" + DESCRIBE + ":check\n"
+    )
+    built = processes(
+        program.output("run", LAB, "--learner", "lines", "--script", "-", input=script)
+    )
+    assert len(built) == 14
+    return built
+
+
+def test_servers_earns_all_points(program, built_in_lab):
+    output = program.output(
+        "run",
+        LAB,
+        "--learner",
+        "servers",
+        "--script",
+        "-",
+        input=WITH_SERVERS + DESCRIBE,
+    )
+    assert "45 of 45 points" in output
+    assert processes(output) == built_in_lab
+
+
+def test_compose_file_builds_the_same_cluster(program, built_in_lab):
+    [compose] = re.findall(r"^```yaml\n(.*?)^```", LAB.read_text(), re.M | re.S)
+    (program.folder / "compose.yaml").write_text(compose)
+    (program.folder / "mongo.key").write_text("bW9iaWxlYXBw\n")
+    (program.folder / "mongo.key").chmod(0o400)
+    lines = []
+    for name, port in [
+        ("cfg", 27019),
+        ("rs-a", 27018),
+        ("rs-b", 27018),
+        ("rs-c", 27018),
+    ]:
+        prefix = name.removeprefix("rs-")
+        members = [{"_id": n, "host": f"{prefix}-{n + 1}:{port}"} for n in range(3)]
+        lines += [
+            f"docker compose exec {prefix}-1 mongosh --port {port}",
+            f"rs.initiate({{ _id: '{name}', members: {members} }})",
+            "exit",
+        ]
+    lines += [
+        "sleep 20",
+        "docker compose exec router-1 mongosh admin",
+        'db.createUser({ user: "admin", pwd: "secret", roles: ["root"] })',
+        "exit",
+        "mongosh --port 27117 admin -u admin -p secret",
+        *(f'sh.addShard("rs-{name}/{name}-1:27018")' for name in "abc"),
+    ]
+    output = program.output(
+        "shell",
+        "--compose",
+        "compose.yaml",
+        "--script",
+        "-",
+        input="\n".join(lines) + DESCRIBE,
+    )
+    # Compose calls a container PROJECT-SERVICE-1.
+    assert processes(re.sub(r"mobileapp-(\S+)-1 ", r"\1 ", output)) == built_in_lab
