@@ -20,7 +20,7 @@ struct OplogDrawing {
         canvas.named(["window"]) { drawWindow() }
         canvas.named(["writes"]) { drawWrites() }
         canvas.text(
-            scene.figureTitle, at: Point(canvas.bounds.maxX, chart.maxY + 12), .small, anchor: .end, maxWidth: 56)
+            scene.figureTitle, at: Point(canvas.bounds.maxX, chart.maxY - 5), .small, anchor: .end, maxWidth: 56)
         if let accident = set.accident {
             canvas.named(["accident"]) { drawMark(accident.word, at: Int64(accident.time.seconds), .failure) }
         }
@@ -69,9 +69,9 @@ struct OplogDrawing {
         let top = Point(x(time), chart.maxY)
         canvas.stroke(.line(top, Point(top.x, axisY)), ink, .dashed, key: word)
         canvas.circle(top, radius: 4, .solid, ink, key: word + "-dot")
-        if ink == .good || !canvas.textIfFree(word, at: top.moved(6, 12), .bold, ink) {
-            canvas.textIfFree(word, at: top.moved(-6, 12), .bold, ink, anchor: .end)
-        }
+        // The dump comes before the accident, so their labels point away from each other.
+        let isDump = ink == .good
+        canvas.textIfFree(word, at: top.moved(isDump ? -6 : 6, 12), .bold, ink, anchor: isDump ? .end : .start)
     }
 
     private func draw(_ row: OplogScene.Row, y: Double, _ ink: Ink) {

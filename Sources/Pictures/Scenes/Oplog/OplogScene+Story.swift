@@ -11,6 +11,11 @@ extension OplogScene {
         guard let set else { return SceneEvent("There is no replica set yet.") }
         let members = rows.filter { $0.restore == nil }
         if !set.hasPrimary { return SceneEvent("\(set.name) has no primary, so it takes no writes.", isFailure: true) }
+        let intact = members.filter { $0.position != nil && !$0.member.isStale }
+        if intact.count == 1, members.count > 2 {
+            return SceneEvent(
+                "Only \(intact[0].name) has the data, so no write reaches a second member.", isFailure: true)
+        }
         if let row = members.first(where: \.member.isStale) {
             return SceneEvent(
                 "\(row.name) is \(lag(of: row)) behind, but the oplog reaches back only \(reach).", isFailure: true)

@@ -82,6 +82,7 @@ SCENES = {
         query="start=services",
     ),
     "pools": Moment("mongodb/connection-pools", 1, playback=0.4),
+    "oplog": Moment("operations/maintenance", 3, command=":restart"),
     "ring": Moment("elastic/rebalancing", 1),
     "scalers": Moment("elastic/resource-scaling", 2),
     "regions": Moment("mongodb/regional-reads", 1),
