@@ -16,6 +16,8 @@ struct EffectText {
     /// The prefix of an echoed command.
     private static let echoMark = "> "
 
+    private func mark(of command: String) -> String { session.state.runsAsCommandLine(command) ? "$ " : Self.echoMark }
+
     /// `promptWidth` is the width of the prompt, if the learner's line, `command`, is the last on the screen.
     func lines(_ effects: [Effect], command: String = "", promptWidth: Int?) -> [String] {
         var width = promptWidth
@@ -54,7 +56,7 @@ struct EffectText {
         case .refused(let refusal): TextWrapping.wrap(TerminalText.clean(refusal.terminalText), width: surface.width)
         case .echo(let text):
             surface.command(TerminalText.clean(text), indent: Self.echoMark.count).enumerated()
-                .map { surface.paint(($0 == 0 ? Self.echoMark : "  ") + $1, .dim) }
+                .map { surface.paint(($0 == 0 ? mark(of: text) : "  ") + $1, .dim) }
         case .verdicts(let verdicts): VerdictText(prose: prose).lines(verdicts)
         case .points(let points): plan.mode.counts ? [Self.sentence(points)] : []
         case .hint(let number, let count, let text, let cost): hint(number, count, text, cost)

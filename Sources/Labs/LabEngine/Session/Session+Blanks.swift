@@ -33,7 +33,7 @@ extension Session {
     /// Applies only if the right answer is a value, because a blank may also be the name of a method.
     private func unreadable(_ text: String, in blank: OpenBlank) -> String? {
         let command = step.commands.first { $0.blanks.contains(blank.number) }?.text(entered: [:]) ?? ""
-        if state.takesCommandLines, state.shell.isCommandLine(command) { return nil }
+        if state.runsAsCommandLine(command) { return nil }
         guard blank.place == .command, problem(in: blank.answer) == nil, let problem = problem(in: text) else {
             return nil
         }

@@ -98,6 +98,8 @@ package struct SessionState: Sendable {
 
     package var takesCommandLines: Bool { shell.takesCommandLines(on: sandbox) }
 
+    package func runsAsCommandLine(_ input: String) -> Bool { takesCommandLines && shell.isCommandLine(input) }
+
     /// The names that may complete the line.
     package func complete(_ line: String) -> [String] {
         shell.complete(line, sandbox: sandbox)

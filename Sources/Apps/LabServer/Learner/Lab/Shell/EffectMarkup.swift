@@ -28,7 +28,7 @@ struct EffectMarkup {
             "<pre class=\"error\" translate=\"no\">\(error.rendered(source: source))</pre>"
         case .failed(let text): "<p class=\"error\">\(text)</p>"
         case .refused(let refusal): "<p class=\"error\">\(refusal.pageText)</p>"
-        case .echo(let text): "<pre class=\"typed\" translate=\"no\">\(Markup.highlighted(text))</pre>"
+        case .echo(let text): ShellBox(page: page).typed(text)
         case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts))</p>\(verdicts.map(advice))"
         case .points where page.address.review?.hidesName == true: ""
         case .points(let points): "<p>\(points.points) of \(counted(points.of, "point")) in this step.</p>"

@@ -63,9 +63,9 @@ struct ShellBox {
             """
     }
 
-    private func typed(_ text: String, prompt: String? = nil) -> Markup {
+    func typed(_ text: String, prompt: String? = nil) -> Markup {
         let state = page.live.shown.session.state
-        let prompt = prompt ?? (state.takesCommandLines && state.shell.isCommandLine(text) ? "$" : nil)
+        let prompt = prompt ?? (state.runsAsCommandLine(text) ? "$" : nil)
         return "<pre class=\"typed\" translate=\"no\"\(prompt.map(promptAttribute))>\(Markup.typed(text))</pre>"
     }
 
