@@ -201,6 +201,11 @@ def test_lint_reports_mistakes_in_show_blocks(program):
         assert words in result.stdout + result.stderr
 
 
+def test_lint_warns_of_a_show_block_without_a_name(program):
+    result = program.run("lint", write_lab(program.folder, with_check("rush() < 500", "```show\nskip: 5\n```\n")))
+    assert "it has no title" in result.stdout + result.stderr
+
+
 @pytest.mark.parametrize("release", ["0.9.0", "0.10.0"])
 def test_a_new_lab_loses_only_its_marked_sentences_in_a_terminal(program, release):
     text = play(program, LAB.replace("0.10.0", release))

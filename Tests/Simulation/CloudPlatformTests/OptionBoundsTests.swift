@@ -28,7 +28,7 @@ import Testing
         ("databases.create", [["name": "b", "engine": "redis"]]),
         ("databases.configure", ["orders", [:]]), ("databases.load", ["orders", ["reads": 5]]),
         ("rebalancer.insert", [["keys": 100]]), ("rebalancer.configure", [[:]]),
-        ("rebalancer.compare", [["keys": 100]]),
+        ("rebalancer.compare", [["keys": 100]]), ("nodes.configure", [[:]]),
         ("elastic.start", [["load": ["shape": "steady", "rate": 50]]]),
         ("scaler.create", ["s", ["target": "nodes", "policy": "AUTOMATIC"]]),
         ("scaler.create", ["s", ["target": "service/web", "policy": "TARGET_TRACKING"]]),

@@ -13,7 +13,7 @@ extension Document {
                 .unknownBlock, at: word.offset,
                 "The word `\(word.text)` comes after `\(info.language.text)`, so learners see this as code",
                 "Put it first: `\(kind.rawValue)`")
-        } else if info.language.text == "exercise" || info.language.text == "pin" {
+        } else if ["exercise", "pin", "show"].contains(info.language.text) {
             findings.report(
                 info.attributes.contains { $0.key.text == "points" } ? .missingTitle : Rule.unknownBlock.asWarning,
                 at: info.language.offset, "Learners see this block as code, because it has no title",

@@ -90,7 +90,9 @@ struct ReplicaCard {
         if loss.acknowledged > 0 {
             let (subject, object) = loss.acknowledged == 1 ? ("It was", "it") : ("They were", "them")
             let reason = "\(subject) acknowledged, but only \(view.holder(loss.member)) had \(object)."
-            say("\(countedWrites(loss.acknowledged)) lost", .failure, reason)
+            let earlier = view.lostWrites - loss.acknowledged
+            let rest = earlier > 0 ? " Lost earlier: \(Figure.whole(earlier))." : ""
+            say("\(countedWrites(loss.acknowledged)) lost", .failure, reason + rest)
         } else {
             title = "\(countedWrites(loss.writes)) discarded"
             text = "No client had been told that \(loss.writes == 1 ? "it was" : "they were") saved."
