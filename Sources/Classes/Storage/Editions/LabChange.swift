@@ -45,10 +45,22 @@ extension LabEdition {
             return false
         }
         guard !new.hasPassed(step: new.stepNumber), let old = played.replay(header, lines) else { return true }
+        if Self.hasBegunStepBeforeUpgrade(header, lines),
+            let index = played.lab.steps.firstIndex(where: { $0.id == old.step.id }),
+            LabDigest.logic(played.lab, steps: index + 1) != LabDigest.logic(lab, steps: index + 1)
+        {
+            return false
+        }
         let (newTasks, oldTasks) = (new.currentVerdicts, old.currentVerdicts)
         // Work in progress was planned for the old tasks, even if it has earned nothing yet.
         return newTasks.map(\.of).filter { $0 > 0 } == oldTasks.map(\.of).filter { $0 > 0 }
             && new.uncheckedPoints(given: newTasks) == old.uncheckedPoints(given: oldTasks)
+    }
+
+    /// Such work was planned for the old checks, and no instructor has decided to change them.
+    private static func hasBegunStepBeforeUpgrade(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+        let own = lines.drop { $0.record.step != lines.last?.record.step || $0.input == .next || $0.switchesBehaviour }
+        return !own.isEmpty && (ReplayOffer(header, lines) != nil || own.contains(where: \.switchesBehaviour))
     }
 
     private func replay(_ header: JournalHeader, _ lines: [JournalLine]) -> Session? {

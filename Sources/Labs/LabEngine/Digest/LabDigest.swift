@@ -10,7 +10,7 @@ package enum LabDigest {
     package static func logic(_ lab: Lab) -> String { logic(lab, steps: lab.steps.count) }
 
     /// The logic hash of the first `count` steps, which determine the state in which the next step begins.
-    static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {
+    package static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {
         var digest = DigestBuilder("logic 2")
         digest.add("lab", id ?? lab.id, lab.database)
         // Added only for a non-default number style, so that other labs keep their hash.
