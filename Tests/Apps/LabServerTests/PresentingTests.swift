@@ -106,7 +106,7 @@ struct PresentingTests {
         let before = try site.classes.attempts(in: site.classID)
         let page = try await site.get(guide)
         for text in ["gold", "has 2 items.", "The filter is missing."] { #expect(page.body.contains(text)) }
-        let demo = AssignedLab.path + "?mode=demo"
+        let demo = AssignedLab.path + "?mode=demo&seed=0"
         #expect(try await site.get(#require(page.link("Play")).replacing("&amp;", with: "&")).status == 303)
         #expect(try await site.get(demo).body.contains("has 2 items."))
         #expect(try await site.get(demo + "&present=2").status == 303)

@@ -53,13 +53,14 @@ def press(person, key):
 def test_a_clicker_presents_the_first_lab(learner, screenshot):
     person = learner(height=720, cards=True)
     person.open(f"{PATH}?mode=demo")
-    states, texts = [], []
+    states, texts, shell = [], [], ""
     while person.button("Continue").count():
         state = press(person, "PageDown")
         # A long card scrolls first.
         if state not in states:
             states.append(state)
         texts += person.card.all_inner_texts() or [""]
+        shell += " ".join(person.answers)
         screenshot(person, f"presenting-{len(texts):02}")
         assert len(texts) < 100
         if state[0] == "1" and "Suppose the shop" in texts[-1] and "Suppose the shop" not in texts[-2]:
@@ -69,7 +70,21 @@ def test_a_clicker_presents_the_first_lab(learner, screenshot):
     order = ["insertedId", "Which shards does the router ask", "Find out who bought", "It asked both shards"]
     places = [next(index for index, text in enumerate(texts) if words in text) for words in order]
     assert places == sorted(set(places))
+    assert 'cluster.where("shop.reviews")' in shell
+    with person.page.expect_navigation(url="**/finish*"):
+        for _ in range(3):
+            person.page.keyboard.press("PageDown")
     assert not person.faults
+
+
+def test_a_played_mistake_shows_its_card_its_collection_and_its_advice(learner, screenshot):
+    person = learner(height=720, cards=True)
+    person.open("/labs/mongodb/shard-keys?mode=demo&present=1&mistake=2")
+    person.wait_for_scene()
+    screenshot(person, "presenting-unsharded")
+    assert person.sees(person.page.locator(".advice", has_text="unsharded collection"))
+    assert "Spread them with a hashed key" in person.card.inner_text()
+    assert "holds 9" in person.page.locator("#scene > svg").get_attribute("aria-label")
 
 
 def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):

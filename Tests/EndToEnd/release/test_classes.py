@@ -252,6 +252,10 @@ def test_mistakes_in_uploaded_labs_keep_their_counts(server, folder, mistakes):
         for step, section in re.findall(r'id="mistakes-(\d+)"(.*?)</section>', page, re.DOTALL):
             found += [{"lab": lab, "step": int(step), "learners": int(count), "text": text, "task": task}
                       for count, text, task in row.findall(section)]
+        for text, link in re.findall(r'class="text">(.*?)</span>.*?href="([^"]*)"[^>]*>Play<', page, re.DOTALL):
+            # Another browser, because playing a mistake hides names.
+            example = html.unescape(signed_in(server, folder, "(administrator)").get(link))
+            assert text.removeprefix("The query fails ") in example
     assert found == expected
 
 

@@ -24,6 +24,8 @@ class DemoOrder {
     const task = hasAdvice() ? all.findIndex((card) => card.matches('[data-kind=task]:not([data-done])')) : -1
     const reached = 'ended' in byId('text').dataset ? all.length : task >= 0 ? task : all.findLastIndex(isTouched)
     for (const card of all.slice(0, Math.max(reached, 0))) this.left.set(card.id, SKIPPED)
+    // The result of an earlier prediction would cover the task of a mistake.
+    if (task >= 0) for (const card of all.filter(isResult)) this.left.set(card.id, SKIPPED)
   }
 
   hasLeft(card) {
@@ -110,7 +112,7 @@ document.addEventListener('keydown', (event) => {
   if (event.repeat || (action === 'demonstrate' && scrollOn())) return
   const button = document.querySelector(`.actions [value=${action}]`)
   if (button) button.click()
-  else if (action === 'demonstrate') turnForward()
+  else if (action === 'demonstrate' && !turnForward()) byId('main-button')?.click()
 })
 
 useOrder(DemoOrder)

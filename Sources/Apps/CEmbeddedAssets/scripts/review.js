@@ -48,7 +48,8 @@ function step(by) {
   const from = wanted ? new URL(wanted).searchParams.get('input') ?? count : inputs.dataset.position
   const position = Math.max(Number(from) + by, 0)
   const address = new URL(byId('last-input').href)
-  if (position < count) address.searchParams.set('input', position)
+  // Without an input, the address of a played mistake leads back to that mistake.
+  if (position < count || address.searchParams.has('mistake')) address.searchParams.set('input', position)
   go(address.href)
 }
 
@@ -94,4 +95,12 @@ async function follow() {
 
 document.addEventListener('page:update', showCurrentRow)
 showCurrentRow()
+if (document.body.matches('.demo')) {
+  // A played mistake opens at the card that it belongs to.
+  const { position } = inputs.dataset
+  const card = document.querySelector(`.step-card:is([data-reply="${position}"], :has(#mistake-${position}))`)
+    ?? document.querySelector('#reading:has(.advice) [data-kind=task]:not([data-done])')
+    ?? [...document.querySelectorAll('[data-outcome=wrong]')].at(-1)
+  if (card) byId('text').scrollTop += card.getBoundingClientRect().top - byId('text').getBoundingClientRect().top - 8
+}
 setTimeout(follow, followMs)

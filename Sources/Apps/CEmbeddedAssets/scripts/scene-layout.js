@@ -1,6 +1,8 @@
 // The server draws each scene in one layout, so requests name the one that fits the window.
 
-export const narrowWindow = matchMedia('(max-width: 760px), (max-width: 1100px) and (orientation: portrait)')
+// On a projector, the narrow layout is scaled up, which makes its labels larger.
+export const narrowWindow = matchMedia(
+  document.body.matches('.demo') ? 'all' : '(max-width: 760px), (max-width: 1100px) and (orientation: portrait)')
 
 export const fitsWindow = svg => !svg.dataset.scene || svg.classList.contains('narrow') === narrowWindow.matches
 

@@ -1,5 +1,5 @@
 package import Classroom
-import LabEngine
+package import LabEngine
 import LabShell
 package import Storage
 import Synchronization
@@ -14,6 +14,14 @@ package struct AttemptReview: Sendable {
 
     /// The number of the input that is shown; 0 before the first.
     package var position: Int { live.session.journal.lines.count }
+
+    /// The number of the first input with a mistake. If its advice was reworded, the step's first failure.
+    package func input(with mistake: MadeMistake) -> Int? {
+        let own = inputs.filter { $0.step == mistake.step }
+        if let exact = own.first(where: { $0.mistakes.contains(mistake) }) { return exact.number }
+        let similar = own.first { $0.failures.contains(mistake.key) } ?? own.first { !$0.failures.isEmpty }
+        return (similar ?? own.first)?.number
+    }
 }
 
 /// Replays stored attempts for review. It takes no lock and writes nothing.

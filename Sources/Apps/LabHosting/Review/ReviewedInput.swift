@@ -17,10 +17,15 @@ package struct ReviewedInput: Sendable, Hashable {
     package let isExternal: Bool
     /// Nil if nothing notable happened.
     package let outcome: Outcome?
+    let mistakes: [MadeMistake]
+    /// The keys of its mistakes, and of the failures that the lab asks for.
+    let failures: [UInt32]
 
     private static let maxLength = 200
 
-    init(_ line: JournalLine, _ exchange: Exchange) {
+    init(_ line: JournalLine, _ exchange: Exchange, in session: Session) {
+        mistakes = session.mistakes(in: exchange.effects)
+        failures = session.mistakes(in: exchange.effects, includesLesson: true).map(\.key)
         (number, step, clock) = (line.n, line.record.step, line.clock)
         text = String(String.UnicodeScalarView(exchange.command.unicodeScalars.prefix(Self.maxLength)))
         isExternal = exchange.isExternal

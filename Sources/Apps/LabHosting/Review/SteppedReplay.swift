@@ -71,7 +71,7 @@ struct SteppedReplay: Sendable {
             playedLines += 1
             current.exchanges.record(.done(line, effects), in: current.cursor.session)
             if line.n > inputs.count, let exchange = current.exchanges.last {
-                inputs.append(ReviewedInput(line, exchange))
+                inputs.append(ReviewedInput(line, exchange, in: current.cursor.session))
                 lastLine = line
             }
             if line.n % stride == 0 || target - line.n < Self.recentCheckpoints { keep(current) }

@@ -3,16 +3,13 @@ package import LabEngine
 extension AttemptStatus {
     /// What went wrong in an attempt. Releases before 0.9.0 did not store this.
     package struct Mistakes: Sendable, Hashable, Codable {
-        package struct Entry: Sendable, Hashable, Codable {
-            package let step: Int
-            /// A key of `Lab.mistakes`.
-            package let key: UInt32
-        }
+        /// How many different texts of one piece of advice are stored.
+        fileprivate static let maxVariants: Int = 8
 
         /// The checks that have failed since a task last became true.
         var failedChecks: Int = 0
         /// Each mistake once.
-        package internal(set) var entries: [Entry] = []
+        package internal(set) var entries: [MadeMistake] = []
         /// The first answer to each question without options.
         package internal(set) var answers: [JudgedAnswer] = []
     }
@@ -27,9 +24,9 @@ extension AttemptStatus {
     mutating func noteMistakes(_ line: JournalLine, _ outcome: InputOutcome?) {
         var all = mistakes ?? Mistakes()
         if line.input == .check, line.record.verdicts != nil, !currentStep.hasEnded { all.failedChecks &+= 1 }
-        for key in outcome?.mistakes ?? [] {
-            let entry = Mistakes.Entry(step: line.record.step, key: key)
-            if !all.entries.contains(entry) { all.entries.append(entry) }
+        for entry in outcome?.mistakes ?? [] where !all.entries.contains(entry) {
+            let variants = all.entries.count { $0.step == entry.step && $0.key == entry.key }
+            if variants < Mistakes.maxVariants { all.entries.append(entry) }
         }
         for answer in outcome?.answers ?? []
         where !all.answers.contains(where: { $0.step == answer.step && $0.quiz == answer.quiz }) {

@@ -83,9 +83,20 @@ private struct WordWriter {
         for entry in mistakes.entries { add(entry.step << 32 | Int(entry.key)) }
         add(mistakes.answers.count)
         for answer in mistakes.answers {
-            words.append(answer.text.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? "")
+            add(text: answer.text)
             add(answer.step, answer.quiz, answer.isRight ? 1 : 0)
         }
+        for (index, entry) in mistakes.entries.enumerated() {
+            guard let values = entry.values else { continue }
+            add(values.count)
+            for value in values { add(text: value) }
+            add(index)
+        }
+    }
+
+    /// A text can be empty, so it must not be the last word.
+    private mutating func add(text: String) {
+        words.append(text.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? "")
     }
 
     mutating func add(_ history: [Activity.Reached]) {
@@ -133,13 +144,26 @@ private struct WordReader {
         var mistakes = AttemptStatus.Mistakes(failedChecks: int())
         mistakes.entries = (list { $0.int() } ?? []).map { .init(step: $0 >> 32, key: UInt32(truncatingIfNeeded: $0)) }
         mistakes.answers = list { $0.answer() } ?? []
+        while !hasReadAll, !isDamaged {
+            let values = list { $0.text() }
+            let index = int()
+            if mistakes.entries.indices.contains(index) {
+                mistakes.entries[index].values = values
+            } else {
+                isDamaged = true
+            }
+        }
         return mistakes
     }
 
-    private mutating func answer() -> JudgedAnswer {
+    private mutating func text() -> String {
         let word = word()
-        let text = word.utf8.contains(UInt8(ascii: "%")) ? word.removingPercentEncoding : word
-        return JudgedAnswer(step: int(), quiz: int(), isRight: int() == 1, text: text ?? "")
+        return word.utf8.contains(UInt8(ascii: "%")) ? word.removingPercentEncoding ?? "" : word
+    }
+
+    private mutating func answer() -> JudgedAnswer {
+        let text = text()
+        return JudgedAnswer(step: int(), quiz: int(), isRight: int() == 1, text: text)
     }
 
     mutating func list<Element>(_ element: (inout WordReader) -> Element) -> [Element]? {

@@ -8,8 +8,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
     let tasks: TaskStates?
     /// The points that a check would add.
     let uncheckedPoints: Int
-    /// Keys of `Lab.mistakes`.
-    private(set) var mistakes: [UInt32]?
+    private(set) var mistakes: [MadeMistake]?
     private(set) var answers: [JudgedAnswer]?
 
     /// `verdicts` are what a check would find after the input.

@@ -13,6 +13,7 @@ package struct Reason: Sendable, Hashable {
     var skippedConditions: [ChosenAdvice.SkippedCondition] = []
     /// The line of the check on which the advice starts, from 1.
     var adviceLine: Int?
+    var adviceValues: [String] = []
 }
 
 extension Reason {

@@ -31,6 +31,7 @@ package struct Verdict: Sendable, Hashable {
     package var problem: String?
     /// The line of the check on which that advice starts.
     var adviceLine: Int?
+    var adviceValues: [String] = []
     /// See `RunTracker`. They are only known for a check with a `show` block.
     var failedRun: TimedRun?
     var passedRun: TimedRun?

@@ -7,6 +7,8 @@ package struct Mistake: Sendable, Hashable {
     /// The title of the task, or the question. Both texts are Markdown in which variables are not replaced.
     package let task: String
     package let text: String
+    /// Whether it is a prediction, which learners make before they can know the answer.
+    package var isGuess: Bool = false
 
     static let failedCheck: String = "The task was not done yet."
     static let otherAnswer: String = "Another wrong answer."
@@ -29,7 +31,9 @@ package struct Mistake: Sendable, Hashable {
 }
 
 extension Mistake {
-    init(_ quiz: QuizBlock, _ text: String) { self.init(task: QuestionText(quiz.ask).title, text: text) }
+    init(_ quiz: QuizBlock, _ text: String) {
+        self.init(task: QuestionText(quiz.ask).title, text: text, isGuess: quiz.predict)
+    }
 
     init(_ quiz: QuizBlock, option: QuizBlock.Option) {
         self.init(quiz, "\(quiz.predict ? "Predicted" : "Answered"): \(option.text)")
@@ -63,10 +67,8 @@ extension Lab {
         for words in candidates {
             guard case .success(let script) = CheckScript.parse(words.shell(check.source.text)) else { continue }
             return script.assertions.flatMap(\.advice).map { advice in
-                let pieces = TextValues.pieces(advice.text(in: script.source)).map { piece in
-                    if case .text(let text) = piece { text.replacing(marker, with: "…") } else { "…" }
-                }
-                return (Mistake.key(ofLine: advice.line, in: check), Mistake(task: check.title, text: pieces.joined()))
+                let text = advice.text(in: script.source).replacing(marker, with: AdviceMask.gap)
+                return (Mistake.key(ofLine: advice.line, in: check), Mistake(task: check.title, text: text))
             }
         }
         return []

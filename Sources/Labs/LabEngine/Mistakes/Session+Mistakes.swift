@@ -21,17 +21,33 @@ package struct JudgedAnswer: Sendable, Hashable, Codable {
 extension Session {
     private static let maxAnswerScalars: Int = 40
 
-    /// Keys of `Lab.mistakes`.
-    package func mistakes(in effects: [Effect]) -> [UInt32] {
+    /// Whether the input ran or checked what the lab asks for: starter code, or a try that is part of the lesson.
+    private func followsLesson(in effects: [Effect]) -> Bool {
+        switch journal.lines.last?.input {
+        case .exercise(let number, let code):
+            return step.exercises[number: number].map { CommandSpelling($0.starter) } == CommandSpelling(code)
+        case .runTry, .check:
+            guard let block = step.controls, let settings, state.tries.current != nil else { return false }
+            let words = Set(settings.words)
+            return settings == TrySettings(defaultsOf: block) || block.suggested.contains { words.isSuperset(of: $0) }
+                || effects.contains { if case .settled = $0 { true } else { false } }
+        default: return false
+        }
+    }
+
+    /// - Parameter includesLesson: Whether to include the failures that the lab asks for, as 0.9.0 did.
+    package func mistakes(in effects: [Effect], includesLesson: Bool = false) -> [MadeMistake] {
         guard !hasGivenUp(step: stepNumber) else { return [] }
-        return effects.flatMap { effect -> [UInt32] in
+        let counts = includesLesson || !followsLesson(in: effects)
+        func made(_ mistake: Mistake) -> MadeMistake { MadeMistake(step: stepNumber, key: mistake.key) }
+        return effects.flatMap { effect -> [MadeMistake] in
             switch effect {
-            case .verdicts(let verdicts), .tried(_, let verdicts): firstMistake(in: verdicts)
-            case .answered(let quiz, false?, let why): mistakes(inQuiz: quiz, why: why).map(\.key)
+            case .verdicts(let verdicts), .tried(_, let verdicts): counts ? firstMistake(in: verdicts) : []
+            case .answered(let quiz, false?, let why): mistakes(inQuiz: quiz, why: why).map(made)
             case .settled(let result) where !result.isRight:
-                mistakes(inQuiz: result.quiz, why: result.explanations).map(\.key)
-            case .exercised(let result) where !result.isCorrect:
-                result.verdicts.map(firstMistake) ?? mistake(inExercise: result.number).map { [$0.key] } ?? []
+                mistakes(inQuiz: result.quiz, why: result.explanations).map(made)
+            case .exercised(let result) where counts && !result.isCorrect:
+                result.verdicts.map(firstMistake) ?? mistake(inExercise: result.number).map { [made($0)] } ?? []
             default: []
             }
         }
@@ -66,11 +82,24 @@ extension Session {
     private var block: Step? { StepProof(entry: self).block }
 
     /// Later checks usually fail only because the learner has not reached them.
-    private func firstMistake(in verdicts: [Verdict]) -> [UInt32] {
+    private func firstMistake(in verdicts: [Verdict]) -> [MadeMistake] {
         guard scenarioWarning == nil, !hasPassed(step: stepNumber),
             let (check, verdict) = zip(block?.checks ?? [], verdicts).first(where: { !$0.1.holds })
         else { return [] }
-        return [Mistake.key(ofLine: verdict.adviceLine ?? verdict.reasons.first?.adviceLine, in: check)]
+        let key = Mistake.key(ofLine: verdict.adviceLine ?? verdict.reasons.first?.adviceLine, in: check)
+        var values = verdict.reasons.first?.adviceValues ?? verdict.adviceValues
+        if !values.isEmpty {
+            let given = plan.lab.steps.flatMap(\.nodes).compactMap {
+                if case .given(let block) = $0 { block } else { nil }
+            }
+            let code: [ShellBlock] = plan.lab.setup + plan.lab.steps.flatMap(\.setup) + given
+            let mask = AdviceMask(
+                sources: [check.source.text] + code.map(\.fragment.filled), variables: plan.variables.map(\.value))
+            values = values.map(mask.masked)
+        }
+        return [
+            MadeMistake(step: stepNumber, key: key, values: values.allSatisfy { $0 == AdviceMask.gap } ? nil : values)
+        ]
     }
 
     private func mistakes(inQuiz number: Int, why: [String]) -> [Mistake] {

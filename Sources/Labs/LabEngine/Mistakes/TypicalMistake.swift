@@ -9,6 +9,8 @@ package struct TypicalMistake: Sendable {
     package let exercise: Int?
     /// They start from the step's beginning, and end with the input that gives the advice.
     package let inputs: [Input]
+    /// Words of the advice that it is meant to get.
+    var says: String?
 }
 
 extension Session {
@@ -25,7 +27,7 @@ extension Session {
             }
             return TypicalMistake(
                 title: route.name, code: route.text, exercise: nil,
-                inputs: (function ?? moves.compactMap(input)) + [.check])
+                inputs: (function ?? moves.compactMap(input)) + [.check], says: route.says.first)
         }
         return routes
             + step.queryExercises.flatMap { exercise in
@@ -43,10 +45,33 @@ extension Session {
         var session = self
         session.playEach(step.quizzes.filter(\.locksShell).map(Move.answer))
         for input in mistake.inputs.dropLast() { _ = session.handle(input) }
+        var first: Verdict?
         for check in step.checks {
             let verdict = session.verdict(check, explains: true)
-            if !verdict.holds { return verdict.reasons.first?.message ?? "Not met: \(verdict.title)." }
+            if verdict.holds { continue }
+            if let advice = advice(on: mistake, in: verdict) { return advice }
+            first = first ?? verdict
         }
-        return nil
+        return first.map { $0.reasons.first?.message ?? "Not met: \($0.title)." }
+    }
+
+    /// The advice of a verdict that has the words which the mistake names, if it names any.
+    package func advice(on mistake: TypicalMistake, in verdict: Verdict) -> String? {
+        func words(_ text: String) -> String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+        return verdict.reasons.compactMap(\.message).first { advice in
+            mistake.says.map { words(plan.values.plain(advice)).contains(words($0)) } ?? true
+        }
+    }
+
+    /// The mistake that a demo has just played.
+    package var playedMistake: TypicalMistake? {
+        guard plan.mode == .demo, journal.lines.last?.input == .check else { return nil }
+        return typicalMistakes.filter { journal.lines.suffix($0.inputs.count).map(\.input) == $0.inputs }.max {
+            $0.inputs.count < $1.inputs.count
+        }
+    }
+
+    package func notice(of mistake: TypicalMistake) -> String {
+        "A typical mistake: \(plan.values.plain(mistake.title))"
     }
 }

@@ -35,6 +35,7 @@ package struct Lesson: Sendable {
     /// Does what a part asks for, and returns the effects of its commands if it is a `shell` block.
     @discardableResult
     package mutating func play(_ node: PlannedNode) -> [[Effect]] {
+        if case .exercise(let exercise) = node, session.plan.mode == .demo { runStarter(of: exercise) }
         switch node {
         case .shell(let shell):
             shown += shell.solution.map(CommandSpelling.init)
@@ -45,7 +46,10 @@ package struct Lesson: Sendable {
         case .quiz(let quiz) where quiz.experiment.when != nil: prediction = quiz.number
         case .controls(let block):
             take(TrySettings(defaultsOf: block).input)
-            if session.plan.mode == .demo { tryPrediction(with: block) }
+            if session.plan.mode == .demo {
+                for words in block.suggested { take(.runTry(words.joined(separator: " "))) }
+                tryPrediction(with: block)
+            }
             tools.append(TrySettings(solutionOf: block).input)
         case .form(let form): use(form)
         case .exercise(let exercise) where !exercise.isQuery:
@@ -53,6 +57,13 @@ package struct Lesson: Sendable {
         default: take(node.moves, isSolution: true)
         }
         return []
+    }
+
+    /// Adds a command to the last entry, if it only reads and does not fail.
+    package mutating func read(with command: String) {
+        let before = self
+        let hasFailed = take(.command(command), isJoined: true).contains { $0.failureText != nil }
+        if hasFailed || session.state.hasSomethingToUndo(since: before.session.state) { self = before }
     }
 
     /// Solves the checks with these ids. If the solution cannot follow what has run, the step restarts first.
@@ -103,6 +114,14 @@ package struct Lesson: Sendable {
             isSolved = holds(checks)
         }
         return isSolved && !hasFailed
+    }
+
+    /// Skips starter code that is incomplete, or already the answer.
+    private mutating func runStarter(of exercise: ExercisePlan) {
+        guard CommandSpelling(exercise.starter) != CommandSpelling("") else { return }
+        let before = self
+        let result = take(.exercise(exercise.number, exercise.starter)).last?.exerciseResult
+        if result?.hasError != false || result?.isCorrect == true { self = before }
     }
 
     /// Looks for the settings that an open prediction asks about, among those next to the solution.

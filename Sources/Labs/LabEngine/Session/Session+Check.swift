@@ -97,6 +97,7 @@ extension Session {
         verdict.passedRun = tracker?.passedRun
         verdict.problem = problem(in: outcome.firstReason?.message)
         verdict.adviceLine = outcome.firstReason?.adviceLine
+        verdict.adviceValues = outcome.firstReason?.adviceValues ?? []
         return verdict
     }
 

@@ -15,6 +15,7 @@ struct FilledText {
     static let notFinite = "Its value is not a finite number."
 
     var markdown = ""
+    var values: [String] = []
     var failures: [Failure] = []
 }
 
@@ -37,8 +38,10 @@ extension CheckEvaluator {
             case .value(let source):
                 switch text(of: variables.text(source), known: known) {
                 case .success(let text):
+                    result.values.append(text)
                     result.markdown += Self.markdown(of: text.replacing("\n", with: " "), from: source)
                 case .failure(let error):
+                    result.values.append(AdviceMask.gap)
                     result.markdown += FilledText.placeholder
                     result.failures.append(.init(expression: source, lineOffset: lineOffset, reason: error.message))
                 }

@@ -66,13 +66,15 @@ struct CheckEvaluator {
         let chosen = CheckRun.choose(
             from: assertion.advice, of: check.script, shell: shellBox.value, sandbox: sandboxBox.value,
             start: startBox.value, knowsCause: knowsCause, expressions: expressions(in:))
-        let advice = chosen.text.map { filled($0, known: chosen.values).markdown }
+        let text = chosen.text.map { filled($0, known: chosen.values) }
+        let advice = text?.markdown
         var reason =
             check.isSecret
             ? Reason(notes: advice == nil ? ["not done yet"] : [], message: advice)
             : Reason(assertion: outcome.source, notes: outcome.findings, message: advice)
         reason.skippedConditions = chosen.skipped
         reason.adviceLine = chosen.line
+        reason.adviceValues = text?.values ?? []
         return reason
     }
 

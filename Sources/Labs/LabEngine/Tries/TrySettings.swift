@@ -14,7 +14,8 @@ package struct TrySettings: Sendable, Hashable {
     }
 
     /// The input that tries these settings.
-    package var input: Input { .runTry(zip(controls, chosen).map { "\($0.name)=\($1.value)" }.joined(separator: " ")) }
+    package var input: Input { .runTry(words.joined(separator: " ")) }
+    var words: [String] { zip(controls, chosen).map { "\($0.name)=\($1.value)" } }
 
     /// The code by which the lab calls these settings, if it has one.
     package var code: String? { row.map(inserted) }

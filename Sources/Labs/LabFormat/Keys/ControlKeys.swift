@@ -9,6 +9,7 @@ extension KeySet {
                 "run", .text, "The commands of a try, in which `${name}` is the value of a control.",
                 required: "Add the commands of a try below `run: |`"),
             YAMLKey("when", .text, "An expression that becomes true at the moment of a try that the scene shows."),
+            YAMLKey("suggested", .list(.text), "The tries that the text asks for, such as `servers=2 cache=true`."),
             YAMLKey("button", .prose, "The label of the button that runs a try."),
             YAMLKey("instant", .flag, "A change of a control runs the try, and shows its result."),
             YAMLKey(

@@ -20,6 +20,8 @@ package struct ControlsBlock: Sendable, Hashable {
     package let start: Start
     /// Whether a change of a control runs the try.
     package let isInstant: Bool
+    /// The tries that the text asks for, each as words such as `servers=6`.
+    package let suggested: [[String]]
     package let line: Int
 
     package var isForm: Bool { start == .now }

@@ -15,6 +15,10 @@ extension BlockReader {
         if start != .now, controls.contains(where: \.isText) {
             return invalid(at: fence.offset, "Only a form can have a text field", "Add `start: now`")
         }
+        let suggested = (fields.texts("suggested") ?? []).compactMap { suggestion($0, for: controls) }
+        if start == .now, !suggested.isEmpty {
+            return invalid(at: fence.offset, "A form has no tries", "Remove `suggested`")
+        }
         if start == .now, when != nil || row != nil {
             return invalid(at: fence.offset, "A form has no tries", "Remove `when` and `row`")
         }
@@ -39,7 +43,16 @@ extension BlockReader {
         }
         return ControlsBlock(
             controls: controls, run: run, when: when, button: button, row: row, start: start, isInstant: isInstant,
-            line: fence.firstLine)
+            suggested: suggested, line: fence.firstLine)
+    }
+
+    private func suggestion(_ text: Excerpt, for controls: [Control]) -> [String]? {
+        let valid = controls.flatMap { control in control.options.map { "\(control.name)=\($0.value)" } }
+        let words = text.text.split(whereSeparator: \.isWhitespace).map(String.init)
+        guard let unknown = words.first(where: { !valid.contains($0) }) else { return words }
+        return invalid(
+            at: text.offset, "`\(unknown)` is not a setting of these controls",
+            "Write it like \(valid.first ?? "servers=2")")
     }
 
     private static func names(in text: String) -> [String] {

@@ -47,6 +47,7 @@ package struct Demo: Sendable {
                 if case .form = node, !card.tasks.isEmpty { continue }
                 lesson.play(node)
             }
+            for command in card.commands.isEmpty ? [] : card.commandsInText { lesson.read(with: command) }
             lesson.solve(card.tasks)
             cards += repeatElement(index, count: lesson.entries.count - cards.count)
         }
@@ -106,7 +107,7 @@ package struct Demo: Sendable {
         return Action(
             start: start, kept: lesson, inputs: restart + mistake.inputs,
             card: cards.dropFirst(lesson.count).first ?? .max,
-            notice: "A typical mistake: \(start.plan.values.plain(mistake.title))")
+            notice: start.notice(of: mistake))
     }
 
     package static func open(step: Int, in session: Session) throws(SessionError) -> Action {
@@ -143,5 +144,20 @@ package struct Demo: Sendable {
             position.kept.append(line.input)
         }
         return position
+    }
+}
+
+extension Card {
+    /// The calls that the text asks for, as in "then type `sh.status()`".
+    fileprivate var commandsInText: [String] {
+        var commands: [String] = []
+        for case .prose(let blocks) in pieces {
+            for case .paragraph(let texts) in blocks {
+                for case (.text(let lead), .code(let code)) in zip(texts, texts.dropFirst()) where code.hasSuffix(")") {
+                    if ["type", "run"].contains(lead.lowercased().split(separator: " ").last) { commands.append(code) }
+                }
+            }
+        }
+        return commands
     }
 }

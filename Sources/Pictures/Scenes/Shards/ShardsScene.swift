@@ -64,7 +64,7 @@ package struct ShardsScene: Scene {
         options = focus.names.compactMap(Option.init)
         let wanted = names.filter { $0.contains(".") }.compactMap { try? Namespace(parsing: $0) }
         let draining = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
-        let namespace = Self.namespace(among: wanted, draining: draining, in: sandbox)
+        let namespace = Self.namespace(among: wanted, draining: draining, since: focus.start, in: sandbox)
         load = namespace.flatMap(sandbox.platform.insertLoadSnapshot)
         let queries =
             sandbox.platform.queryNames.isEmpty ? [] : sandbox.platform.queriesSnapshot(in: sandbox.cluster).queries
@@ -116,11 +116,15 @@ package struct ShardsScene: Scene {
 
     /// The collection that was used last. If none of the wanted ones has been used, the first of them.
     /// If nothing is wanted or sharded, the largest one. Those with chunks on a draining shard come first.
-    private static func namespace(among wanted: [Namespace], draining: [ShardID], in sandbox: Sandbox) -> Namespace? {
+    private static func namespace(
+        among wanted: [Namespace], draining: [ShardID], since start: Micros, in sandbox: Sandbox
+    ) -> Namespace? {
         let loads = sandbox.platform.loadTargets
         let candidates = wanted.isEmpty ? sandbox.cluster.shardedNamespaces + loads.map(\.namespace) : wanted
         func lastUse(_ name: Namespace) -> Micros {
-            max(sandbox.cluster.lastUse(of: name) ?? .min, loads.last { $0.namespace == name }?.began ?? .min)
+            let inserted = sandbox.cluster.lastUnshardedInsert(into: name, since: start) ?? .min
+            return max(
+                inserted, sandbox.cluster.lastUse(of: name) ?? .min, loads.last { $0.namespace == name }?.began ?? .min)
         }
         guard !candidates.isEmpty else {
             return sizes(on: sandbox.cluster.activeShards, in: sandbox.cluster).max { $0.count < $1.count }?.name

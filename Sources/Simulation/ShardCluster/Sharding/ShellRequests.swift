@@ -1,6 +1,6 @@
 import BSON
 import QueryLanguage
-import SimKernel
+package import SimKernel
 
 /// The last insert and the last query that the shell or a driver sent through a router, and the last find on any node.
 ///
@@ -40,6 +40,7 @@ package struct ShellRequests: Sendable {
     var find: Find?
     var insert: Insert?
     var query: Query?
+    var unshardedInsert: (namespace: Namespace, time: Micros)?
     /// Set if the last of these requests was an insert that failed.
     var refusal: (namespace: Namespace, time: Micros, code: Int64?)?
 
@@ -49,13 +50,21 @@ package struct ShellRequests: Sendable {
 }
 
 extension Cluster {
-    mutating func noteInsert(_ documents: [BSONDocument], _ route: WriteRoute, _ batch: WriteBatch) {
+    package func lastUnshardedInsert(into name: Namespace, since start: Micros) -> Micros? {
+        shellRequests.unshardedInsert.flatMap { $0.namespace == name && $0.time >= start ? $0.time : nil }
+    }
+
+    mutating func noteInsert(
+        _ documents: [BSONDocument], into name: Namespace, _ route: WriteRoute, _ batch: WriteBatch
+    ) {
         shellRequests.refusal = nil
         guard case .sharded(let table) = route, batch.errors.isEmpty else {
             shellRequests.insert = nil
             if case .sharded(let table) = route {
                 shellRequests.query = nil
                 shellRequests.refusal = (table.namespace, now, batch.errors[0].document?["code"]?.int64)
+            } else {
+                shellRequests.unshardedInsert = (name, now)
             }
             return
         }

@@ -222,7 +222,7 @@ import Testing
         var lesson = Lesson(try self.session(Self.function, mode: .demo))
         for node in lesson.session.step.nodes { lesson.play(node) }
         lesson.solve(["check-1"])
-        #expect(lesson.entries.map(\.input) == [.exercise(1, code)])
+        #expect(lesson.entries.map(\.input) == [.exercise(1, session.step.exercises[0].starter), .exercise(1, code)])
     }
 
     @Test("The line of an input gives that input", arguments: ["db.a.find()", "2 + 2", "a = 1\n{\nb\n}"])

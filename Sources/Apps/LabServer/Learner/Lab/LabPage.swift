@@ -84,10 +84,10 @@ final class LabPage {
         let text = StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup()
         return PageFrame.page(
             review.map { "\($0.work.who) - \(title)" } ?? title,
-            style: isReadOnly ? "lab review" : isDemo ? "lab demo" : "lab",
+            style: (isReadOnly ? "lab review" : "lab") + (isDemo || playsMistake ? " demo" : ""),
             head: """
                 <script type="module" src="\(url: PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
-                \(if: isDemo, demoFiles)
+                \(if: isDemo || playsMistake, demoFiles)
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
             """
@@ -114,7 +114,7 @@ final class LabPage {
     private var demoFiles: Markup {
         """
         <link rel="stylesheet" href="\(url: PageFiles.address("demo.css"))">
-        <script type="module" src="\(url: PageFiles.address("demo.js"))"></script>
+        \(if: isDemo, "<script type=\"module\" src=\"\(url: PageFiles.address("demo.js"))\"></script>")
         """
     }
 
@@ -210,6 +210,7 @@ final class LabPage {
     var earlierStep: Int? { shownStep.flatMap { (1..<live.session.stepNumber).contains($0) ? $0 : nil } }
 
     var isReadOnly: Bool { review != nil }
+    var playsMistake: Bool { address.review?.mistake != nil }
     var isDemo: Bool { live.session.plan.mode == .demo }
 
     /// Whether the learner is trying something on a copy of the sandbox.

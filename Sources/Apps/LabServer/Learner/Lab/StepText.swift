@@ -23,6 +23,9 @@ struct StepText {
         let prose = page.prose.gatheringFootnotes(of: (number == 1 ? plan.lab.intro.proseTexts : []) + step.proseTexts)
         let help = isCurrent && !page.address.isSandbox ? StepHelp(page: page) : nil
         var notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
+        if notices.isEmpty, let mistake = page.live.session.playedMistake {
+            notices = ["<p>\(page.live.session.notice(of: mistake))</p>"]
+        }
         if let offer = page.live.editionOffer {
             notices.append(
                 page.form(

@@ -21,8 +21,8 @@ struct TaskList {
             return "<div id=\"tasks\">\(notice)\(buttons)</div>"
         }
         // There is room for one piece of advice.
-        let advised = session.showsAdvice ? verdicts.first { $0.advice != nil }?.id : nil
-        let tasks = verdicts.map { task($0, showsAdvice: $0.id == advised) }
+        let advice = advice
+        let tasks = verdicts.map { task($0, advice: $0.id == advice?.task ? advice?.text : nil) }
         return """
             <section id="tasks" aria-labelledby="tasks-head">
               <header>
@@ -35,6 +35,19 @@ struct TaskList {
               \(dueWait)\(buttons)
             </section>
             """
+    }
+
+    private var advice: (task: String, text: String)? {
+        func first(_ text: (Verdict) -> String?) -> (task: String, text: String)? {
+            verdicts.compactMap { verdict in text(verdict).map { (task: verdict.id, text: $0) } }.first
+        }
+        if let mistake = session.playedMistake, let named = first({ session.advice(on: mistake, in: $0) }) {
+            return named
+        }
+        if page.playsMistake, case .runTry = session.journal.lines.last?.input {
+            return first { $0.advice ?? $0.problem }
+        }
+        return session.showsAdvice ? first(\.advice) : nil
     }
 
     private var dueWait: Markup? {
@@ -80,7 +93,8 @@ struct TaskList {
         return page.live.exchanges.last?.isCheck == true ? #"<p class="tag warn">Not passed yet</p>"# : nil
     }
 
-    private func task(_ verdict: Verdict, showsAdvice: Bool) -> Markup {
+    private func task(_ verdict: Verdict, advice: String?) -> Markup {
+        let showsAdvice = advice != nil
         let (style, word): (String, String) =
             verdict.holds
             ? ("holds", "Done") : isPaused && verdict.part != .fill ? ("open paused", "Paused") : ("open", "To do")
@@ -89,7 +103,7 @@ struct TaskList {
             <span class="points">\(if: isPartial, "\(verdict.points)/")\(verdict.of)<span
               class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
             """
-        let advice = (showsAdvice ? verdict.advice : nil).map { text -> Markup in
+        let advice = advice.map { text -> Markup in
             "<p class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(page.prose.inline(text))</p>"
         }
         return """

@@ -36,7 +36,7 @@ package struct ClassAddress: Sendable, Hashable {
         }
         var address = LabAddress(lab: lab.id).with(mode: .demo)
         address.classID = id
-        address.seed = seed
+        address.seed = seed ?? lab.guideSeed(for: lab.cases.first)
         return address.path("", [("present", "\(index + 1)")] + (mistake.map { [("mistake", "\($0)")] } ?? []))
     }
 

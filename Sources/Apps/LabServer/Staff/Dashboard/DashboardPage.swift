@@ -1,4 +1,5 @@
 import Classroom
+import LabEngine
 import LabFormat
 import LabViews
 import Storage
@@ -52,6 +53,8 @@ struct DashboardPage {
         let questions: Markup =
             "<a class=\"button\" href=\"\(url: address.classAddress.questions(of: lab, query))\">Questions</a>"
         let guide: Markup = "<a class=\"button\" href=\"\(url: address.classAddress.guide(to: lab, query))\">Guide</a>"
+        let demo = board.lab.steps(in: .demo).first.flatMap { address.classAddress.demo(of: board.lab, step: $0.id) }
+        let present: Markup? = demo.map { "<a class=\"button\" href=\"\(url: $0)\" target=\"_blank\">Present</a>" }
         let grades: Markup =
             "<a class=\"button\" href=\"\(url: address.classAddress.path("grades"))\">Download grades</a>"
         return """
@@ -61,7 +64,7 @@ struct DashboardPage {
               <div class="buttons">
                 \(live.controls)
                 \(names)
-                \(if: !isSecret, guide)
+                \(isSecret ? nil : present)\(if: !isSecret, guide)
                 \(if: board.lab.hasQuestionResults, questions)
                 \(if: membership.role >= .instructor && !address.hidesNames, grades)
               </div></header>
@@ -116,7 +119,7 @@ extension Lab {
     var hasQuestionResults: Bool {
         steps.contains { step in
             step.writtenBlocks.contains { $0.points > 0 }
-                || !step.quizzes.isEmpty
+                || !step.quizzes.isEmpty || !step.exercises.isEmpty
         }
     }
 }

@@ -46,11 +46,10 @@ struct LearnerTable {
     }
 
     private func heading(_ number: Int, _ step: LabOutline.Step) -> Markup {
-        let word = String(step.title.prefix { !$0.isWhitespace }.filter { $0.isLetter || $0.isNumber || $0 == "-" })
-        return """
-            <th scope="col" class="step-head" title="\(step.title)"><span aria-hidden="true">\(number) \(word)</span><span
-              class="visually-hidden">Step \(number): \(step.title)</span></th>
-            """
+        """
+        <th scope="col" class="step-head" title="\(step.title)"><span aria-hidden="true">\(number) \(step.title)</span><span
+          class="visually-hidden">Step \(number): \(step.title)</span></th>
+        """
     }
 
     private func row(_ row: LearnerRow, showsTime: Bool) -> Markup {

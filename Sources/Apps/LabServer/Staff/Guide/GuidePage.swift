@@ -10,17 +10,28 @@ struct GuidePage: Sendable {
     let edition: LabEdition
     let membership: Membership
     let labCase: LabCase?
+    /// On a projector, everything that gives an answer away is folded.
+    let hidesAnswers: Bool
 
     private var lab: Lab { edition.lab }
     private var address: ClassAddress { ClassAddress(membership.labClass) }
-    /// The demo plays the first case unless it has a seed.
-    private var seed: UInt64? { labCase.flatMap { lab.practiceSeed(for: $0.id) } }
+    private var seed: UInt64 { lab.guideSeed(for: labCase) }
+    /// A demo draws other values from the same seed, so the guide plays one unless that would leave out a step.
+    private var mode: Mode {
+        let graded = lab.defaultMode(in: nil)
+        return lab.modes.contains(.demo) && lab.steps(in: graded).map(\.id) == lab.steps(in: .demo).map(\.id)
+            ? .demo : graded
+    }
 
     func html(steps: [Markup]) -> String {
         let title = lab.withoutValues(lab.title)
         let prose = ProseMarkup(lab)
         let rules: [Markup] = lab.summary.rules.map { "<li>\(prose.inline($0))</li>" }
         let assign: Markup = "<a class=\"button\" href=\"\(url: address.rules(of: lab.id))\">Rules and due date</a>"
+        let lessons: Markup = """
+            \(if: !rules.isEmpty, "<h2>What it teaches</h2><ul>\(rules)</ul>")
+            \(if: !lab.cases.isEmpty, "<h2>Each learner gets one of these cases</h2><ul>\(lab.cases.map(link))</ul>")
+            """
         return ClassFrame(membership: membership, tab: .labs).page(
             "Guide - \(title)",
             """
@@ -30,12 +41,15 @@ struct GuidePage: Sendable {
             </div>
             <section class="card box lab-guide">
               \(lab.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
-              \(if: !rules.isEmpty, "<h2>What it teaches</h2><ul>\(rules)</ul>")
-              \(if: !lab.cases.isEmpty, "<h2>Each learner gets one of these cases</h2><ul>\(lab.cases.map(link))</ul>")
+              \(if: !rules.isEmpty || !lab.cases.isEmpty, folded("Reveal what it teaches", lessons))
               \(if: !lab.variables.isEmpty, "<p class=\"dim\">Each learner gets their own values, so names and figures can differ from those below.</p>")
             </section>
             \(steps)
             """)
+    }
+
+    private func folded(_ label: String, _ content: Markup) -> Markup {
+        hidesAnswers ? "<details><summary>\(label)</summary>\(content)</details>" : content
     }
 
     private func link(to other: LabCase) -> Markup {
@@ -48,9 +62,9 @@ struct GuidePage: Sendable {
     func steps() -> [Markup] {
         var sections: [Markup] = []
         do throws(SessionError) {
-            let identity = SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? 0)
+            let identity = SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed)
             var session = try Session(
-                lab, enhancements: edition.enhancements, identity: identity, mode: lab.defaultMode(in: nil),
+                lab, enhancements: edition.enhancements, identity: identity, mode: mode,
                 caseID: labCase?.id)
             for step in session.plan.steps {
                 try session.solveSteps(before: step.number)
@@ -89,24 +103,32 @@ struct GuidePage: Sendable {
             </div>
             """
         }
+        let answers: Markup = """
+            <div class="halves">
+              <div>
+                \(if: !tasks.isEmpty, "<h3>Tasks</h3><ul>\(tasks)</ul>")
+                \(end.closingText.map { "<h3>What it shows</h3>\(prose.blocks($0))" })
+                \(if: !questions.isEmpty, "<h3>Questions</h3><ul>\(questions)</ul>")
+              </div>
+              <div>
+                \(if: !solutions.isEmpty, "<h3>\(inflected("Solution", for: solutions.count))</h3>\(solutions)")
+                \(if: !mistakes.isEmpty, "<h3>Typical mistakes and their advice</h3>\(mistakes)")
+              </div>
+            </div>
+            """
         return """
             <section class="card box lab-guide" id="step-\(step.number)">
               <header><h2>Step \(step.number): \(prose.inline(step.heading))</h2>
                 <p class="dim">\(step.minutes) min · \(counted(step.points, "point"))</p>
                 \(address.demo(of: lab, step: step.id, seed: seed).map { "<a class=\"button main\" href=\"\(url: $0)\">Present from here</a>" })
               </header>
-              <div class="halves">
-                <div>
-                  \(if: !tasks.isEmpty, "<h3>Tasks</h3><ul>\(tasks)</ul>")
-                  \(end.closingText.map { "<h3>What it shows</h3>\(prose.blocks($0))" })
-                  \(if: !questions.isEmpty, "<h3>Questions</h3><ul>\(questions)</ul>")
-                </div>
-                <div>
-                  \(if: !solutions.isEmpty, "<h3>\(inflected("Solution", for: solutions.count))</h3>\(solutions)")
-                  \(if: !mistakes.isEmpty, "<h3>Typical mistakes and their advice</h3>\(mistakes)")
-                </div>
-              </div>
+              \(folded("Reveal tasks and answers", answers))
             </section>
             """
     }
+}
+
+extension Lab {
+    /// The seed that the guide shares with the demos that staff open.
+    func guideSeed(for labCase: LabCase?) -> UInt64 { labCase.flatMap { practiceSeed(for: $0.id) } ?? 0 }
 }

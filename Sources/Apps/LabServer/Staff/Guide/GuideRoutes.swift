@@ -16,6 +16,7 @@ struct GuideRoutes: Sendable {
         let lab: Lab
         let classID: ClassID
         let labCase: String?
+        let hidesAnswers: Bool
     }
 
     func add(to router: SiteRouter) {
@@ -34,8 +35,11 @@ struct GuideRoutes: Sendable {
             }
             let guide = GuidePage(
                 edition: edition, membership: try context.membership,
-                labCase: edition.lab.labCase(request.query["case"]) ?? edition.lab.cases.first)
-            let key = Key(lab: edition.lab, classID: guide.membership.labClass.id, labCase: guide.labCase?.id)
+                labCase: edition.lab.labCase(request.query["case"]) ?? edition.lab.cases.first,
+                hidesAnswers: request.query.hidesNames)
+            let key = Key(
+                lab: edition.lab, classID: guide.membership.labClass.id, labCase: guide.labCase?.id,
+                hidesAnswers: guide.hidesAnswers)
             if let steps = played.value(for: key) { return .page(guide.html(steps: steps)) }
             let prefix = URLPrefix.current
             let steps = try await services.host.runSerially(for: learner) {

@@ -9,6 +9,8 @@ struct ReviewAddress: Sendable, Hashable {
     var input: Int?
     /// For a projector.
     var hidesName = false
+    /// The index of the attempt's mistake that is shown to the class.
+    var mistake: Int?
 
     static let route = "\(ClassAddress.route)/people/:person/labs/:topic/:name"
 
@@ -18,10 +20,13 @@ struct ReviewAddress: Sendable, Hashable {
         var query: [(String, String)] = []
         if let attempt { query.append(("attempt", String(attempt))) }
         if let input { query.append(("input", String(input))) }
+        if let mistake { query.append(("mistake", String(mistake))) }
         return query + nameQuery
     }
 
-    func dashboard(lab: String) -> String { classAddress.path("", [("lab", lab)] + nameQuery) }
+    func dashboard(lab: String) -> String {
+        classAddress.path("", [("lab", lab)] + nameQuery + (mistake == nil ? [] : [("show", "mistakes")]))
+    }
 
     private var nameQuery: [(String, String)] { hidesName ? HiddenNames.query : [] }
 }

@@ -43,9 +43,18 @@ struct ReviewRoutes: Sendable {
             attempt, at: work.address.input, for: context.visitor.person.learner, packs: context.packs)
     }
 
+    /// A stored mistake does not name its input, so the replay has to find it.
+    private func findingMistake(in work: ReviewedWork, _ context: SiteContext) async throws -> ReviewedWork {
+        guard let index = work.address.mistake, work.address.input == nil else { return work }
+        let mistake = try work.mistake(at: index)
+        var found = work
+        found.address.input = try await replay(work, context).input(with: mistake)
+        return found
+    }
+
     private func show(_ request: Request, _ context: SiteContext) async throws -> Response {
         let (visitor, query) = (try context.visitor, request.query)
-        let work = try await work(request, context)
+        let work = try await findingMistake(in: work(request, context), context)
         guard work.attempt != nil else {
             return .page(try await host.render(for: visitor.person.learner) { try notStarted(work, context) })
         }

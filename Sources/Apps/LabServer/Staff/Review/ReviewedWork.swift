@@ -9,7 +9,7 @@ import Storage
 struct ReviewedWork: Sendable {
     let membership: Membership
     let lab: String
-    let address: ReviewAddress
+    var address: ReviewAddress
     /// Nil while names are hidden.
     let name: String?
     /// The attempts in all modes, oldest first.
@@ -35,7 +35,7 @@ struct ReviewedWork: Sendable {
         attempt = try Self.attempt(named: query["attempt"], among: attempts)
         address = ReviewAddress(
             classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
-            hidesName: query.hidesNames)
+            hidesName: query.hidesNames, mistake: query.number("mistake"))
         name = address.hidesName ? nil : member.person.name
         // A question can contain names, so it is hidden with them.
         helpRequest = address.hidesName ? nil : try classes.helpRequest(of: id, lab: lab, in: labClass.id)
@@ -53,6 +53,12 @@ struct ReviewedWork: Sendable {
             throw SiteError(.notFound, "This learner has no such attempt at this lab.")
         }
         return named.attempt
+    }
+
+    func mistake(at index: Int) throws -> MadeMistake {
+        let all = attempts.first { $0.attempt.id == attempt?.id }?.status.mistakes?.entries ?? []
+        guard all.indices.contains(index) else { throw SiteError(.notFound, "This attempt has no such mistake.") }
+        return all[index]
     }
 
     var who: String { name ?? "A learner" }

@@ -33,7 +33,12 @@ struct QuestionsPage {
 
     func html(notice: Notice?) throws -> String {
         let title = lab.withoutValues(lab.title)
-        let quizzes = try target.grader.quizResults(of: lab, attempts: target.work.attempts).map(quiz)
+        let quizzes = try target.grader.quizResults(of: lab, attempts: target.work.attempts)
+        let exercises = try target.grader.exerciseTallies(of: lab, attempts: target.work.attempts)
+        let results = lab.steps.indices.flatMap { index -> [Markup] in
+            exercises.filter { $0.step == index + 1 }.map(exercise)
+                + quizzes.filter { $0.id.step == index + 1 }.map(quiz)
+        }
         let questions: [AskedQuestion] = AskedQuestion.all(in: lab, and: target.answers.map(\.question))
         let download: Markup =
             "<a class=\"button\" href=\"\(url: address.path("answers/\(lab.id)"))\">Download written answers</a>"
@@ -51,7 +56,7 @@ struct QuestionsPage {
               \(hidesNames ? revealButton : buttons)
             </div>
             \(hidesNames ? nil : PointsRelease(target: target).markup)
-            \(questions.isEmpty && quizzes.isEmpty ? empty : "<div class=\"question-results\">\(questions.map(written))\(quizzes)</div>")
+            \(questions.isEmpty && results.isEmpty ? empty : "<div class=\"question-results\">\(questions.map(written))\(results)</div>")
             """)
     }
 
@@ -83,13 +88,7 @@ struct QuestionsPage {
                 ? " <span class=\"tag good\">correct</span>"
                 : isRight == nil && count > 0
                     ? " <span class=\"tag\">correct for \(rightCount) of \(count)</span>" : nil
-            return """
-                <li\(class: showsAnswers ? isRight.map { $0 ? "right" : "wrong" } ?? "" : "")>
-                  <span>\(text)\(showsAnswers ? tag : nil)</span>
-                  <span class="figure">\(count)</span>
-                  <progress class="meter" max="\(max(total, 1))" value="\(count)" aria-hidden="true"></progress>
-                </li>
-                """
+            return bar("\(text)\(showsAnswers ? tag : nil)", count, of: total, isRight: showsAnswers ? isRight : nil)
         }
         // Authors tend to write the right option first, so ties are not in file order.
         var rows = result.options.sorted { ($1.count, $0.option.text) < ($0.count, $1.option.text) }.map {
@@ -114,6 +113,27 @@ struct QuestionsPage {
                 : !showsAnswers
                     ? counted(total, "answer") : "\(result.rightCount) of \(total) correct on the first try (\(share))",
             "<ul class=\"bars\" role=\"list\">\(rows)</ul>")
+    }
+
+    private func exercise(_ tally: ExerciseTally) -> Markup {
+        let total = tally.learnerCount
+        let feedback = tally.feedback.mapValues(\.count).sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+        let rows = feedback.map { bar(prose.inline($0.key), $0.value, of: total, isRight: false) }
+        let solved = bar("Solved", tally.solvers.count, of: total, isRight: true)
+        return card(
+            "Step \(tally.step), exercise \(tally.number)", ask: tally.title,
+            summary: total == 0 ? "No answers yet" : "\(tally.solvers.count) of \(total) solved",
+            showsAnswers && total > 0 ? "<ul class=\"bars\" role=\"list\">\(solved)\(rows)</ul>" : "")
+    }
+
+    private func bar(_ text: Markup, _ count: Int, of total: Int, isRight: Bool?) -> Markup {
+        """
+        <li\(class: isRight.map { $0 ? "right" : "wrong" } ?? "")>
+          <span>\(text)</span>
+          <span class="figure">\(count)</span>
+          <progress class="meter" max="\(max(total, 1))" value="\(count)" aria-hidden="true"></progress>
+        </li>
+        """
     }
 
     private func card(_ name: String, ask: String, summary: String, _ content: Markup) -> Markup {

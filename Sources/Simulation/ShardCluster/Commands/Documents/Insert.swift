@@ -50,7 +50,7 @@ extension Cluster {
                     if isOrdered { break }
                 }
             }
-            if request.client != .trusted { noteInsert(documents, route, batch) }
+            if request.client != .trusted { noteInsert(documents, into: name, route, batch) }
             if request.isOnRouter {
                 for slot in batch.written.indices where batch.written[slot] > 0 {
                     countRouted(.insert, batch.written[slot], on: ShardID(slot))

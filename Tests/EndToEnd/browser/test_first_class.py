@@ -1,0 +1,145 @@
+"""The lesson of the manual's "Your first class", and the list of mistakes that it ends with."""
+
+import html
+import re
+
+from support.visitor import Visitor
+
+from .samples import SHARED, serve, write_lab
+
+FIRST, SECOND = "Add a shard under load", "Choose a shard key"
+INSERT = "db.by_hash.insertMany(orders(16, 9)).acknowledged"
+LAB = """---
+title: The shop
+---
+```shell setup
+const problemOf = item => item.price ? item._id + " is too dear at " + item.price + "." : item._id + " has no price."
+```
+
+## Fill it
+
+```check "A cheap item"
+db.items.findOne().price < 5
+  //> {{= problemOf(db.items.findOne())}}
+```
+
+```shell solution
+db.items.insertOne({ price: 1 })
+```
+"""
+
+
+def work(site, number, lab, *lines):
+    learner, path = Visitor(site.port), f"/labs/{lab}"
+    learner.post("/name", {"name": f"Participant {number}"})
+    for version, line in enumerate(lines):
+        learner.post(path, {"do": "line", "line": line, "n": version})
+
+
+def follow(person, name, within=None):
+    (within or person.page).get_by_role("link", name=name, exact=True).first.click()
+    person.wait()
+
+
+def listed(page):
+    return [(int(count), html.unescape(text)) for count, text in re.findall(r'"figure">(\d+).*?"text">([^<]*)', page)]
+
+
+def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
+    staff = browser.person(shared_site.address, height=720, cards=True)
+    page = staff.page
+    staff.open(shared_site.instructor_link)
+    follow(staff, "Assignments")
+    staff.press("Select none")
+    for title in FIRST, SECOND:
+        page.get_by_role("checkbox", name=title).first.check()
+    staff.button("Save").first.click()
+    follow(staff, "Live")
+    follow(staff, "Show on the projector")
+    work(shared_site, 9, "scale-out/overview")
+    follow(staff, "Dashboard, without names")
+    with page.expect_popup() as demo:
+        follow(staff, "Present")
+    demo.value.get_by_role("heading", name=FIRST).wait_for()
+    demo.value.close()
+
+    unsharded = [INSERT, ":check", "db.by_hash.drop()"]
+    ranged = ['sh.shardCollection("shop.by_hash", { number: 1 })', *unsharded]
+    for number, (first, second) in enumerate([
+        (unsharded + ranged, []), (unsharded, [":try field=customer"]), (unsharded, [":try field=customer"]), ([], []),
+    ]):
+        work(shared_site, number, "mongodb/shard-keys", ":answer 1", ":1", *first,
+             'sh.shardCollection("shop.by_hash", { number: "hashed" })', INSERT, ":check", ":next",
+             ":1", ":try field=zip", ":try field=payment", ":check", *second, ":try field=zip order=range")
+    staff.open("/classes/1?lab=mongodb/shard-keys")
+    screenshot(staff, "class-dashboard")
+    assert "A key with" in page.locator(".step-head").nth(3).inner_text()
+    follow(staff, "All mistakes, by step")
+    screenshot(staff, "class-mistakes")
+    for index, (count, advice, entered) in enumerate([
+        (3, "unsharded collection", INSERT), (2, "does not filter on this key", "customer"),
+        (1, "most new orders", "{ number: 1 }"),
+    ]):
+        row = page.locator(".mistake-list li").nth(index)
+        assert row.inner_text().startswith(str(count))
+        assert advice in row.inner_text()
+        follow(staff, "Play", row)
+        staff.wait_for_scene()
+        screenshot(staff, f"class-mistake-{index}")
+        assert staff.sees(page.locator(".advice", has_text=advice))
+        assert entered in " ".join(staff.answers)
+        assert "Participant" not in page.content()
+        follow(staff, "Back to the mistakes")
+    assert_accessible(staff, "mistakes")
+    assert not staff.faults
+
+
+def test_computed_advice_is_listed_without_figures_or_typed_text(program):
+    write_lab(program.folder, LAB)
+    with serve(program, *SHARED) as site:
+        for number, item in enumerate(['_id: "<b>Rude</b>", price: 7', '_id: "Rude", price: 80', '_id: "Rude"']):
+            work(site, number, "shop/first", f"db.items.insertOne({{ {item} }})", ":check")
+        staff = Visitor(site.port).sign_in(site.instructor_link)
+        page = staff.get("/classes/1?show=mistakes&names=hidden")
+        assert listed(page) == [(2, "… is too dear at …."), (1, "… has no price.")]
+        assert "Rude" not in page
+        link = html.unescape(re.search(r'href="([^"]*)"[^>]*>Play<', page)[1])
+        example = staff.get(link)
+        assert "&lt;b&gt;Rude" in example
+        assert "<b>Rude" not in example
+        for number in -1, 99:
+            staff.request("GET", re.sub(r"mistake=\d+", f"mistake={number}", link), status=404)
+
+
+def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, screenshot):
+    starter, query = 'db.orders.find({ status: "open" })', ':code 2 db.orders.find({ status: "paid", total: { %s: 60 } })'
+    work(shared_site, 1, "mongodb/documents", f":code 1 {starter}", query % "$gt", query % "$gte")
+    work(shared_site, 2, "mongodb/documents", f":code 1 {starter}", query % "$gt")
+    staff = browser.person(shared_site.address, height=720, cards=True)
+    staff.open(shared_site.instructor_link)
+    follow(staff, "Hide names")
+    assert listed(staff.page.locator("#common-mistakes").inner_html()) == [(2, "A total of exactly 60 counts too.")]
+    follow(staff, "Play")
+    screenshot(staff, "class-exercise")
+    assert "exactly 60 counts too" in staff.text
+    follow(staff, "Back to the mistakes")
+
+    follow(staff, "Questions")
+    assert "counts too" not in staff.text
+    staff.press("Reveal answers")
+    screenshot(staff, "class-questions")
+    result = staff.page.locator("section", has_text="Large paid orders").inner_text()
+    assert "1 of 2 solved" in result
+    assert "counts too" in result
+
+    follow(staff, "Dashboard")
+    follow(staff, "Guide")
+    screenshot(staff, "class-guide")
+    assert "db.orders.find" not in staff.text
+    staff.page.get_by_text("Reveal tasks and answers").first.click()
+    solution = re.search(r'db\.orders\.find\({ customer: "\w+" }\)', staff.text)[0]
+    follow(staff, "Present from here")
+    staff.press("Continue")
+    assert "These are the open orders" in staff.text
+    staff.press("Continue")
+    assert staff.page.locator("#editor-1 textarea").input_value() == solution
