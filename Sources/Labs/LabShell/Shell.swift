@@ -163,6 +163,9 @@ extension Shell {
             ? 0 : state.heap.copiedBytes - earlier.state.heap.copiedBytes + earlier.state.heap.cellBytes
     }
 
+    /// Call this after a copy of the shell has written, or the next write would count as a retry of that one.
+    package mutating func endImplicitSession() { state.client.implicitSession = nil }
+
     package var calls: CallCounts { state.client.calls }
 
     /// Nil unless the lab fixes its scenario. Calls on a copy of the sandbox leave no trace in it.

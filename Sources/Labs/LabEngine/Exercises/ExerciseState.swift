@@ -41,7 +41,10 @@ struct ExerciseState: Sendable {
                     guard isCurrent || exercise.block.keepsChange else { continue }
                     let grader = QueryGrader(exercise, of: plan.lab, on: state)
                     if isCurrent { next.graders[exercise.number] = grader }
-                    if exercise.block.keepsChange { state.sandbox = grader.sandboxAfterAnswer }
+                    if exercise.block.keepsChange {
+                        state.sandbox = grader.sandboxAfterAnswer
+                        state.shell.endImplicitSession()
+                    }
                 }
             }
         }
