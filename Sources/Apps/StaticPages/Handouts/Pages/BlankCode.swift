@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabMarkup
 import LabViews
+import ShellSyntax
 
 /// Commands and files whose blanks are lines to write on, or filled in.
 struct BlankCode {
@@ -18,7 +19,9 @@ struct BlankCode {
                 case .blank(let number): blank(number)
                 }
             }
-            return "<li><code>\(pieces)</code></li>"
+            let isCommandLine = HostScript.starts(command.text(entered: [:]))
+            return isCommandLine
+                ? "<li class=\"command-line\"><code>\(pieces)</code></li>" : "<li><code>\(pieces)</code></li>"
         }
         let list: Markup = "<ol class=\"commands\" role=\"list\" translate=\"no\">\(lines)</ol>"
         return "<div class=\"listing\">\(list)\(hints(shell.blanks.map { ($0.number, $0.hint) }))</div>"
