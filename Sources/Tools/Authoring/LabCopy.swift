@@ -43,12 +43,10 @@ package enum LabCopy {
         let files = converted.texts.parsedLab.lab.map { attachments(of: $0, in: converted.files) }
         let hasExercises = converted.texts.parsedLab.lab?.steps.contains { !$0.exercises.isEmpty } == true
         let hint =
-            makesExercises
-            ? "No exercise was made. Each needs a numbered question or a fold, and an answer that finds or writes data."
-            : "For a sheet of questions with solutions, --exercises makes graded exercises."
+            "No exercise was made. Each needs a numbered question or a fold, and an answer that finds or writes data."
         return (
             try copy.write(converted.texts.lab, attachments: files ?? [:]),
-            [converted.summary] + converted.notes + (hasExercises ? [] : [hint])
+            [converted.summary] + converted.notes + (hasExercises || !makesExercises ? [] : [hint])
         )
     }
 

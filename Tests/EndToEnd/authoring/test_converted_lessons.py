@@ -74,6 +74,7 @@ def test_a_lost_cluster_is_reported_until_the_author_removes_the_findings(author
     block("sh", "mongoimport -c pets < pets.json", f"echo '{COUNT}' | mongo"),
     IMPORT + block("sh", "mongosh mongodb://localhost/zoo <<EOF", COUNT, "EOF"),
     block("js", "db.pets.insertOne({})") + block("", "mongoimport --drop pets.json") + f"`db.pets.find()`\n\n{block('js', COUNT)}",
+    block("shellscript", "/usr/bin/mongoimport pets.json", "mongo.exe zoo --eval '/a/.exec(1)'", "mongosh") + block("jsx", COUNT),
     block("js", 'load("seed.js")', COUNT),
     block("js", '["x", "y", "z"].forEach(k => {', "db.pets.insertOne({ k })", "})", COUNT),
     block("js", "N = 3", "do {", "db.pets.insertOne({})", "}", "while (--N)", COUNT),
@@ -133,3 +134,30 @@ def test_a_sheet_becomes_graded_exercises(author, answers, correct):
     played = author.program.run("run", LAB, "--script", "-", input=script).stdout
     assert played.count("Correct") == correct, played
     assert "deleteMany" not in played
+
+
+def test_kept_writes_build_on_each_other_but_do_not_reach_the_shell(author):
+    report = author.convert(
+        block("js", "db.pets.insertMany([{ _id: 1 }, { _id: 2 }, { _id: 3 }])")
+        + "".join(f"{n}. Remove pet {n}.\n\n" + block("js", f"db.pets.deleteOne({{ _id: {n} }})") for n in "12")
+        + "Now count them.\n\n" + block("js", "db.pets.countDocuments()", "// Output: 1"), "--exercises")
+    assert "the result differs" in report
+    script = ":code 2 db.pets.deleteOne({ _id: 3 })\n:code 2 db.pets.deleteMany({ _id: 2 })\n"
+    assert author.program.run("run", LAB, "--script", "-", input=script).stdout.count("Correct") == 1
+
+
+def test_dates_of_a_csv_file_stay_text(author):
+    author.save("name,born\nTom,2020-01-02\n", "book/pets.csv")
+    query = block("", '> db.pets.countDocuments({ born: "2020-01-02" })', "1")
+    assert "reproduces 1 result" in author.convert(block("sh", "mongoimport --type csv --headerline pets.csv") + query)
+
+
+@pytest.mark.parametrize("code", [
+    block("bash", "#!/bin/bash", "mongosh --eval 'db.pets.drop()'"),
+    block("python", "db.pets.insert_one({})"),
+    block("sh", "npx seed"),
+    block("sh", "docker run -v ./seed:/docker-entrypoint-initdb.d mongo"),
+    block("", "> db.pets.insertOne({ _id: 1 })", "{ acknowledged: true }"),
+])
+def test_nothing_is_lost_silently(author, code):
+    assert "1 problem" in author.convert(block("js", "db.pets.insertOne({ _id: 1 })") + code)

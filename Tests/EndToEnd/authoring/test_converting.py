@@ -66,7 +66,6 @@ def test_reports_what_does_not_run_and_what_differs(author):
     report = author.convert(block("", f"> {INSERT}", "> db.pets.groom()", f"> {FIND}", '{ "_id" : 1, "age" : 8 }'))
     assert "book/notes.md:3: does not run" in report
     assert re.search(r"book/notes.md:4: the result differs.*\n  - .*age: 8.*\n  \+ .*age: 7", report)
-    assert "exercise" in report
     assert "does not run in the sandbox" in author.read()
 
 

@@ -66,7 +66,7 @@ struct LabRun {
         if !depth.isAdditional { note("the lab in \(mode.rawValue) mode", step: 1, failure: nil) }
         for finding in session.plan.lab.conversionFindings where depth == .full && index == 0 {
             let advice = "\(finding.text) Then remove this comment."
-            var found = result(.command, "the conversion", step: nil, failure: advice).asWarning
+            var found = result(.command, "TODO(convert)", step: nil, failure: advice).asWarning
             found.line = finding.line
             results.append(found)
         }

@@ -17,7 +17,10 @@ package enum OutputPattern {
         let isValid = runs.allSatisfy {
             !$0.printed.trimmed.isEmpty && ExpectedOutput(text: $0.values.text(revision)).matches($0.printed)
         }
-        return isValid ? revision : shortened(merged(texts))
+        // A revision that keeps none of the author's words would assert something else.
+        let words = Set(tokens(of: pattern).filter { $0.contains(where: \.isLetter) })
+        let isRelated = words.isEmpty || !words.isDisjoint(with: tokens(of: revision))
+        return isValid && isRelated ? revision : shortened(merged(texts))
     }
 
     private static func escaped(_ printed: String) -> String {

@@ -41,7 +41,7 @@ extension Session {
         let lastSort = stages.last { $0.contains("$sort") || $0.contains("$group") }?["$sort"]
         let sorted = (command["sort"] ?? lastSort)?.document?.keys.prefix(while: isInResult) ?? []
         let picksDocuments = answer.contains(
-            /limit\b|skip\b|(?:find|update|delete|replace)One|\.update\(|\$first|\$last/)
+            /limit\b|skip\b|(?:find|update|delete|replace)One|\.update\(|\$slice|\$first|\$last/)
         let groups = stages.compactMap { $0["$group"]?.document }
         let computed = (groups.flatMap(\.keys) + stages.compactMap { $0["$count"]?.string }).filter { $0 != "_id" }
         let collected = computed.filter { name in

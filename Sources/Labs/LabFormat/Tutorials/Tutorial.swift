@@ -105,7 +105,8 @@ package struct Tutorial {
                 case .list, .quote: containers.append(node.kind)
                 case .heading where containers.isEmpty:
                     addProse(upTo: first)
-                    let marked = lines[first].wholeMatch(of: /\s*#+(?:\s+|$)(.*?)(?:\s+#+)?\s*/)?.1
+                    let marked = lines[first].split(separator: " ").joined(separator: " ").wholeMatch(
+                        of: /\s*#+(?:\s+|$)(.*?)(?:\s+#+)?\s*/)?.1
                     let text =
                         marked.map { [String($0)] }
                         ?? Array(lines[first...].prefix { !$0.trimmed.allSatisfy("=-".contains) })

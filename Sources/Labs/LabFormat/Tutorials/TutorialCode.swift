@@ -24,11 +24,13 @@ package struct TutorialCode {
     package let text: String
     package let firstLine: Int
     let lastLine: Int
+    private var isIgnored: Bool = false
 
-    private static let scriptLanguages: Set<String> = ["javascript", "js", "mongo", "mongodb", "mongosh"]
+    private static let scriptLanguages: Set<String> = ["javascript", "js", "jsx", "mongo", "mongodb", "mongosh"]
     /// Tutorials also put the shell's commands into these, so the text decides.
     private static let otherLanguages: Set<String> = [
-        "", "bash", "cmd", "console", "json", "plaintext", "powershell", "ps1", "bat", "terminal", "sh", "shell",
+        "", "bash", "cmd", "console", "json", "plaintext", "powershell", "ps1", "bat", "terminal", "shellscript", "ts",
+        "typescript", "sh", "shell",
         "shell-session", "sql", "text",
         "txt", "zsh",
     ]
@@ -52,7 +54,7 @@ package struct TutorialCode {
             ? "sh" : BlockKind(rawValue: word) != nil || BlockKind.meant(by: word) != nil ? "text" : word
         text = node.literal
         firstLine = first
-        let isIgnored = node.info.contains("ignore") && !node.info.contains("false") || node.info.contains("no_run")
+        isIgnored = node.info.contains("ignore") && !node.info.contains("false") || node.info.contains("no_run")
         if Self.scriptLanguages.contains(word) || Self.otherLanguages.contains(word), !isIgnored, !isApplication,
             !isScript
         {
@@ -72,6 +74,21 @@ package struct TutorialCode {
         guard isLine || isCall && item.first == "`" else { return nil }
         (language, indent, text, firstLine, lastLine) = ("", "", code, line, line)
         split([code])
+    }
+
+    /// The result in a comment such as `// Output: 7`.
+    package static func commentedResult(in line: String) -> String? {
+        guard line.containsBytes(of: "//") else { return nil }
+        return line.firstMatch(of: /\/\/ ?(?:[Oo]utput:|[Rr]esult:|=>) *(\S.*)/).map { String($0.1) }
+    }
+
+    /// Whether it has commands for MongoDB that are not split out, although the tutorial does not say to ignore them.
+    package var hasForeignCommands: Bool {
+        commands.isEmpty && !isIgnored
+            && (isApplication
+                || text.split(separator: "\n").contains {
+                    $0.trimmed.hasPrefix("db.") || isScript && $0.contains("mongo")
+                })
     }
 
     /// Whether it is a program that uses a driver.
@@ -102,7 +119,11 @@ package struct TutorialCode {
                 comments.append(line)
                 continue
             } else if text.hasPrefix("//") || text.hasPrefix("#") || text.isEmpty && !comments.isEmpty {
-                comments.append(text)
+                if comments.isEmpty, !commands.isEmpty, Self.commentedResult(in: text) != nil {
+                    addText([text])
+                } else {
+                    comments.append(text)
+                }
                 continue
             }
             let hasPrompt = prompted != nil || typed != nil
@@ -145,7 +166,7 @@ package struct TutorialCode {
             let continuesControl =
                 !isOpen && isControl
                 && (["else", "catch", "finally"].contains(where: next.trimmed.hasPrefix)
-                    || !next.isEmpty && !parses(code))
+                    || !next.isEmpty && !parses(code) && (parses(code + "\n{}") || next.trimmed.hasPrefix("while")))
             guard isOpen || continuesControl || next.trimmed.first != "=" && OpenInput.continuesLine(next) else {
                 break
             }

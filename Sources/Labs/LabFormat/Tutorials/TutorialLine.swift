@@ -13,17 +13,29 @@ package enum TutorialLine {
     ]
     private static let otherPrograms: Set<String> = [
         "cp", "dotnet", "helm", "iptables", "java", "killall", "kubectl", "make", "mlaunch", "mongodump", "mongoimport",
-        "mongorestore", "mv", "mvn", "node", "nohup", "npm", "pkill", "podman", "python", "python3", "service",
+        "mongorestore", "mv", "mvn", "node", "nohup", "npm", "npx", "pkill", "podman", "python", "python3", "service",
         "source",
         "systemctl", "until", "vagrant", "while", "yarn",
     ]
 
     static func startsProgram(_ line: String) -> Bool {
-        let words = line.split(separator: " ", maxSplits: 2)
-        guard let name = words.first.map({ String($0.replacing(".exe", with: "")) }) else { return false }
+        let line = normalized(line)
+        // Variables may come before the program.
+        let words = line.split(separator: " ").drop { $0.first?.isUppercase == true && $0.contains("=") }.map(
+            String.init)
+        guard let name = words.first else { return false }
         guard words.count == 1 || words[1].first.map("(=:{".contains) == false else { return false }
-        return HostScript.starts(line.replacing(".exe", with: "")) || incidentalPrograms.contains(name)
+        return HostScript.starts(words.joined(separator: " ")) || incidentalPrograms.contains(name)
             || otherPrograms.contains(name) || name.hasPrefix("exit(") || name.hasPrefix("quit(")
+    }
+
+    /// Turns `/usr/bin/mongod` and `mongod.exe` into `mongod`.
+    private static func normalized(_ line: String) -> String {
+        let name = line.prefix { $0 != " " }
+        guard name.contains("mongo"), let program = name.wholeMatch(of: /(?:.*bin[\/\\])?(mongo\w*)(?:\.exe)?/) else {
+            return line
+        }
+        return String(program.1 + line[name.endIndex...])
     }
 
     /// The text after a prompt such as `$`, `root@db1:/#` or `C:\data>`.
@@ -41,7 +53,7 @@ package enum TutorialLine {
     /// Takes the lines that continue a command line, such as those of a here-document.
     static func complete(_ first: String, from lines: inout ArraySlice<String>) -> String {
         if first.hasPrefix("exit(") || first.hasPrefix("quit(") { return "exit" }
-        var code = first.replacing(".exe", with: "")
+        var code = normalized(first)
         func isOpen() -> Bool {
             if code.hasPrefix("while ") || code.hasPrefix("until ") { return !code.containsBytes(of: "done") }
             do { _ = try HostScript.parse(code) } catch { return error.needsMoreLines || code.last == "\\" }
@@ -51,6 +63,10 @@ package enum TutorialLine {
         for _ in 0..<500 {
             guard isOpen(), let next = lines.popFirst() else { break }
             code += "\n" + next
+            // These lines cannot end a here-document, so they need no parsing.
+            while first.contains("<<"), next.contains(where: "(){}:".contains), let body = lines.first,
+                body.contains(where: "(){}:".contains)
+            { code += "\n" + lines.removeFirst() }
         }
         return code
     }

@@ -66,7 +66,9 @@ package struct ConvertedTutorial {
         if !hasOwnSandbox, played?.runner.hasStartedSet != true {
             if cluster.usesCluster {
                 // The failures on its own cluster show why.
-                findings += played?.runner.report.findings.filter(\.isSkip) ?? []
+                var reasons: Set<String> = []
+                findings +=
+                    played?.runner.report.findings.filter { $0.isSkip && reasons.insert($0.problem).inserted } ?? []
                 findings.insert(cluster.fallbackFinding, at: 0)
             }
             played = play(sandbox: nil)

@@ -35,7 +35,7 @@ struct ShownResult {
         {
             return true
         }
-        return Self.dataErrors.contains(code)
+        return Self.dataErrors.contains(code) && (text.isEmpty || text.lowercased().contains(/err|fail/))
             || isError && (text.contains(error.message.prefix(12)) || text.contains("\(code)"))
     }
 
@@ -56,12 +56,15 @@ struct ShownResult {
 
     /// The first lines that differ. Of a replica set's status, only the states count, and a plan may be shown by its stages.
     func difference(from printed: String) -> String? {
-        let stages = text.utf8.count < 80 && !text.contains(where: \.isNumber) ? text.matches(of: /[A-Z_]{4,}/) : []
+        let stages =
+            text.utf8.count < 80 && text.matches(of: /\d+/).allSatisfy { printed.contains(": \($0.output),") }
+            ? text.matches(of: /[A-Z_]{4,}/) : []
         let plan = printed.split(separator: "rejectedPlans").first ?? ""
         if !stages.isEmpty, stages.allSatisfy({ plan.contains("stage: '\($0.output)'") }) { return nil }
         func essence(_ text: String) -> String {
-            guard text.contains("stateStr") else { return text }
-            return text.matches(of: /stateStr\W+?["']([\w\/ ()]+)["']/).map(\.1).sorted().joined(separator: ", ")
+            guard printed.contains("stateStr") else { return text.replacing("Type \"it\" for more", with: "") }
+            let states = text.matches(of: /PRIMARY|SECONDARY|ARBITER|RECOVERING|STARTUP2?/).map(\.output)
+            return states.isEmpty ? text : states.sorted().joined(separator: ", ")
         }
         let (expected, actual) = (ExpectedOutput(text: OutputPattern.matching(essence(text))), essence(printed))
         guard !expected.matches(actual) else { return nil }

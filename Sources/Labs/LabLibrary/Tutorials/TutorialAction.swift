@@ -16,7 +16,7 @@ struct TutorialTranslator {
     let hasHosts: Bool
 
     /// Empty if the sandbox does not need the command.
-    func actions(for command: TutorialCode.Command) -> [TutorialAction] {
+    func actions(for command: TutorialCode.Command, in database: String) -> [TutorialAction] {
         guard command.isCommandLine else {
             guard command.code.hasPrefix("load("), let path = command.code.wholeMatch(of: /load\(["'](.*)["']\);?/)?.1
             else { return [.run(command.code)] }
@@ -27,7 +27,9 @@ struct TutorialTranslator {
             commands = try HostScript.parse(command.code).commands.flatMap(\.unwrapped)
         } catch {
             if isIncidental(command.code) { return [] }
-            let remedy = command.code.hasPlaceholder ? Self.placeholderRemedy : "Rewrite the line without that."
+            let remedy =
+                command.code.hasPlaceholder
+                ? Self.placeholderRemedy : "Use only the syntax that help(\"hosts\") lists, and convert again."
             return [.skip(reason: command.code.hasPlaceholder ? Self.placeholder : error.message, remedy: remedy)]
         }
         if command.code.contains(/[\s\/=:@]<\w[\w -]*>/), !isIncidental(command.code) {
@@ -44,7 +46,7 @@ struct TutorialTranslator {
             if command.words.first == "mongoimport" { return importing(command) }
             if isIncidental(command.words.joined(separator: " ")) { return [] }
             if let call = try? ProgramCall(command.words), call.program == .mongosh {
-                return client(call, input: command.input)
+                return client(call, input: command.input, database: database)
             }
             return [.skip(reason: "The sandbox cannot run this line.", remedy: lineRemedy)]
         }
@@ -63,6 +65,9 @@ struct TutorialTranslator {
         line.replacing(/"[^"]*"|'[^']*'/, with: "").split { "|;&".contains($0) }.allSatisfy { part in
             let words = part.split(whereSeparator: \.isWhitespace).map { String($0) }.drop { $0 == "sudo" }
             guard let name = words.first, !words.contains("--version") else { return true }
+            if words.contains(where: ["POST", "PUT", "DELETE", "mongoimport", "mongorestore", "--eval"].contains) {
+                return false
+            }
             let verb = name.hasPrefix("docker") ? words.dropFirst().first { $0 != "compose" } : nil
             let isInspection = ["-v", "version", "images", "pull", "network", "ps", "logs", "cp", "inspect"].contains(
                 verb)
@@ -74,12 +79,13 @@ struct TutorialTranslator {
         }
     }
 
-    private func client(_ call: ProgramCall, input: HostCommand.Input?) -> [TutorialAction] {
+    private func client(_ call: ProgramCall, input: HostCommand.Input?, database: String) -> [TutorialAction] {
         var actions: [TutorialAction] = []
         let address = call.operands.first { !$0.hasSuffix(".js") } ?? ""
         if cluster.usesCluster, call.has("--port") || call.has("--host") || address.contains(":") {
             actions.append(.skip(reason: "The shell stays connected to the same server.", remedy: lineRemedy))
         }
+        if address.isEmpty, database != "test" { actions.append(.run("use test")) }
         if let name = address.firstMatch(of: /(?:^|[^\/]\/)([\w-]+)(?:\?|$)/)?.1 { actions.append(.run("use \(name)")) }
         actions += call.values(of: "--eval").map { .run($0.trimmed) }
         actions += (call.values(of: "--file") + call.operands.filter { $0.hasSuffix(".js") }).map(script)

@@ -35,6 +35,12 @@ struct TutorialCluster {
             texts.append(command.code)
             if command.isCommandLine { inspect(command.code, line: command.line) }
         }
+        if texts.contains(where: { $0.contains("docker-entrypoint-initdb.d") }) {
+            findings.append(
+                .init(
+                    line: line, problem: "the scripts in docker-entrypoint-initdb.d do not run.",
+                    remedy: "Add `load(\"FILE\")` for each, and convert again."))
+        }
     }
 
     var usesCluster: Bool {
@@ -58,6 +64,9 @@ struct TutorialCluster {
         return lists.filter { !$1.isEmpty }.map { "\n  \($0): [\($1.map(\.quoted).joined(separator: ", "))]" }.joined()
             + "\n  settle: 15s"
     }
+
+    /// Whether a fence shows a file that a command uses.
+    func provides(_ text: String) -> Bool { texts.contains { $0.trimmed == text.trimmed } }
 
     var fallbackFinding: TutorialReport.Finding {
         .init(

@@ -1,3 +1,4 @@
+import BSON
 import DataFiles
 import LabEngine
 import LabFormat
@@ -10,6 +11,8 @@ struct TutorialRunner {
     let translator: TutorialTranslator
     var draft: LabDraft
     var report: TutorialReport = TutorialReport()
+    /// The same as `session`, plus the writes of exercises, which do not reach the learner's shell.
+    var exerciseData: Session?
     /// Stays true if the tutorial removes its cluster at the end.
     private(set) var hasStartedSet: Bool = false
     /// The index of each missing collection's finding.
@@ -28,7 +31,7 @@ struct TutorialRunner {
     }
 
     mutating func convert(_ command: TutorialCode.Command, language: String, shown: ShownResult) {
-        let actions = translator.actions(for: command)
+        let actions = translator.actions(for: command, in: report.runnable == 0 ? "test" : session.state.database)
         let isTranslated = if case .run(command.code)? = actions.first { false } else { true }
         if isTranslated { draft.add(command.isCommandLine ? "sh" : "javascript", [command.code]) }
         let before = report
@@ -73,6 +76,7 @@ struct TutorialRunner {
             return false
         }
         session = next
+        _ = exerciseData?.handle(.command(code))
         hasStartedSet = hasStartedSet || session.hasStartedSet
         let printed = effects.printedText
         if let error = effects.error {
@@ -84,9 +88,16 @@ struct TutorialRunner {
             return false
         }
         let isCompared = !shown.text.isEmpty && !shown.isIncidental(for: command)
-        // An exercise's writes do not reach the learner's shell.
-        let pattern = isCompared && report.exercises == 0 ? shown.pattern(matching: printed) : nil
+        let pattern = isCompared ? shown.pattern(matching: printed) : nil
         draft.add(block: "shell", code, joins: pattern == nil)
+        if command.isCommandLine, !command.code.contains(" logs"),
+            let error = printed.firstMatch(of: /(?m)^Mongo\w*Error.{0,200}/)
+        {
+            add(
+                .init(
+                    line: command.line, problem: "prints an error: \(error.output)",
+                    remedy: "Correct the script that it runs."))
+        }
         if let pattern { draft.add(block: "output", pattern) }
         if !reportMissingCollections(in: code, line: command.line), isCompared {
             compare(shown, with: printed, line: command.line)
@@ -133,7 +144,8 @@ struct TutorialRunner {
     }
 
     /// Returns whether the code reads a collection that does not exist.
-    mutating func reportMissingCollections(in code: String, line: Int) -> Bool {
+    mutating func reportMissingCollections(in code: String, line: Int, of other: Session? = nil) -> Bool {
+        let session = other ?? session
         let read =
             /(?:db|DB\([^)]*\))(?:\.(\w+)|\.getCollection\(\W(\w+)\W\)|\[\W(\w+)\W\])\s*\.(?:find|aggregate|count|estimated|distinct|explain|update)/
         let names = code.prefix(1_000).matches(of: read).compactMap { $0.1 ?? $0.2 ?? $0.3 }.map { String($0) }
@@ -163,12 +175,24 @@ struct TutorialRunner {
         return true
     }
 
-    private mutating func load(_ file: String, into name: String, line: Int) {
-        let entry = "{ file: \(file.quoted), into: \(name.quoted) }"
+    private mutating func load(_ file: String, into name: String, line: Int, types: String = "") {
+        let entry = "{ file: \(file.quoted), into: \(name.quoted)\(types) }"
         let source = Lab.freeSource(title: "Data", frontMatter: "data: [\(entry)]", step: "Load")
         let parsed = parseLab(text: source, path: "", files: translator.cluster.files)
         guard let data = parsed.lab?.data.first else {
             return skip(line: line, parsed.diagnostics.first?.sentences ?? "", "Correct the line, and convert again.")
+        }
+        // mongoimport leaves the dates and booleans of a CSV file as text.
+        let rows =
+            types.isEmpty && data.options.format == .csv
+            ? try? data.file.content?.dataSet(data.options).get().documents : nil
+        let texts = Set(
+            (rows ?? []).prefix(100).joined().compactMap { field -> String? in
+                if case .date = field.value { field.key } else { field.value.bool.map { _ in field.key } }
+            })
+        guard texts.isEmpty else {
+            let entries = texts.sorted().map { "\($0.quoted): string" }.joined(separator: ", ")
+            return load(file, into: name, line: line, types: ", types: { \(entries) }")
         }
         var next = session
         do {
@@ -180,6 +204,7 @@ struct TutorialRunner {
             )
         }
         session = next
+        try? exerciseData?.load(data)
         draft.prepareToLoad(file, data: entry)
         draft.add(nil, ["*The sandbox has loaded `\(file)` into `\(name)`.*"])
     }
@@ -194,6 +219,7 @@ struct TutorialRunner {
             return skip(line: line, "\(file): \(reason)", "Correct the script, and convert again.")
         }
         session = next
+        _ = exerciseData?.handle(.command(code))
         draft.prepareToLoad(file)
         draft.add(block: "shell given file=\(file.quoted) \("The sandbox has run \(file).".quoted)", "")
     }

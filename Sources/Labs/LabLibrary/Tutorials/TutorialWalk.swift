@@ -58,10 +58,10 @@ struct TutorialWalk {
         }
         runner.draft.indent = makesExercises ? "" : code.indent
         runner.draft.add(code.language, code.lead)
-        if code.isApplication {
+        if code.hasForeignCommands, !runner.translator.cluster.provides(code.text) {
             runner.add(
                 .init(
-                    line: code.firstLine, problem: "the sandbox does not run application code.",
+                    line: code.firstLine, problem: "the sandbox does not run this program or script.",
                     remedy: "If the lesson needs it, replace it with commands of mongosh."))
         }
         var commands = code.commands[...]
@@ -91,8 +91,9 @@ struct TutorialWalk {
 
     private mutating func addExercise(_ commands: [TutorialCode.Command]) -> Bool {
         let answer = commands.map(\.code).joined(separator: "\n")
+        var data = runner.exerciseData ?? runner.session
         guard let last = commands.last, commands.allSatisfy(\.isQuery),
-            let attributes = runner.session.exerciseAttributes(answer: answer, question: context)
+            let attributes = data.exerciseAttributes(answer: answer, question: context)
         else { return false }
         runner.report.exercises += 1
         runner.report.runnable += commands.count
@@ -101,12 +102,12 @@ struct TutorialWalk {
         runner.draft.add(block: "exercise answer", answer)
         let shown = result(of: last, isLast: true)
         if attributes.contains("keep") {
-            _ = runner.session.handle(.command(answer))
+            _ = data.handle(.command(answer))
+            runner.exerciseData = data
         } else if !shown.text.isEmpty {
-            var copy = runner.session
-            runner.compare(shown, with: copy.handle(.command(answer)).printedText, line: last.line)
+            runner.compare(shown, with: data.handle(.command(answer)).printedText, line: last.line)
         }
-        _ = runner.reportMissingCollections(in: answer, line: last.line)
+        _ = runner.reportMissingCollections(in: answer, line: last.line, of: data)
         runner.draft.add("", last.below)
         (context, isAfterExercise) = ("", true)
         return true
@@ -119,7 +120,9 @@ struct TutorialWalk {
         let words = question.split { $0.isWhitespace || "*`\"\\{}<>".contains($0) }.drop {
             !$0.contains(where: \.isLetter)
         }
-        let title = words.prefix(12).joined(separator: " ") + (words.count > 12 ? " \u{2026}" : "")
+        let title =
+            words.prefix(12).joined(separator: " ").replacing(/[ :]+$/, with: "")
+            + (words.count > 12 ? " \u{2026}" : "")
         return !title.isEmpty && titles.insert(title).inserted ? title : "\(title) (\(runner.report.exercises))".trimmed
     }
 
@@ -131,10 +134,15 @@ struct TutorialWalk {
         }
         let hasHeading = pieces.contains { if case .heading = $0 { true } else { false } }
         let isSolution = summary.lowercased().contains(/solu|answer|hint|spoiler/)
-        if !isSolution, hasHeading || commands.contains(where: \.isCommandLine) {
+        let isClosed = pieces.count < rest.count
+        if !isClosed || !isSolution && (hasHeading || commands.contains(where: \.isCommandLine)) {
             return runner.draft.add(nil, summary.isEmpty ? [] : ["**\(summary)**"])
         }
         rest = rest.dropFirst(pieces.count)
+        if summary.lowercased().contains(/\b(?:hint|tip)/) {
+            runner.report.folded += commands.count
+            return addFolded(summary, pieces)
+        }
         // Later commands need the connection and the database.
         let queries = Array(commands.drop { !$0.isQuery })
         for command in commands.dropLast(queries.count) {
@@ -176,6 +184,9 @@ struct TutorialWalk {
 
     /// The lines below a command, or else the next block, if at most a sentence or two introduce it as a result.
     private func result(of command: TutorialCode.Command, isLast: Bool) -> ShownResult {
+        if let result = ([command.code] + command.below.prefix(1)).compactMap(TutorialCode.commentedResult).first {
+            return ShownResult([result])
+        }
         let below = ShownResult(command.below, context: context + command.code + command.below.joined())
         if !below.text.isEmpty || !isLast {
             return command.hasPrompt || below.text.contains(/^[{\[\d]|Error/)
@@ -185,6 +196,7 @@ struct TutorialWalk {
         search: for piece in rest where between.utf8.count < 200 {
             switch piece {
             case .prose(let text), .fold(let text): between += text.lowercased()
+            case .heading(_, let text) where text.lowercased().contains(/output|result/): between += text.lowercased()
             case .code(let code) where code.commands.isEmpty && !code.isApplication && !code.isScript:
                 let isIntroduced = between.contains(/output|sult|return|print|show|see|error|respon|\bget\b|^\s*$/)
                 guard isIntroduced || code.text.contains(/^\s*[{\[]/), !["yaml", "yml", "sql"].contains(code.language)
