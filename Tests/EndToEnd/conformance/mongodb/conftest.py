@@ -2,8 +2,10 @@ import contextlib
 import functools
 
 import pytest
+from support.hosts import HostShell
 from support.mongodb import RealCluster
 
+from .machines import RealMachine, SimulatedMachine
 from .scenario import SHARDS
 
 
@@ -17,3 +19,14 @@ def shared_cluster():
             return stack.enter_context(RealCluster(shards=SHARDS))
 
         yield shared_cluster
+
+
+@pytest.fixture(params=["sandbox", "real"])
+def machine(request, program):
+    """The run on the real machine shows that a test expects what the real programs do."""
+    if request.param == "sandbox":
+        with HostShell.in_lab(program, hosts=["localhost"], realisticOplog=True) as shell:
+            yield SimulatedMachine(shell)
+    else:
+        with contextlib.closing(RealMachine(program.folder)) as machine:
+            yield machine
