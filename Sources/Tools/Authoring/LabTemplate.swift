@@ -43,7 +43,7 @@ package enum LabTemplate {
         minutes: 5
         ```
 
-        \(placeholders[2]): insert ${count} documents into `items`. Watch them arrive in [the scene](scene:).
+        \(placeholders[2]): insert ${count} documents into `items`. Watch them arrive in [the scene](watch:).
 
         ```shell
         for (let i = 1; i <= {{${count} | how many documents}}; i++) db.items.insertOne({ _id: i })
