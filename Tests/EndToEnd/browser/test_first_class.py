@@ -87,7 +87,7 @@ def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
         staff.wait_for_scene()
         screenshot(staff, f"class-mistake-{index}")
         assert staff.sees(page.locator(".advice", has_text=advice))
-        assert entered in " ".join(staff.answers)
+        assert staff.sees(page.locator("#entries .typed", has_text=entered).last)
         assert "Participant" not in page.content()
         follow(staff, "Back to the mistakes")
     assert_accessible(staff, "mistakes")
@@ -139,7 +139,9 @@ def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, s
     staff.page.get_by_text("Reveal tasks and answers").first.click()
     solution = re.search(r'db\.orders\.find\({ customer: "\w+" }\)', staff.text)[0]
     follow(staff, "Present from here")
-    staff.press("Continue")
+    staff.button("Continue").press("Enter")
+    staff.wait()
     assert "These are the open orders" in staff.text
-    staff.press("Continue")
+    staff.button("Continue").press("Enter")
+    staff.wait()
     assert staff.page.locator("#editor-1 textarea").input_value() == solution

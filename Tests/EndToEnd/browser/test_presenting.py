@@ -84,7 +84,18 @@ def test_a_played_mistake_shows_its_card_its_collection_and_its_advice(learner, 
     screenshot(person, "presenting-unsharded")
     assert person.sees(person.page.locator(".advice", has_text="unsharded collection"))
     assert "Spread them with a hashed key" in person.card.inner_text()
-    assert "holds 9" in person.page.locator("#scene > svg").get_attribute("aria-label")
+    assert "all of shop.by_hash" in person.page.locator("#scene > svg").get_attribute("aria-label")
+
+
+def test_the_demo_plays_the_suggested_tries(learner, screenshot):
+    person = learner(height=720, cards=True)
+    person.open("/labs/mongodb/shard-keys?mode=demo&present=2")
+    tries = person.page.locator("#tries tbody code")
+    for _ in range(30):
+        if tries.count() < 3:
+            press(person, "PageDown")
+    screenshot(person, "presenting-tries")
+    assert tries.all_text_contents() == [f'{{ {field}: "hashed" }}' for field in ("number", "zip", "payment")]
 
 
 def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):

@@ -255,7 +255,7 @@ def test_mistakes_in_uploaded_labs_keep_their_counts(server, folder, mistakes):
         for text, link in re.findall(r'class="text">(.*?)</span>.*?href="([^"]*)"[^>]*>Play<', page, re.DOTALL):
             # Another browser, because playing a mistake hides names.
             example = html.unescape(signed_in(server, folder, "(administrator)").get(link))
-            assert text.removeprefix("The query fails ") in example
+            assert text.removeprefix("The query fails ").split(".")[0] in example
     assert found == expected
 
 

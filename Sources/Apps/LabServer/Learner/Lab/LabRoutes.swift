@@ -207,7 +207,7 @@ struct LabRoutes: Sendable {
             // Without them, the next save is a conflict, which shows the draft.
             page.drafts = (try? visit.attempt.drafts(of: live)) ?? []
             page.driverPort = visit.driverPort
-            page.sceneLayout = visit.sceneLayout
+            page.sceneLayout = page.isDemo ? .narrow : visit.sceneLayout
             let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())
             page.modes = lab.modes(allowedBy: course)
                 .filter(visit.visitor.access.modes(of: lab, now: now).contains)

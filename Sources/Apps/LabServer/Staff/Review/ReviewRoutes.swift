@@ -79,7 +79,7 @@ struct ReviewRoutes: Sendable {
             }
             page.still = still
             page.showsEnd = query["show"] == "end"
-            page.sceneLayout = request.sceneLayout
+            page.sceneLayout = page.playsMistake ? .narrow : request.sceneLayout
             page.images = PageImages(ofLab: work.lab, from: .library(labs), packs: context.packs)
             return page.markup()
         }
