@@ -12,7 +12,7 @@ import Testing
 @Suite("First pages of all labs")
 struct PageSecretsTests {
     private static let folder = Checkout.root.appending(path: "labs")
-    private static let maxBytes = 60_000
+    private static let maxBytes = 64_000
     /// Shorter texts may appear on a page by chance.
     private static let minLength = 24
 
