@@ -84,7 +84,7 @@ def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
         assert row.inner_text().startswith(str(count))
         assert advice in row.inner_text()
         follow(staff, "Play", row)
-        staff.wait_for_scene()
+        page.locator("#scene > .narrow").wait_for()
         screenshot(staff, f"class-mistake-{index}")
         assert staff.sees(page.locator(".advice", has_text=advice))
         assert staff.sees(page.locator("#entries .typed", has_text=entered).last)
@@ -145,3 +145,21 @@ def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, s
     staff.button("Continue").press("Enter")
     staff.wait()
     assert staff.page.locator("#editor-1 textarea").input_value() == solution
+
+
+def test_a_typical_mistake_gets_the_advice_that_it_names(program):
+    write_lab(program.folder, LAB + """
+```check "One item"
+db.items.countDocuments() == 1
+  //> Keep exactly one.
+```
+
+```shell wrong "two items" says="exactly one"
+db.items.insertMany([{ price: 9 }, { price: 9 }])
+```
+""")
+    with serve(program, *SHARED) as site:
+        staff = Visitor(site.port).sign_in(site.instructor_link)
+        assert "Keep exactly one." in staff.get("/classes/1/guide/shop/first")
+        staff.request("GET", "/labs/shop/first?mode=demo&present=1&mistake=1", status=303)
+        assert re.findall(r'class="advice"[^>]*>([^<]*)', staff.get("/labs/shop/first?mode=demo")) == ["Keep exactly one."]
