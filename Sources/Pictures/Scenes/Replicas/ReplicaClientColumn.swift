@@ -63,7 +63,7 @@ struct ReplicaClientColumn {
         if canvas.options.isThumbnail { return canvas.node(box.inset(0, box.height / 6), client.name) }
         let isFailing = client.status == .failing
         canvas.rect(box, isFailing ? .tinted : .outline, isFailing ? .failure : .rule, radius: 9, key: "box")
-        let rate = client.reads + client.writes
+        let rate = client.kind == .script && client.status == .waiting ? 0 : client.reads + client.writes
         let noun = client.writes == 0 ? "reads" : client.reads == 0 ? "writes" : "ops"
         let whole: String = rate < 10_000 ? Figure.grouped(rate.rounded()) : Figure.compact(rate.rounded())
         let figure: String = rate < 10 ? Figure.decimal(rate, places: 1) : whole

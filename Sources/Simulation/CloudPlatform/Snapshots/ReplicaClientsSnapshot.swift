@@ -100,7 +100,8 @@ extension Platform {
         client.writes = Double(Inserter.group.lowerBound + Inserter.group.upperBound) / 2 / Inserter.pause.inSeconds
         client.setting = script.properties.connection.retriesWrites ? "driver retries" : "no retries"
         client.targets = primary
-        client.status = script.isFailing ? .failing : primary.isEmpty ? .waiting : .served
+        let isBlocked = if case .waiting = script.phase { (now - script.sent).inSeconds >= 1 } else { false }
+        client.status = script.isFailing ? .failing : primary.isEmpty || isBlocked ? .waiting : .served
         (client.answered, client.failed) = (Int(script.inserted), Int(script.errors))
         return client
     }
