@@ -44,7 +44,9 @@ struct NodeLoads: NodeRows, Sendable, Equatable {
                 + "\(whole(node.queued)) requests wait."
         }
         guard let worst = rows.max(by: { $0.traffic.lateRequests < $1.traffic.lateRequests }), late >= 1 else {
-            return "No node has a queue."
+            return store.lastRun?.isRemoval == true && store.lastRun?.isInProgress == false
+                && store.lastRun?.failure == nil
+                ? "No queue is left. The late requests of a removed node are not drawn." : "No node has a queue."
         }
         return
             "The queues are empty again, but \(whole(worst.traffic.lateRequests)) requests were late on \(worst.member.name)."

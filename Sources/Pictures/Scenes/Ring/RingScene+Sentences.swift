@@ -64,6 +64,9 @@ extension RingScene {
     }
 
     private var gossipCaption: String {
+        if let run = store.lastRun, run.isRemoval, let failure = run.failure {
+            return "The removal has failed: \(failure)."
+        }
         guard let rumour = store.rumour else { return "All nodes know each other from a common list." }
         let newcomer = name(of: rumour.newcomer)
         if rumour.knownBy.isEmpty { return "\(newcomer) knows only its seeds, and none has answered yet." }

@@ -87,7 +87,7 @@ extension DemandChart {
                 narrow: "solid: usable")
             labels.canvas.textIfFree(text, at: Point(plot.x + 4, plot.y - 15), .small, shape.lane.ink)
         }
-        label("too few \(shape.lane.state.noun)s", shape.missingLabels, .bold, .failure)
+        label(shape.lane.state.outage ?? "too few \(shape.lane.state.noun)s", shape.missingLabels, .bold, .failure)
         label("demand", shape.demandLabels, .bold, .text)
         label("starting", shape.startingLabels, .small, shape.lane.ink, anchor: .end)
         if scene.lanes.count == 1 { label("spare capacity", shape.unusedLabels, .small, .dim) }
@@ -112,7 +112,9 @@ extension DemandChart {
     func labelFailures(of shapes: [LaneShapes], on canvas: Canvas) {
         let edges = shapes.flatMap(\.failureEdges).filter { fadedUntil == plot.x || $0 > fadedUntil + 8 }
         guard let left = edges.min(), let right = edges.max() else { return }
-        let text = scene.lanes[0].state.run == nil ? "requests fail" : "requests are late"
+        let text =
+            scene.lanes[0].state.run == nil || scene.lanes[0].state.outage != nil
+            ? "requests fail" : "requests are late"
         let y = strip.centre.y
         if canvas.textIfFree(text, at: Point(right + 6, y), .bold, .failure) { return }
         canvas.textIfFree(text, at: Point(left - 6, y), .bold, .failure, anchor: .end)

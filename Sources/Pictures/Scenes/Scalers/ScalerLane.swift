@@ -51,6 +51,11 @@ extension CapacitySample {
 }
 
 extension ScalingSnapshot {
+    var outage: String? {
+        guard let names = run?.downNodes, let first = names.first else { return nil }
+        return names.count == 1 ? "\(first) is down" : "\(names.count) nodes are down"
+    }
+
     var noun: String {
         switch target {
         case .nodes: "node"

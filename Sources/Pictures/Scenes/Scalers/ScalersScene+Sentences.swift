@@ -86,6 +86,7 @@ extension ScalerLane {
 
     func failureSentence(isOnly: Bool) -> String {
         guard state.countsRequests else { return "The \(state.noun)s are overloaded: \(balance)." }
+        if let outage = state.outage { return "Requests fail, because \(outage)." }
         let problem = "Requests\(place(isOnly: isOnly)) \(state.run == nil ? "fail" : "are late")"
         if state.current.demand > 0.9 * capacity(of: state.current) { return "\(problem): \(balance)." }
         let cause = state.run == nil ? "many are still waiting in the queues" : "some nodes are overloaded or down"

@@ -33,6 +33,8 @@ package struct ScalingSnapshot: Sendable, Equatable {
         package let serviceLevel: Double?
         package let objective: Double
         package let cost: Double
+        /// The nodes that have data, but do not run.
+        package let downNodes: [String]
     }
 
     package let target: ScalingTarget
@@ -80,7 +82,9 @@ extension ElasticStore {
         if target == .nodes, manager.incarnation > 0 {
             run = ScalingSnapshot.Run(
                 serviceLevel: manager.tally.serviceLevel, objective: manager.objective.part,
-                cost: manager.tally.nodeHours * manager.price)
+                cost: manager.tally.nodeHours * manager.price,
+                downNodes: nodes.nodes.filter { $0.process != .running && data.totals(of: $0.id).partitions > 0 }.map(
+                    \.name))
         }
         return ScalingSnapshot(
             target: target, since: history.since.inSeconds, samples: history.samples, recent: history.recent,

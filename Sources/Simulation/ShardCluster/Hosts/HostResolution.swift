@@ -53,8 +53,15 @@ extension ServerRegistry {
 
     /// False for a stopped process whose address another one has taken, or whose container is gone.
     func isListed(_ index: Int) -> Bool {
-        processes[index].state != .stopped || !rules.runsHostsLikeServers
-            || self.index(at: processes[index].name) == index
+        let process = processes[index]
+        guard process.state == .stopped, rules.runsHostsLikeServers else { return true }
+        // A router has no data, so one that was started on a wrong port leaves nothing behind.
+        let isReplaced =
+            process.line.program == .mongos && process.host != Self.localhost
+            && processes.contains {
+                $0.line.program == .mongos && $0.host == process.host && $0.pid > process.pid
+            }
+        return !isReplaced && self.index(at: process.name) == index
     }
 
     var listed: [ServerProcess] { processes.indices.filter(isListed).map { processes[$0] } }

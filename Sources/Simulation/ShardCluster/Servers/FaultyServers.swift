@@ -1,5 +1,10 @@
 /// Faults that kill and restart manually started processes.
 extension Cluster {
+    package func isReplacedRouter(_ node: NodeID) -> Bool {
+        guard case .router = node, let index = server(of: node) else { return false }
+        return !servers.isListed(index)
+    }
+
     /// Marks a killed process as ended, without a line in its log.
     mutating func serverEnded(_ node: NodeID) {
         if let index = server(of: node) { servers.processes[index].state = .stopped }

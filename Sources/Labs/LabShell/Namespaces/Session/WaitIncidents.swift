@@ -88,7 +88,7 @@ extension SandboxPointer {
     private func activeFaults(_ cluster: Cluster) -> [String] {
         let (down, paused) = stopped
         let nodes = cluster.allMembers + cluster.routers.indices.map { .router($0) }
-        let dead = nodes.filter { !cluster.isRunning($0) }.map(cluster.shortName)
+        let dead = nodes.filter { !cluster.isRunning($0) && !cluster.isReplacedRouter($0) }.map(cluster.shortName)
         let faults = cluster.network.faults.filter { !$0.isKill && !cluster.hidesFaults }.map(cluster.phrase)
         return sentence(dead + down, "is down", "are down") + sentence(paused, "is paused", "are paused")
             + sentence(faults, "is still in effect", "are still in effect")
