@@ -23,12 +23,17 @@ extension StepProof {
                     continue
                 }
                 var seen: Set<String> = []
-                let texts = options.map(\.text).map(Substitution(variables).text).map(Substitution.empty.plain)
-                guard let twin = texts.first(where: { !seen.insert($0).inserted }) else { continue }
-                return newResult(
+                let texts = options.map(\.text).map(Substitution(variables).text)
+                guard let twin = texts.map(Substitution.empty.plain).first(where: { !seen.insert($0).inserted }) else {
+                    continue
+                }
+                let found = newResult(
                     .value, "question \(number)", line: quiz.line,
                     failure:
                         "Two options can both read \"\(twin)\". Change one of them, or the values of its variables.")
+                // 0.9.0 accepted options that differ only in their markup.
+                let wasAccepted = Set(texts).count == texts.count && !entry.plan.lab.isWritten(for: [0, 10, 0])
+                return wasAccepted && !found.passed ? found.asWarning : found
             }
             return nil
         }
