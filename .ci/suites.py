@@ -27,7 +27,7 @@ REQUIRED_SWIFT_TESTS = [
 # Each folder of Tests/EndToEnd is a suite.
 REQUIRED_IN_FOLDER = {
     "browser": ["test_first_step.py", "test_editor.py", "test_dashboard.py"],
-    "release": ["NEWEST", "test_work_continues_with_the_other_program"],
+    "release": ["NEWEST", "test_hosts.py", "test_work_continues_with_the_other_program"],
     "lti": ["NEWEST", "test_refusals.py"],
     "stores": ["test_commands.py"],
     "conformance": ["test_collations.py", "test_patterns.py"],

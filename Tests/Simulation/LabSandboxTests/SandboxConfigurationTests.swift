@@ -81,7 +81,8 @@ import Testing
     }
 
     @Test func listsTheSupportedKeys() throws {
-        for key in SandboxConfiguration.keys {
+        // LabFormat checks the value of `compose` when it reads the files.
+        for key in SandboxConfiguration.keys where key != "compose" {
             do throws(CommandError) {
                 _ = try SandboxConfiguration(parameters: BSONDocument([(key, .minKey)]))
                 Issue.record("\(key) took minKey")

@@ -29,8 +29,9 @@ import Testing
     @Test func commandsAreListedInOnePlace() throws {
         let sources = Checkout.root.appending(path: "Sources")
         let paths = try FileManager.default.subpathsOfDirectory(atPath: sources.path)
-        // Many privilege actions have the same name as the command that they allow.
-        for path in paths where path.hasSuffix(".swift") && !path.hasSuffix("BuiltInRoles.swift") {
+        // Many privilege actions have the same name as the command that they allow, and so have some Unix programs.
+        let exempt = ["BuiltInRoles.swift", "TutorialLine.swift"]
+        for path in paths where path.hasSuffix(".swift") && !exempt.contains(where: path.hasSuffix) {
             let text = try String(contentsOf: sources.appending(path: path), encoding: .utf8)
             for line in text.split(separator: "\n") where !line.contains("///") && !line.contains("requires:") {
                 #expect(!Self.listsCommands(line), "\(path): \(line)")
