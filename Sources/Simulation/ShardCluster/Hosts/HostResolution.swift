@@ -55,13 +55,7 @@ extension ServerRegistry {
     func isListed(_ index: Int) -> Bool {
         let process = processes[index]
         guard process.state == .stopped, rules.runsHostsLikeServers else { return true }
-        // A router has no data, so one that was started on a wrong port leaves nothing behind.
-        let isReplaced =
-            process.line.program == .mongos && process.host != Self.localhost
-            && processes.contains {
-                $0.line.program == .mongos && $0.host == process.host && $0.pid > process.pid
-            }
-        return !isReplaced && self.index(at: process.name) == index
+        return !process.isReplaced && self.index(at: process.name) == index
     }
 
     var listed: [ServerProcess] { processes.indices.filter(isListed).map { processes[$0] } }

@@ -78,6 +78,8 @@ package struct ServerProcess: Sendable, Hashable {
     package internal(set) var place: Place?
     /// The content of its key file when it started.
     var key: String?
+    /// Set for a stopped router once its host has started another one, as after a wrong port.
+    var isReplaced: Bool = false
     /// Where its data files are; nil for a mongos, and once they are removed.
     var data: HostPath?
     var logFile: HostPath?

@@ -64,6 +64,12 @@ extension Cluster {
         process.startedAt = now
         process.state = .running
         servers.processes[index] = process
+        if line.program == .mongos, host != ServerRegistry.localhost {
+            for (place, other) in servers.processes.enumerated()
+            where other.host == host && other.line.program == .mongos {
+                servers.processes[place].isReplaced = other.state == .stopped
+            }
+        }
         membershipChanges += 1
         begin(server: index)
         return index
