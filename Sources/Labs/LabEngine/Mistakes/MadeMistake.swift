@@ -21,9 +21,16 @@ struct AdviceMask {
     private static let maxBytes: Int = 300
     private static let punctuation: String = ".,:;!?()`\""
 
-    /// The code in which the lab's words are.
-    let sources: [String]
-    let variables: [String]
+    private let vocabulary: Set<[UInt8]>
+    private let variables: [String]
+
+    /// - Parameter sources: The code in which the lab's words are.
+    init(sources: [String], variables: [String]) {
+        let words = sources.flatMap { $0.utf8.split { !Self.isLetter($0) }.map { Array($0) } }
+        // Single letters could spell anything.
+        vocabulary = Set(words.filter { $0.count > 1 || "aAs".utf8.contains($0[0]) })
+        self.variables = variables
+    }
 
     /// "cfg-2 or cfg-3 needs --keyFile." becomes "… needs --keyFile."
     func masked(_ value: String) -> String {
@@ -49,9 +56,7 @@ struct AdviceMask {
         guard !parts.isEmpty, parts.joined().allSatisfy(Self.isLetter), !variables.contains(String(word)) else {
             return false
         }
-        return parts.allSatisfy { part in
-            sources.contains { $0.utf8.split { !Self.isLetter($0) }.contains { $0.elementsEqual(part) } }
-        }
+        return parts.allSatisfy { vocabulary.contains(Array($0)) }
     }
 
     private static func isLetter(_ byte: UInt8) -> Bool {

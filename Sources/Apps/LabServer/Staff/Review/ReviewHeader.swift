@@ -56,6 +56,7 @@ struct ReviewHeader {
     private func link(to summary: AttemptSummary) -> Markup {
         var address = work.labAddress.at(input: nil)
         address.review?.attempt = summary.attempt.id
+        if summary.attempt.id != work.attempt?.id { address.review?.mistake = nil }
         let facts = [
             counted(summary.status.points, "point"), counted(summary.inputs, "input"),
             work.dates.text(summary.status.lastInput ?? summary.attempt.began),

@@ -49,6 +49,7 @@ struct ReviewRoutes: Sendable {
         let mistake = try work.mistake(at: index)
         var found = work
         found.address.input = try await replay(work, context).input(with: mistake)
+        guard found.address.input != nil else { throw SiteError(.notFound, "This mistake can no longer be replayed.") }
         return found
     }
 
@@ -74,7 +75,7 @@ struct ReviewRoutes: Sendable {
         let markup = await host.render(for: visitor.person.learner) { [address, still] in
             let page = LabPage(live: live, address: address, visitor: visitor)
             page.review = review
-            if review.replay.position == review.replay.inputs.count {
+            if !page.playsMistake, review.replay.position == review.replay.inputs.count {
                 page.drafts = (try? countingDrafts(of: work)) ?? []
             }
             page.still = still
