@@ -24,7 +24,8 @@ import Testing
     @Test(arguments: [false, true]) mutating func aMemberIsStaleOnlyIfNoOplogCoversIt(isOneEnlarged: Bool) throws {
         if isOneEnlarged { try playground.run("connect('b').adminCommand({ replSetResizeOplog: 1, size: 990 })") }
         try playground.run(
-            "servers.stop('c'); for (let i = 0; i < 20; i++) { db.orders.insertOne({ text: 'x'.repeat(1e5) }); sleep(5000) }")
+            "servers.stop('c'); for (let i = 0; i < 20; i++) { db.orders.insertOne({ text: 'x'.repeat(1e5) }); sleep(5000) }"
+        )
         let scene = playground.scene(OplogScene.self)
         #expect(scene.rows.map(\.member.isStale) == [false, false, !isOneEnlarged])
         #expect(scene.rows.map(\.member.size) == ["1 MB", isOneEnlarged ? "990 MB" : "1 MB", "1 MB"])
