@@ -27,8 +27,9 @@ let isPresent = true
 /** The request for a check's run that the stage is waiting for, and the step of the run that it shows. */
 let wantedCheck = null
 let checkStep = null
-/** The stage in the last reply to an input. */
+/** The stage in the last reply to an input, and its step. */
 let latest = null
+let latestStep = null
 
 /** `frame` is what the stage shows of the learner's own sandbox; null for the present and for a fork.
     Until a new playback has reached its end, `isUnfinished` is true and `decided` lists the predictions that it has settled.
@@ -196,12 +197,13 @@ async function showCheck(address) {
 
 /** Shows the reply to an input. A check's run stays, for the new state, unless the input has a playback of its own. */
 function follow(section, { isSceneAction, isResize }) {
-  const isChecked = section.querySelector('[data-checked]') !== null
+  const isChecked = latestStep === currentStep() && section.querySelector('[data-checked]') !== null
   const { input } = section.querySelector('#player').dataset
   const hasPlayback = input && input !== latest.querySelector('#player').dataset.input
   const isKept = checkStep === currentStep() && (isResize || !hasPlayback)
   const address = isChecked ? byId('show-check')?.href : isKept && (wantedCheck?.address ?? shownCheck())
   latest = section
+  latestStep = currentStep()
   wantedCheck = null
   if (address && shownCheck()) morph(byId('part-menus'), section.querySelector('#part-menus'))
   else update(section, isSceneAction)
@@ -290,7 +292,7 @@ function fitWindow() {
 if (stage && !stage.querySelector('#timeline form')) {
   present = readFrame(stage)
   latest = stage.cloneNode(true)
-  checkStep = currentStep()
+  checkStep = latestStep = currentStep()
   byId('caption').dataset.text = present.caption
   markButtons()
   updateControls()
