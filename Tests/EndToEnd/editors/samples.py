@@ -93,7 +93,7 @@ SAMPLES = [
     (
         "controls",
         """
-        { run: 'print("${a}", ${b}, ${c})', button: Go, instant: true, start: step, row: '${a}',
+        { run: 'print("${a}", ${b}, ${c})', button: Go, instant: true, start: step, row: '${a}', suggested: [b=5],
           when: 'cluster.shards().length > ${b}', settings: [
           { name: a, label: A, choice: [{ value: x, label: X, real: { nginx: x } }, { value: z, code: "" }] },
           { name: b, label: B, slider: { min: -1, max: 9, step: 0.5 }, unit: s, default: 3, solution: 5 },

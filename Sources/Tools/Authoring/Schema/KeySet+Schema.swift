@@ -29,7 +29,7 @@ extension KeySet {
         if !conditions.isEmpty { schema["allOf"] = .array(conditions) }
         if !exactlyOne.isEmpty { schema["oneOf"] = .array(exactlyOne.map(Self.requiring)) }
         if !atLeastOne.isEmpty { schema["anyOf"] = .array(atLeastOne.map(Self.requiring)) }
-        if !notBoth.isEmpty { schema["not"] = .object(["required": .strings(notBoth)]) }
+        if !notBoth.isEmpty { schema["not"] = .object(["type": .string("object"), "required": .strings(notBoth)]) }
         return schema
     }
 
