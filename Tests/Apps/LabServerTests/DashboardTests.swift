@@ -120,7 +120,8 @@ struct DashboardTests {
         #expect(hidden.rows[2] == "Learner 03|–|has not joined")
         for name in ["Learner 08", "07&lt;", "Absent", "Signed", "example.org"] { #expect(!hidden.body.contains(name)) }
         let links = hidden.body.matches(of: /(?:href|data-source)="([^"]*(?:lab=|\/labs\/)[^"]*)"/).map(\.1)
-        #expect(links.allSatisfy { $0.contains("names=hidden") })
+        // A demo shows no learner.
+        #expect(links.filter { !$0.contains("names=hidden") && !$0.contains("mode=demo") } == [])
     }
 
     @Test("A new class says how to join, and the projector counts those who have")

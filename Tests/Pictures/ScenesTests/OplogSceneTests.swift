@@ -26,13 +26,15 @@ import Testing
         try playground.run(
             "servers.stop('c'); for (let i = 0; i < 20; i++) { db.orders.insertOne({ text: 'x'.repeat(1e5) }); sleep(5000) }"
         )
-        let scene = playground.scene(OplogScene.self)
+        let scene = playground.scene(OplogScene.self, parts: ["shop"])
         #expect(scene.rows.map(\.member.isStale) == [false, false, !isOneEnlarged])
         #expect(scene.rows.map(\.member.size) == ["1 MB", isOneEnlarged ? "990 MB" : "1 MB", "1 MB"])
         #expect((2_000_000...2_100_000).contains(scene.writes.reduce(0, +)))
         playground.expectUsable(scene)
         try playground.run("start('c'); wait('30s')")
-        #expect(playground.scene(OplogScene.self).rows[2].state == (isOneEnlarged ? "SECONDARY" : "RECOVERING"))
+        #expect(
+            playground.scene(OplogScene.self, parts: ["shop"]).rows.last?.state
+                == (isOneEnlarged ? "SECONDARY" : "RECOVERING"))
     }
 
     @Test mutating func aReplayPastTheDropIsAFailure() throws {

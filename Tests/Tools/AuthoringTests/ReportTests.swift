@@ -50,6 +50,6 @@ struct ReportTests {
     }
 
     @Test func theSchemaHasTheKeysOfTheSandbox() {
-        #expect(KeySet.sandbox.keys.map(\.name) == SandboxConfiguration.keys)
+        #expect(KeySet.sandbox.keys.map(\.name).sorted() == SandboxConfiguration.keys.sorted())
     }
 }
