@@ -97,7 +97,8 @@ def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
 def test_computed_advice_is_listed_without_figures_or_typed_text(program):
     write_lab(program.folder, LAB)
     with serve(program, *SHARED) as site:
-        for number, item in enumerate(['_id: "<b>Rude</b>", price: 7', '_id: "Rude", price: 80', '_id: "Rude"']):
+        # Play may show either of the first two learners.
+        for number, item in enumerate(['_id: "<b>Rude</b>", price: 7', '_id: "<b>Ruder", price: 80', '_id: "Rude"']):
             work(site, number, "shop/first", f"db.items.insertOne({{ {item} }})", ":check")
         staff = Visitor(site.port).sign_in(site.instructor_link)
         page = staff.get("/classes/1?show=mistakes&names=hidden")

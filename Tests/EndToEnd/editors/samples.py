@@ -42,6 +42,8 @@ SAMPLES = [
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: [{ name: north, region: EU_CENTRAL_1 }] }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ names: [north], regions: [EU_WEST_1, us-east-1] }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [cfg-1] }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], compose: compose.yaml, files: [items.csv], localhost: [laptop] }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ settle: 15s, realisticOplog: true }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: true, keepFileSizes: true, loadTest: 2 }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20 }")),
     (
@@ -152,4 +154,5 @@ def save(project: Project, number: int, kind: str, value) -> str:
 
 def save_attachments(project: Project):
     """Writes the data files that the samples name."""
+    project.write("labs/samples/compose.yaml", "services: { db: { image: mongo } }\n")
     project.write("labs/samples/items.csv", "name,sent\nlamp,2026-01-02\n")
