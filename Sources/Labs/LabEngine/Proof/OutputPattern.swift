@@ -91,7 +91,8 @@ package enum OutputPattern {
         var (text, row, column) = ("", 0, 0)
         while let edit = bestEdit(row, column) {
             text += edit.text
-            (row, column) = (edit.row, edit.column)
+            row = edit.row
+            column = edit.column
         }
         return text
     }

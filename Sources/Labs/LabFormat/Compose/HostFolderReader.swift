@@ -139,6 +139,7 @@ extension Lab {
                 }
             }
         }
-        (hostFolder, hostFiles) = (reader.folder, reader.attached.sorted { $0.path < $1.path })
+        hostFolder = reader.folder
+        hostFiles = reader.attached.sorted { $0.path < $1.path }
     }
 }

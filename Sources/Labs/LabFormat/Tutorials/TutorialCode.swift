@@ -72,7 +72,11 @@ package struct TutorialCode {
         let isCall = Self.usesDatabase(code) && !code.hasPrefix("db.collection.") && code != "db"
         let isLine = TutorialLine.startsProgram(code) && code.contains(item.first == "`" ? " " : " -")
         guard isLine || isCall && item.first == "`" else { return nil }
-        (language, indent, text, firstLine, lastLine) = ("", "", code, line, line)
+        language = ""
+        indent = ""
+        text = code
+        firstLine = line
+        lastLine = line
         split([code])
     }
 

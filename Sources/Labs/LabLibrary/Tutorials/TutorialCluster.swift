@@ -21,10 +21,6 @@ struct TutorialCluster {
     /// The line of the first command that starts a server.
     private var line: Int = 1
 
-    private static let composeNames: [String] = [
-        "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml",
-    ]
-
     init(_ tutorial: Tutorial, beside: LabFiles) {
         let fenced = Self.fencedFiles(in: tutorial).filter { beside.text($0.key) == nil }
         listing = (beside.listing() + fenced.keys).sorted()
@@ -98,7 +94,8 @@ struct TutorialCluster {
         for command in commands.flatMap(\.unwrapped) {
             let call = try? ProgramCall(command.words)
             if [.mongod, .dockerRun, .composeUp].contains(call?.program), !startsServers {
-                (startsServers, self.line) = (true, line)
+                startsServers = true
+                self.line = line
             }
             switch call?.program {
             case .cd:
@@ -121,7 +118,7 @@ struct TutorialCluster {
     }
 
     private mutating func addCompose(_ named: String?, line: Int) {
-        let names = named.map { [$0] } ?? Self.composeNames
+        let names = named.map { [$0] } ?? ComposeProject.defaultFileNames
         let path = names.compactMap { find(directory + $0) }.first ?? names[0]
         guard !composeFiles.contains(path) else { return }
         let reader = HostFolderReader(name: "", files: files)
@@ -156,7 +153,8 @@ struct TutorialCluster {
                 guard isCompose || code.isScript || code.commands.isEmpty && code.text.contains("port") else { break }
                 let names = (above.suffix(400) + " " + code.text.prefix { $0 != "\n" }).matches(
                     of: /[\w.\/-]+\.(?:ya?ml|conf|cfg|sh)\b/)
-                let name = names.last.map { String($0.output) } ?? (isCompose ? composeNames[0] : "/")
+                let name =
+                    names.last.map { String($0.output) } ?? (isCompose ? ComposeProject.defaultFileNames[0] : "/")
                 if let path = LabFiles.normalized(name), files[path] == nil { files[path] = code.text }
             case .fold, .foldEnd: break
             }
@@ -182,7 +180,8 @@ extension HostCommand {
                 guard var inner = try? ProgramCall(outer.words).innerScript()?.commands, !inner.isEmpty else {
                     return [outer]
                 }
-                (inner[0].link, inner[0].input) = (outer.link, inner[0].input ?? outer.input)
+                inner[0].link = outer.link
+                inner[0].input = inner[0].input ?? outer.input
                 return inner
             }
         }

@@ -109,7 +109,8 @@ struct TutorialWalk {
         }
         _ = runner.reportMissingCollections(in: answer, line: last.line, of: data)
         runner.draft.add("", last.below)
-        (context, isAfterExercise) = ("", true)
+        context = ""
+        isAfterExercise = true
         return true
     }
 

@@ -30,6 +30,11 @@ package struct ComposeProject: Sendable, Hashable {
     /// One sentence for each service or key that is left out.
     package var warnings: [String] = []
 
+    /// The files that `docker compose` tries, in this order, when it has no `-f`.
+    package static let defaultFileNames: [String] = [
+        "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml",
+    ]
+
     package init(path: String, name: String) {
         self.path = path
         self.name = name

@@ -8,9 +8,7 @@ extension Cluster {
     /// - Throws: the message that the program prints before it exits; BadValue (2) for an unknown host.
     package mutating func startServer(_ text: String, on host: String) throws(CommandError) -> Int {
         try requireHost(host)
-        let line = try ServerCommandLine(text, rules: rules) {
-            servers.text(at: HostPath($0, on: host, from: HostPath.home))
-        }
+        let line = try parseCommandLine(text, on: host, in: HostPath.home)
         return try start(line, on: host, in: HostPath.home)
     }
 
@@ -20,9 +18,7 @@ extension Cluster {
     {
         func path(_ text: String) -> HostPath { HostPath(text, on: host, from: directory) }
         try requireHost(host)
-        let line = try ServerCommandLine(ServerOptionReader.line(of: words), rules: rules) {
-            servers.text(at: path($0))
-        }
+        let line = try parseCommandLine(ServerOptionReader.line(of: words), on: host, in: directory)
         if let log = line.logPath.map(path), log.parent.path != "/dev", (try? servers.requireWritable(log)) == nil {
             throw .serverFailed(
                 "FileNotOpen: Can't initialize rotatable log file :: caused by :: Failed to open \(log.path)")
@@ -194,11 +190,16 @@ extension Cluster {
         servers.members(of: set).first { $0 != index && servers.processes[$0].isListening } ?? index
     }
 
+    /// A configuration file that the line names is read from the host, relative to `directory`.
+    private func parseCommandLine(
+        _ text: String, on host: String, in directory: String
+    ) throws(CommandError) -> ServerCommandLine {
+        try ServerCommandLine(text, rules: rules) { servers.text(at: HostPath($0, on: host, from: directory)) }
+    }
+
     /// The process that `mongod --shutdown` ends, which is the one on the line's data directory.
     package func server(toShutDown words: [String], on host: String, in directory: String) throws(CommandError) -> Int {
-        let line = try ServerCommandLine(ServerOptionReader.line(of: words), rules: rules) {
-            servers.text(at: HostPath($0, on: host, from: directory))
-        }
+        let line = try parseCommandLine(ServerOptionReader.line(of: words), on: host, in: directory)
         let data = servers.location(of: HostPath(line.dbPath, on: host, from: directory))
         guard let index = servers.processes.firstIndex(where: { $0.data == data && $0.state != .stopped }) else {
             throw .serverFailed("There doesn't seem to be a server running with dbpath: \(line.dbPath)")

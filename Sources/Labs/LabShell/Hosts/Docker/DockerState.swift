@@ -18,7 +18,7 @@ package struct DockerState: Sendable {
         guard files.count <= 1 else {
             throw .failure("Merging Compose files is not supported.", remedy: "Give one -f.")
         }
-        for path in (files.isEmpty ? Self.standardFiles : files).map(directory.resolving) {
+        for path in (files.isEmpty ? ComposeProject.defaultFileNames : files).map(directory.resolving) {
             if let project = projects.first(where: { HostPath.learnersHome.resolving($0.path) == path }) {
                 return project
             }
@@ -31,10 +31,6 @@ package struct DockerState: Sendable {
                 ? "A sandbox gets its Compose files from its lab, or from shardlab shell --compose FILE."
                 : "Use -f with one of: \(projects.map { "~/" + $0.path }.joined(separator: ", ")).")
     }
-
-    private static let standardFiles: [String] = [
-        "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml",
-    ]
 }
 
 struct DockerContainer: Sendable {

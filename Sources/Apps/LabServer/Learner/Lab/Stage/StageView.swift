@@ -33,7 +33,7 @@ struct StageView {
             page.checkPicture != nil ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
-        let name: String = session.step.dashboard == nil || page.checkPicture != nil ? "Scene" : "Dashboard"
+        let name = session.step.dashboard == nil || page.checkPicture != nil ? "Scene" : "Dashboard"
         let frame = page.still?.frame
         let seconds = frame?.time ?? page.checkPicture?.seconds ?? page.moment?.seconds ?? session.state.now.inSeconds
         return """
