@@ -65,14 +65,22 @@ package struct QueryNetwork {
 
     private let stations: [(cores: Int, roundTrip: Double, backlog: Double, batches: Double, maintenance: Double)]
     private let clients: [Double]
-    private let streams: [Stream]
+    /// The streams' visits and errors are stored apart, so that the bisection does no reference counting.
+    private var streams: [(load: Int, query: Int, rate: Double, visits: Range<Int>)] = []
+    private var visits: [(slot: Int, service: Double)] = []
+    private let errors: [CommandError?]
     private let minLatency: Double
     private var fractions: [Double]
     package private(set) var pressures: [QueryPressure]
 
     /// `clients` are by load, and `stations` by shard slot.
     package init(_ streams: [Stream], clients: [Double], on stations: [QueryStation], minLatency: Double) {
-        self.streams = streams
+        for stream in streams {
+            let first = visits.count
+            visits += stream.visits
+            self.streams.append((stream.load, stream.query, stream.rate, first..<visits.count))
+        }
+        errors = streams.map(\.error)
         self.clients = clients
         self.stations = stations.map { ($0.cores, $0.roundTrip, $0.backlog, $0.batches, $0.maintenance) }
         pressures = stations.map { _ in QueryPressure() }
@@ -102,15 +110,15 @@ package struct QueryNetwork {
             let stream = streams[index]
             let rate = stream.rate * fractions[load]
             flow.offered += stream.rate
-            guard stream.error == nil else {
+            guard errors[index] == nil else {
                 flow.failed += rate
-                flow.error = stream.error
+                flow.error = errors[index]
                 continue
             }
             guard rate > 0 else { continue }
             flow.answered += rate
             flow.mean += (latency(ofStream: index) { $0.wait } - flow.mean) * rate / flow.answered
-            for visit in stream.visits { flow.rates[visit.slot] += rate }
+            for visit in visits[stream.visits] { flow.rates[visit.slot] += rate }
             // Waits for a core are exponential, and each shard that is asked is another chance of a long one.
             let odds = Double(stream.visits.count) / 0.05
             let tail = latency(ofStream: index) {
@@ -126,11 +134,13 @@ package struct QueryNetwork {
         return flow
     }
 
-    /// Takes an index, because copying a stream is slow.
     private func latency(ofStream index: Int, wait: (QueryPressure) -> Double) -> Double {
-        streams[index].visits.reduce(minLatency) {
-            max($0, stations[$1.slot].roundTrip + $1.service + wait(pressures[$1.slot]))
+        var latency = minLatency
+        for visit in streams[index].visits {
+            let (slot, service) = visits[visit]
+            latency = max(latency, stations[slot].roundTrip + service + wait(pressures[slot]))
         }
+        return latency
     }
 
     /// The clients that a load would need for its full rates at the current latencies.
@@ -159,7 +169,8 @@ package struct QueryNetwork {
         var moments = stations.map { _ in (first: 0.0, second: 0.0) }
         for index in streams.indices {
             let rate = streams[index].rate * trial[streams[index].load]
-            for (slot, service) in streams[index].visits {
+            for visit in streams[index].visits {
+                let (slot, service) = visits[visit]
                 let busy = rate * service
                 moments[slot].first += busy
                 moments[slot].second += busy * service

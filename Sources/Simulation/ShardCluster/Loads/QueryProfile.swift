@@ -86,7 +86,7 @@ package struct ProfileBasis: Sendable {
     private struct Layout: Equatable {
         let shard: ShardID
         let uuid: [UInt8]?
-        let indexes: [IndexSpec]?
+        let indexes: [IndexDefinition]?
     }
 
     private let table: RoutingTable?
@@ -101,7 +101,7 @@ package struct ProfileBasis: Sendable {
         isAnalyzed = cluster.querySamplers[name]?.samplesPerSecond != nil
         for shard in cluster.shards(holding: name) {
             let stored = cluster.shards[shard.slot].collections[name]
-            layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.indexes))
+            layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.storedIndexes.map(\.definition)))
             sizes.append((stored?.count ?? 0, stored?.records.writes ?? 0))
         }
     }

@@ -12,8 +12,8 @@ package enum DocumentKeys: Equatable {
     case many([IndexKey], arrays: [UInt32])
 }
 
-/// A parsed key pattern, which creates the keys of documents.
-package struct IndexFields: Sendable {
+/// A parsed key pattern, which creates the keys of documents. As a struct, it would be copied for each of them.
+package final class IndexFields: Sendable {
     struct Field: Sendable {
         let name: String
         let path: [String]
@@ -32,6 +32,8 @@ package struct IndexFields: Sendable {
     private let plainName: [UInt8]?
     /// The field's name in a hashed single-field index, if it has no dots. Enables another fast path.
     private let hashedName: String?
+    /// All names, if none has dots or is hashed.
+    private let topLevelNames: [String]?
 
     /// Throws `CannotCreateIndex` unless the pattern consists of 1, -1, special kinds and at most one "hashed".
     init(_ pattern: BSONDocument, _ collation: Collation = .simple, hash: @escaping HashedKeyFunction)
@@ -60,6 +62,7 @@ package struct IndexFields: Sendable {
         paths = fields.map(\.path)
         self.hash = hash
         self.collation = collation
+        topLevelNames = fields.allSatisfy { $0.path.count == 1 && !$0.isHashed } ? fields.map(\.name) : nil
         // The fast paths below ignore the collation.
         let isSingle = fields.count == 1 && collation.isSimple
         let isAscending = isSingle && !fields[0].isDescending && pattern.first?.value.isNumber == true
@@ -85,8 +88,8 @@ package struct IndexFields: Sendable {
             let value = document[hashedName] ?? .null
             if case .array = value {} else { return .one(IndexKey(KeyString(.int64(hash(value))))) }
         }
-        if fields.allSatisfy({ $0.path.count == 1 && !$0.isHashed }) {
-            let values = fields.map { document[$0.name] ?? .null }
+        if let topLevelNames {
+            let values = topLevelNames.map { document[$0] ?? .null }
             if values.allSatisfy({ $0.array == nil }) {
                 return .one(IndexKey(KeyString(collation.keys(values), directions: directions)))
             }

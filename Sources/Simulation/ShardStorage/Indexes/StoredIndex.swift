@@ -3,7 +3,7 @@ package import BSON
 package import QueryLanguage
 
 /// The immutable part of an index, shared by all its copies.
-package final class IndexDefinition: Sendable {
+package final class IndexDefinition: Sendable, Equatable {
     package let spec: IndexSpec
     package let fields: IndexFields
     package let shape: KeyShape
@@ -12,17 +12,18 @@ package final class IndexDefinition: Sendable {
     let isUnique: Bool
     /// Whether it contains every document: neither sparse nor partial.
     package let holdsAll: Bool
-    /// Also stored here, because calling a method of `fields` copies the whole struct.
-    private let ascendingName: [UInt8]?
 
     fileprivate init(_ spec: IndexSpec, _ fields: IndexFields, _ filter: Matcher?) {
         self.spec = spec
         self.fields = fields
         self.filter = filter
-        ascendingName = fields.ascendingName
         shape = KeyShape(spec.key)
         isUnique = spec.unique || spec.prepareUnique || spec.name == IndexSpec.id.name
         holdsAll = !spec.sparse && filter == nil
+    }
+
+    package static func == (left: IndexDefinition, right: IndexDefinition) -> Bool {
+        left === right || left.spec == right.spec
     }
 }
 
@@ -139,7 +140,7 @@ package struct StoredIndex: Sendable {
 extension IndexDefinition {
     /// Whether this is an ascending index on only this field.
     package func isAscending(on name: String) -> Bool {
-        guard let ascendingName, name.utf8.count == ascendingName.count else { return false }
+        guard let ascendingName = fields.ascendingName, name.utf8.count == ascendingName.count else { return false }
         var name = name
         return name.withUTF8 { $0.elementsEqual(ascendingName) }
     }
