@@ -1,7 +1,7 @@
 package import BSON
 package import LabSandbox
 import ShardCluster
-import ShellSyntax
+package import ShellSyntax
 import SimKernel
 
 /// A learner's shell: variables, current database and connection. It is a value, so a copy is a snapshot, and objects keep
@@ -67,13 +67,14 @@ package struct Shell: Sendable {
     /// Evaluates an input on a sandbox. After an error, what it did before stays.
     ///
     /// - Parameters:
+    ///   - parsed: the result of `parse`, if it is known.
     ///   - start: the sandbox as the step began, for `start(() => x)`.
     ///   - eachSecond: called after every virtual second of waiting.
     package mutating func run(
-        _ source: String, on sandbox: inout Sandbox, start: Sandbox? = nil, limits: ShellLimits = .command,
-        spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
+        _ source: String, parsed: Program? = nil, on sandbox: inout Sandbox, start: Sandbox? = nil,
+        limits: ShellLimits = .command, spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> ShellResult {
-        switch parse(source, for: sandbox) {
+        switch parsed.map(Result.success) ?? parse(source, for: sandbox) {
         case .failure(let error): return ShellResult(error: error)
         case .success(let program):
             var result = evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {

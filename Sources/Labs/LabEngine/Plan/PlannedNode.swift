@@ -4,7 +4,7 @@ import ShellSyntax
 /// A part of a step as it is played: numbered, parsed, with the learner's variables replaced.
 ///
 /// A front end shows a step by switching over these in order; checks and solutions are computed from them too.
-package enum PlannedNode: Sendable {
+package indirect enum PlannedNode: Sendable {
     /// Markdown in which the front end replaces variables once it is parsed: a value such as `a_b_c` must not be read
     /// as markup.
     case prose(Prose)
@@ -18,7 +18,7 @@ package enum PlannedNode: Sendable {
     /// Its variables are replaced when it is shown or run.
     case controls(ControlsBlock)
     case form(FormPlan)
-    indirect case exercise(ExercisePlan)
+    case exercise(ExercisePlan)
     /// A text that stays in view until the step ends.
     case pin(title: String, Prose)
     case quiz(QuizPlan)

@@ -1,4 +1,7 @@
 import LabFormat
+import LabSandbox
+import LabShell
+import ShellSyntax
 
 /// Commands that run before the learner's first input, with their line in the lab.
 struct SetupBlock: Sendable, Hashable {
@@ -8,10 +11,22 @@ struct SetupBlock: Sendable, Hashable {
     let script: AttachedFile?
     /// Whether it belongs to only some of the lab's cases.
     let isOfCase: Bool
+    private let hasVariables: Bool
+
+    private static let programs: SourceCache<Program?> = SourceCache()
 
     init(_ block: ShellBlock, words: Substitution) {
         (source, line, script) = (words.shell(block.fragment.filled), block.line, block.script?.file)
         isOfCase = !block.cases.isEmpty
+        hasVariables = source != block.fragment.filled
+    }
+
+    /// The syntax tree, if all attempts can share it. Where there are hosts, it depends on the shell's variables.
+    func sharedProgram(for shell: Shell, on sandbox: Sandbox) -> Program? {
+        guard !hasVariables, script == nil, !shell.takesCommandLines(on: sandbox) else { return nil }
+        return Self.programs.value(for: "\(shell.rules.behaviour) \(source)") { _ in
+            try? shell.parse(source, for: sandbox).get()
+        }
     }
 }
 

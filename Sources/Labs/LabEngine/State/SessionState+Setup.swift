@@ -123,7 +123,9 @@ extension SessionState {
         defer { shell.runsLabCode = false }
         let indexBuildRate = sandbox.indexBuildRate.take()
         defer { sandbox.indexBuildRate = indexBuildRate }
-        guard let error = shell.run(block.source, on: &sandbox, spectator: spectator).error else { return }
+        let program = block.sharedProgram(for: shell, on: sandbox)
+        let result = shell.run(block.source, parsed: program, on: &sandbox, spectator: spectator)
+        guard let error = result.error else { return }
         guard let script = block.script else { throw .setup(lab: lab.id, line: block.line, message: error.text) }
         // The span of an error in a function of another block lies in that block.
         let offset: Int? = error.span.flatMap { $0.end <= block.source.utf8.count ? $0.start : nil }

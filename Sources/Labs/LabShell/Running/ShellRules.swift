@@ -1,6 +1,6 @@
 /// Rules of the shell that have changed between releases. A recorded input is replayed under the rules that it ran with.
 package struct ShellRules: Sendable, Hashable {
-    let behaviour: Int
+    package let behaviour: Int
 
     package init(behaviour: Int = .max) { self.behaviour = behaviour }
 

@@ -4,13 +4,15 @@ package import ShardStorage
 import SimKernel
 
 /// A write as change streams see it. Oplog entries without a `Change`, such as those of migrations, cause no event.
+///
+/// The large cases are indirect, because the oplog keeps a change for every inserted document.
 package enum Change: Sendable {
     case insert
     case update(UpdateStyle, before: BSONDocument)
     case delete(BSONDocument)
     /// One insert for each of these ranks in a load's bulk batch.
-    case generated(BulkBatch, ranks: [Range<Int64>])
-    case transaction(SessionID, number: Int64, [TransactionOperation])
+    indirect case generated(BulkBatch, ranks: [Range<Int64>])
+    indirect case transaction(SessionID, number: Int64, [TransactionOperation])
     indirect case definition(DefinitionChange)
 }
 

@@ -95,28 +95,56 @@ struct SessionTable: Sendable {
 
 /// The executed statements of one retryable write, ordered by index. Most are appended in order.
 struct StatementList: Sendable {
-    private(set) var all: [(number: Int32, statement: SessionTable.Statement)] = []
+    /// Consecutive statements share an equal outcome, as all those of a batch of inserts do.
+    private final class Outcome: Sendable {
+        let namespace: Namespace
+        let result: StatementResult
+
+        init(of statement: SessionTable.Statement) {
+            namespace = statement.namespace
+            result = statement.result
+        }
+
+        /// Upserted ids can be equal and still differ in their types.
+        func matches(_ statement: SessionTable.Statement) -> Bool {
+            result.upserted == nil && result == statement.result && namespace == statement.namespace
+        }
+    }
+
+    private var entries: [(number: Int32, optime: OpTime, outcome: Outcome)] = []
+
+    var all: some Sequence<(number: Int32, statement: SessionTable.Statement)> {
+        entries.indices.lazy.map { (number: entries[$0].number, statement: statement(at: $0)) }
+    }
 
     /// Keeps the capacity for the session's next write.
-    mutating func removeAll() { all.removeAll(keepingCapacity: true) }
+    mutating func removeAll() { entries.removeAll(keepingCapacity: true) }
 
     subscript(number: Int32) -> SessionTable.Statement? {
         get {
             let place = place(notBefore: number)
-            return place < all.count && all[place].number == number ? all[place].statement : nil
+            return place < entries.count && entries[place].number == number ? statement(at: place) : nil
         }
         set {
             let place = place(notBefore: number)
-            let isKnown = place < all.count && all[place].number == number
-            if isKnown { all.remove(at: place) }
+            let isKnown = place < entries.count && entries[place].number == number
+            if isKnown { entries.remove(at: place) }
             guard let newValue else { return }
-            if place == all.count { all.append((number, newValue)) } else { all.insert((number, newValue), at: place) }
+            let outcome =
+                if let last = entries.last?.outcome, last.matches(newValue) { last } else { Outcome(of: newValue) }
+            let entry = (number: number, optime: newValue.optime, outcome: outcome)
+            if place == entries.count { entries.append(entry) } else { entries.insert(entry, at: place) }
         }
+    }
+
+    private func statement(at place: Int) -> SessionTable.Statement {
+        let (_, optime, outcome) = entries[place]
+        return SessionTable.Statement(optime: optime, namespace: outcome.namespace, result: outcome.result)
     }
 
     /// Tries the end first, then a binary search.
     private func place(notBefore number: Int32) -> Int {
-        guard let last = all.last, number <= last.number else { return all.count }
-        return all.indices.partitioningIndex { all[$0].number >= number }
+        guard let last = entries.last?.number, number <= last else { return entries.count }
+        return entries.indices.partitioningIndex { entries[$0].number >= number }
     }
 }

@@ -172,18 +172,22 @@ struct StatementListTests {
     @Test func isADictionary() {
         var chance = Generator(seed: 5)
         var list = StatementList()
-        var model: [Int32: Int32] = [:]
-        for step in 0..<500 as Range<Int32> {
+        var model: [Int32: SessionTable.Statement] = [:]
+        for step in 0..<500 as Range<Int64> {
             let number = Int32(chance.below(60))
-            let isRemoved = chance.below(5) == 0
-            model[number] = isRemoved ? nil : step
-            list[number] =
-                isRemoved
-                ? nil
-                : SessionTable.Statement(
-                    optime: .none, namespace: Namespace("t", "c"), result: StatementResult(matched: step))
+            // With so few values, many statements share their outcome.
+            let statement = SessionTable.Statement(
+                optime: OpTime(timestamp: OpTime.none.timestamp, term: step),
+                namespace: Namespace("t", "c\(chance.below(2))"),
+                result: StatementResult(matched: Int32(chance.below(2))))
+            model[number] = chance.below(5) == 0 ? nil : statement
+            list[number] = model[number]
         }
-        for number in 0..<60 as Range<Int32> { #expect(list[number]?.result.matched == model[number]) }
+        for number in 0..<60 as Range<Int32> {
+            #expect(list[number]?.optime == model[number]?.optime)
+            #expect(list[number]?.namespace == model[number]?.namespace)
+            #expect(list[number]?.result == model[number]?.result)
+        }
         #expect(list.all.map(\.number) == model.keys.sorted())
     }
 }
