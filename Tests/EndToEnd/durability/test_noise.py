@@ -1,9 +1,11 @@
 """Whatever one person sends, the server process stays small and other learners' requests succeed."""
 
 import concurrent.futures
+import contextlib
 import copy
 import select
 import shutil
+import time
 
 import pytest
 from support.learners import LAB, LAB_PATH, LAB_TEXT, SOLUTION, Learner, working
@@ -152,16 +154,37 @@ def test_job_is_paused_after_three_crashes(serve, sql):
         wait_for_replays(sql)
 
 
+def upload_headers(visitor, size):
+    """Sent without a body, they keep a request open."""
+    return {
+        "Cookie": "; ".join(
+            f"{name}={value}" for name, value in visitor.cookies.items()
+        ),
+        "Content-Type": "multipart/form-data; boundary=b",
+        "Content-Length": str(size),
+    }
+
+
+def test_many_open_requests_delay_the_next_one(serve):
+    with serve("--workers", 1) as server, contextlib.ExitStack() as stack:
+        staff = instructor(server)
+        for _ in range(16):
+            connection = stack.enter_context(staff.connection())
+            connection.request("POST", UPLOADS, headers=upload_headers(staff, 100))
+
+        def is_delayed():
+            start = time.monotonic()
+            staff.get(UPLOADS)
+            # A lower bound holds on any machine.
+            return time.monotonic() - start >= 1
+
+        eventually(is_delayed, "a delayed request")
+
+
 def test_uploads_in_progress_are_limited(serve):
     with serve("--workers", 1) as server:
         staff = instructor(server)
-        headers = {
-            "Cookie": "; ".join(
-                f"{name}={value}" for name, value in staff.cookies.items()
-            ),
-            "Content-Type": "multipart/form-data; boundary=b",
-            "Content-Length": str(40 << 20),
-        }
+        headers = upload_headers(staff, 40 << 20)
         with staff.connection() as first, staff.connection() as second:
             connections = {}
             for connection in [first, second]:
