@@ -35,36 +35,45 @@ package enum ManualSearch {
     private static let maxExcerptLength: Int = 240
     private static let stopWords: Set<Substring> = Set(
         """
-        a an and are be can do does don for from get how i in is it m me my of on one s t that the their to vs what when \
-        where which why with
+        a about am an and any are as at be but by can could did do does doesn don for from get has have how i if in \
+        into is isn it its m many me mean much my of on one or our s should so t that the their there they this to vs \
+        want was we what when where which why will with won would you your
         """.split(separator: " "))
-    /// The stems of everyday words, and of the manual's words for them.
-    private static let synonyms: [String: String] = Dictionary(
-        uniqueKeysWithValues: [
-            "learner": "student pupil participant", "instructor": "teacher lecturer professor", "grade": "mark score",
-            "csv": "excel spreadsheet", "copying": "plagiarism cheat", "due": "deadline", "extra": "extend extension",
-            "assignment": "homework coursework", "lost": "forgot forgotten lose", "quiz": "quizzes question",
-            "continue": "resume", "delete": "erase", "restart": "reset",
-        ].flatMap { word, others in others.split(separator: " ").map { (stem($0), stem(word[...])) } })
+    private static let compounds: Set<String> = ["backup", "handin", "login", "logout", "setup", "signin", "signout"]
+    private static let synonyms: [[String]] = """
+        administrator admin, application app, assignment homework coursework, assistant ta tutor, bundled builtin, \
+        change edit modify customise customize adapt, chart graph plot, comment feedback advice, continue resume, \
+        copying plagiarism cheat, correct right, create add new, csv excel spreadsheet, delete erase remove wipe, \
+        difficulty harder easier, docker container kubernetes, due deadline, exit quit, export download, \
+        extra extend extension accommodation, fail failure fault crash outage, folder directory, format syntax, \
+        grade mark score points, hide hidden disable withhold, image picture diagram screenshot, import upload, \
+        instructor teacher lecturer professor staff, join enrol enroll invite signup, language translate, \
+        learner student pupil participant, licence license, limit maximum max, lint validate, \
+        lost forgot forgotten lose, machine computer laptop device, memory ram, mistake error wrong, \
+        phone mobile tablet ipad, playback animation, postgresql postgres, practice practise, \
+        present lecture projector, quiz quizzes question, random randomise randomize, restart reset redo retake, \
+        save store keep retain, security secure safe, options configuration configure config, \
+        several multiple, share publish distribute, show see view display, signin login authentication auth sso, \
+        signout logout, simulate emulate mock, solution answer, stop shutdown shut cancel interrupt, \
+        submit submission handin, term semester year, tls ssl https, undo revert, upgrade update
+        """.split(separator: ",").map { $0.split(separator: " ").map(stem) }
+    /// These pages use many everyday words, but their sections answer few questions.
+    private static let specialistPaths: [String] = [
+        "internals/", "operate/Upgrading#", "reference/Models#", "reference/Scenes#", "reference/Shell#",
+    ]
     private static let documents: [Document] = Manual.entries.flatMap(Manual.sections).map(Document.init)
 
     package static func hits(for query: String) -> [Hit] {
-        let wanted = terms(in: query).prefix(maxTerms).map { term in
-            (
-                term: term,
-                rarity: log(1 + Double(documents.count) / Double(1 + documents.count { $0.counts[term] != nil }))
-            )
-        }
+        let wanted = terms(in: query).prefix(maxTerms).map(alternatives)
         let scored = documents.map { document in
-            let matches = wanted.map { $0.rarity * document.weight(of: $0.term) }.filter { $0 > 0 }
-            // Most questions are answered by a guide, and few by the pages for contributors.
-            let id = document.section.page.id
+            let matches = wanted.compactMap { $0.map { $0.value * document.weight(of: $0.key) }.max() }
+                .filter { $0 > 0 }
             // A definition answers only a query that is mostly its term.
-            let shared = wanted.count { document.titleTerms.contains($0.term) }
+            let shared = wanted.count { !document.titleTerms.isDisjoint(with: $0.keys) }
             let isDefined = shared * 2 > wanted.count && shared * 2 > document.titleTerms.count
+            let isSpecialist = specialistPaths.contains { document.section.path.hasPrefix($0) }
             let priority =
-                id == Manual.termsPage
-                ? (isDefined ? 1.3 : 0.5) : id.hasPrefix("internals/") ? 0.6 : id.hasPrefix("reference/") ? 0.85 : 1
+                document.section.page.id == Manual.termsPage ? (isDefined ? 1.3 : 0.7) : isSpecialist ? 0.6 : 1
             return (
                 section: document.section, score: matches.reduce(0, +) * Double(matches.count).squareRoot() * priority
             )
@@ -72,13 +81,25 @@ package enum ManualSearch {
         return scored.filter { $0.score > 0 }.sorted { $0.score > $1.score }.prefix(maxHits).map { section, _ in
             let passages = section.blocks.flatMap(\.passages).map { text in
                 let own = Set(terms(in: text))
-                return (text: text, score: wanted.reduce(0) { $0 + (own.contains($1.term) ? $1.rarity : 0) })
+                let weights = wanted.compactMap { $0.filter { own.contains($0.key) }.values.max() }
+                return (text: text, score: weights.reduce(0, +))
             }
             let best = passages.max { $0.score < $1.score }?.text ?? ""
             return Hit(
                 section: section,
                 excerpt: best.count > maxExcerptLength ? best.prefix(maxExcerptLength) + "\u{2026}" : best)
         }
+    }
+
+    /// The weights of a term and its synonyms. The reader's own word counts most.
+    private static func alternatives(to term: String) -> [String: Double] {
+        let own = rarity(of: term)
+        let others = synonyms.filter { $0.contains(term) }.joined().map { ($0, 0.8 * min(own, rarity(of: $0))) }
+        return [term: own].merging(others) { first, _ in first }
+    }
+
+    private static func rarity(of term: String) -> Double {
+        log(1 + Double(documents.count) / Double(1 + documents.count { $0.counts[term] != nil }))
     }
 
     /// Word stems in lower case. A hyphenated name also counts as a whole, and "back up" as "backup".
@@ -89,8 +110,11 @@ package enum ManualSearch {
         for word in words {
             let parts = word.split(separator: "-")
             if parts.count > 1 { terms.append(stem(parts.joined()[...])) }
-            if word == "up", let last = terms.last { terms.append(last + "up") }
-            terms += parts.filter { !stopWords.contains($0) }.map(stem).map { synonyms[$0] ?? $0 }
+            if let last = terms.last, compounds.contains(last + String(word)) {
+                terms[terms.count - 1] = last + String(word)
+            } else {
+                terms += parts.filter { !stopWords.contains($0) }.map(stem)
+            }
         }
         return terms
     }
@@ -101,7 +125,9 @@ package enum ManualSearch {
         where stem.utf8.count > suffix.utf8.count + 2 && stem.hasSuffix(suffix) && !stem.hasSuffix("ss") {
             stem.removeLast(suffix.count)
         }
-        return String(stem)
+        // "logging" matches "log", and "retry" matches "retries".
+        if stem.count > 3, ["dd", "gg", "nn", "pp", "tt"].contains(stem.suffix(2)) { stem.removeLast() }
+        return stem.hasSuffix("y") ? "\(stem.dropLast())i" : String(stem)
     }
 }
 
