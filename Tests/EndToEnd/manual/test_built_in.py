@@ -69,6 +69,11 @@ def test_staff_pages_link_to_existing_sections(manual):
     ("connect with pymongo", "connect/Drivers#connect-your-application"),
     ("I'm stuck, can I get a hint?", "learn/Labs#hints-and-solutions"),
     ("add a multiple choice question", "reference/LabFormat#quizzes"),
+    ("what does p99 mean", "learn/Terms#p99-latency"),
+    ("I can't log in", "teach/Classes#sign-in-and-lost-links"),
+    ("debugging my lab", "reference/Lint#debug-a-failing-test"),
+    ("how is the score calculated", "teach/Grades#how-a-grade-is-calculated"),
+    ("change the port", "operate/Deployment#change-the-port"),
 ])
 def test_search_finds_the_section(manual, question, section):
     hits = re.findall(r'<h2><a href="/class/docs/([^"]+)"', get(f"{manual}?q={quote(question)}"))
