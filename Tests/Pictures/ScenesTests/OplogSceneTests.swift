@@ -49,4 +49,20 @@ import Testing
         #expect(scene.caption == "The replay went too far: it repeated the drop on spare.")
         playground.expectUsable(scene)
     }
+
+    @Test mutating func anOlderOplogSpoilsARestoredDump() throws {
+        for input in [
+            "mongodump --host a -d local -c oplog.rs -o log", "wait('1h'); db.orders.deleteOne({})",
+            "db.orders.insertOne({}); wait('5s')", "mongodump --host a --oplog",
+            "wait('1h'); db.orders.drop(); wait('10m')",
+            "mongorestore --host spare --oplogReplay",
+        ] { try playground.run(input) }
+        let parts = ["shop", "spare", "test.orders"]
+        #expect(playground.scene(OplogScene.self, parts: parts).caption.hasPrefix("spare has the data as of 01:0"))
+        try playground.run("mongorestore --host spare --oplogReplay log")
+        let scene = playground.scene(OplogScene.self, parts: parts)
+        #expect(scene.rows.last?.member.documents == 2)
+        #expect(scene.caption.hasPrefix("spare mixes the dump of 01:0"))
+        playground.expectUsable(scene)
+    }
 }

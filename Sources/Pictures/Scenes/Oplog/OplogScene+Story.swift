@@ -37,6 +37,9 @@ extension OplogScene {
         guard let row = rows.first(where: { $0.restore != nil }), let position = row.position else {
             return SceneEvent("The \(accident.word) has reached every member.", isFailure: true)
         }
+        if let end = row.endOfOlderReplay {
+            return SceneEvent("\(row.name) mixes the dump of \(clock(position)) with a replay up to \(clock(end)).")
+        }
         return SceneEvent("\(row.name) has the data as of \(clock(position)).")
     }
 
@@ -63,6 +66,7 @@ extension OplogScene {
         guard let position = row.position else {
             return row.restore != nil ? "nothing restored" : row.member.state == nil ? "no data" : "initial sync"
         }
+        if row.endOfOlderReplay != nil { return "dump and older writes" }
         if let marks = row.restore {
             let isReplayed = marks.replayed?.seconds ?? 0 > marks.restored?.seconds ?? 0
             return (isReplayed ? "replayed to " : "dump of ") + clock(position)
@@ -135,6 +139,12 @@ extension OplogScene {
 
 extension OplogScene.Row {
     var state: String { member.state ?? "down" }
+
+    /// Set if a replay ended before the dump was taken. The dump's own oplog can end a few seconds before that too.
+    var endOfOlderReplay: Int64? {
+        guard let position, let replayed = restore?.replayed else { return nil }
+        return Int64(replayed.seconds) + 60 < position ? Int64(replayed.seconds) : nil
+    }
 }
 
 extension OplogSnapshot.Member {
