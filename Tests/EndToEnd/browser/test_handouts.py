@@ -30,3 +30,12 @@ def test_handout(browser, program, tmp_path):
     assert page.evaluate("getComputedStyle(document.body).color") == "rgb(21, 26, 35)", "Print is not dark on light."
     cut = page.evaluate(OVERFLOWING)
     assert not cut, f"This is clipped in print: {cut}"
+
+
+def test_command_lines_have_their_own_prompt(browser, program, tmp_path):
+    program.output("export", "mongodb/sharded-cluster", "--answers", "-o", "site")
+    person = browser.person((tmp_path / "site").as_uri() + "/")
+    person.open("print.html")
+    for selector, text, prompt in [(".commands li", "mongod ", "$"), (".typed", "openssl", "$"), (".typed", "sh.addShard", ">")]:
+        command = person.page.locator(selector, has_text=text).first
+        assert prompt in command.evaluate("command => getComputedStyle(command, '::before').content")

@@ -4,6 +4,7 @@ import LabScenes
 import LabShell
 import LabViews
 import Scenes
+import ShellSyntax
 import Wording
 
 /// What only a handout with answers has for a step: hints, solutions with their output, and the result.
@@ -64,9 +65,10 @@ struct SolutionSection {
             default: ""
             }
         }
+        let classes = HostScript.starts(command.text) ? "typed command-line" : "typed"
         return """
             <div class="exchange" translate="no">
-              <pre class="typed">\(Markup.highlighted(command.text))</pre>
+              <pre class="\(classes)">\(Markup.highlighted(command.text))</pre>
               \(printed)
             </div>
             """
