@@ -53,7 +53,7 @@ import Testing
     @Test mutating func anOlderOplogSpoilsARestoredDump() throws {
         for input in [
             "mongodump --host a -d local -c oplog.rs -o log", "wait('1h'); db.orders.deleteOne({})",
-            "db.orders.insertOne({}); wait('5s')", "mongodump --host a --oplog",
+            "db.orders.insertOne({}); wait('2m')", "mongodump --host a --oplog",
             "wait('1h'); db.orders.drop(); wait('10m')",
             "mongorestore --host spare --oplogReplay",
         ] { try playground.run(input) }

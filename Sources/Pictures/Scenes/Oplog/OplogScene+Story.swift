@@ -140,10 +140,10 @@ extension OplogScene {
 extension OplogScene.Row {
     var state: String { member.state ?? "down" }
 
-    /// Set if a replay ended before the dump was taken. The dump's own oplog can end a few seconds before that too.
+    /// The time of the last replayed entry, if it is older than the restored dump.
     var endOfOlderReplay: Int64? {
         guard let position, let replayed = restore?.replayed else { return nil }
-        return Int64(replayed.seconds) + 60 < position ? Int64(replayed.seconds) : nil
+        return Int64(replayed.seconds) < position ? Int64(replayed.seconds) : nil
     }
 }
 

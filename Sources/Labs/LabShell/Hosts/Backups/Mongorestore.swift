@@ -19,6 +19,12 @@ extension Machine {
             indexes[collection.name.text] = collection.metadata["indexes"]?.array?.compactMap(\.document)
         }
         if let oplog = plan.oplog { try replay(oplog, indexes: &indexes, context) }
+        if plan.oplog != nil, !plan.collections.isEmpty, !call.has("--oplogFile") {
+            // A dump's own oplog begins with the last write before it, which changes nothing.
+            try markBackups(context) { marks in
+                if let replayed = marks.replayed, let dump = marks.restored, replayed < dump { marks.replayed = nil }
+            }
+        }
         for (text, all) in indexes.sorted(by: { $0.key < $1.key }) {
             let specs = all.filter { $0["name"] != "_id_" }.map(BSONValue.document)
             guard !specs.isEmpty, let name = try? Namespace(parsing: text) else { continue }
