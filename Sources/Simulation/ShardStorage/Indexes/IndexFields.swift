@@ -12,7 +12,7 @@ package enum DocumentKeys: Equatable {
     case many([IndexKey], arrays: [UInt32])
 }
 
-/// A parsed key pattern, which creates the keys of documents. As a struct, it would be copied for each of them.
+/// A parsed key pattern, which creates the keys of documents. It is a class to avoid a copy per document.
 package final class IndexFields: Sendable {
     struct Field: Sendable {
         let name: String
