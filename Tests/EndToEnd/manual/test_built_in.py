@@ -52,6 +52,9 @@ def test_staff_pages_link_to_existing_sections(manual):
 
 @pytest.mark.parametrize("question, section", [
     ("late credit", "teach/Assignments#rules"),
+    ("logs in json", "operate/Monitoring#logs"),
+    ("chunk meaning", "learn/Terms#chunk"),
+    ("sign up", "teach/Classes#invite-learners"),
     ("backup", "operate/Stores"),
     ("rules of an exam", "teach/Assignments#exams"),
     ("How do I give extra time?", "teach/Assignments#dates-and-extra-time"),

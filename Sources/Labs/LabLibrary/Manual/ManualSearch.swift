@@ -36,10 +36,12 @@ package enum ManualSearch {
     private static let stopWords: Set<Substring> = Set(
         """
         a about am an and any are as at be but by can could did do does doesn don for from get has have how i if in \
-        into is isn it its m many me mean much my of on one or our s should so t that the their there they this to vs \
-        want was we what when where which why will with won would you your
+        into is isn it its m many me mean meaning means much my of on one or our s should so t that the their there \
+        they this to vs want was we what when where which why will with won would you your
         """.split(separator: " "))
-    private static let compounds: Set<String> = ["backup", "handin", "login", "logout", "setup", "signin", "signout"]
+    private static let compounds: Set<String> = [
+        "backup", "handin", "login", "logout", "setup", "signin", "signout", "signup",
+    ]
     private static let synonyms: [[String]] = """
         administrator admin, application app, assignment homework coursework, assistant ta tutor, bundled builtin, \
         change edit modify customise customize adapt, chart graph plot, comment feedback advice, continue resume, \
@@ -107,11 +109,13 @@ package enum ManualSearch {
         let words = text.lowercased().utf8.split { $0 != UInt8(ascii: "-") && isalnum(Int32($0)) == 0 }.map(
             Substring.init)
         var terms: [String] = []
-        for word in words {
+        for (index, word) in words.enumerated() {
             let parts = word.split(separator: "-")
             if parts.count > 1 { terms.append(stem(parts.joined()[...])) }
             if let last = terms.last, compounds.contains(last + String(word)) {
-                terms[terms.count - 1] = last + String(word)
+                // "logs in" may also be about logs.
+                if !words[index - 1].hasSuffix("s") { terms.removeLast() }
+                terms.append(last + String(word))
             } else {
                 terms += parts.filter { !stopWords.contains($0) }.map(stem)
             }
@@ -125,8 +129,10 @@ package enum ManualSearch {
         where stem.utf8.count > suffix.utf8.count + 2 && stem.hasSuffix(suffix) && !stem.hasSuffix("ss") {
             stem.removeLast(suffix.count)
         }
-        // "logging" matches "log", and "retry" matches "retries".
-        if stem.count > 3, ["dd", "gg", "nn", "pp", "tt"].contains(stem.suffix(2)) { stem.removeLast() }
+        // "logging" matches "log", and "retry" matches "retries". But "setting" does not match "set".
+        if stem.count > 3, stem != "sett", ["dd", "gg", "nn", "pp", "tt"].contains(stem.suffix(2)) {
+            stem.removeLast()
+        }
         return stem.hasSuffix("y") ? "\(stem.dropLast())i" : String(stem)
     }
 }
