@@ -58,11 +58,11 @@ import Testing
             "mongorestore --host spare --oplogReplay",
         ] { try playground.run(input) }
         let parts = ["shop", "spare", "test.orders"]
-        #expect(playground.scene(OplogScene.self, parts: parts).caption.hasPrefix("spare has the data as of 01:0"))
+        #expect(playground.scene(OplogScene.self, parts: parts).caption.hasPrefix("spare has the data as of 1:03"))
         try playground.run("mongorestore --host spare --oplogReplay log")
         let scene = playground.scene(OplogScene.self, parts: parts)
         #expect(scene.rows.last?.member.documents == 2)
-        #expect(scene.caption.hasPrefix("spare mixes the dump of 01:0"))
+        #expect(scene.caption.hasPrefix("spare mixes the dump of 1:03"))
         playground.expectUsable(scene)
     }
 }
