@@ -76,7 +76,7 @@ def act(person: Person, look) -> None:
             if current(person) == name:
                 press(card.locator(selector))
     if current(person) == name and card.locator(".editor-link").count() and card.get_attribute("data-done") is None:
-        press(person.button("Run code"))
+        press(person.page.locator("[value=code]:visible"))
         assert person.sees(person.page.locator(".verdict:visible")), f"The verdict of {name} is not in view."
     # An action may add a part to the scene or remove it. That of a task is still to come.
     is_open_task = card.get_attribute("data-kind") == "task" and card.get_attribute("data-done") is None
