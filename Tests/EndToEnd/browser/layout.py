@@ -37,6 +37,9 @@ def out_of_view(person: Person) -> list[str]:
         "the scene": page.locator("#scene :is([data-scene], .board, .replacement)"),
         "the command field": person.field("Command"),
     }
+    if page.locator("#scene > [data-scene=index]").count():
+        # In a low window, an index scrolls instead of shrinking.
+        parts["the scene"] = page.locator("#scene")
     if (editor := page.locator(".editor:visible")).count():
         # A drawing or a result scrolls in the space below the verdict.
         parts["the scene"] = page.locator(":is(.result-body, #scene):visible").last
