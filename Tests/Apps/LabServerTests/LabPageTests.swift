@@ -98,7 +98,9 @@ struct LabPageTests {
         let (before, after) = (try await page(after: "1 + 1"), try await page(after: ":check"))
         #expect(!before.contains("Stock more items."))
         #expect(after.contains(/class="advice"[^>]*>Stock more items/))
-        for figure in ["9422", "9,422", "7300", "7,300"] { #expect(!(before + after).contains(figure)) }
+        // The same digits can be part of the learner's random id.
+        let figures = /\b(9,?422|7,?300)\b/.wordBoundaryKind(.simple)
+        #expect(!(before + after).contains(figures))
     }
 
     @Test("A question names what a wrong answer costs")
