@@ -17,10 +17,7 @@ struct GivingUpTests {
         _ = session.handle(.check)
     }
 
-    @Test(
-        arguments: sampled(
-            ["scale-out/overview", "scale-up/overview", "mongodb/shard-keys"],
-            full: LabsFolder.bundled.ids()))
+    @Test(arguments: rotating(every: 15, of: LabsFolder.bundled.ids()))
     func everyStepCanBeGivenUpAndTheNextOneSolved(lab: String) throws {
         let first: Session = try start(lab)
         try giveUpEveryStep(from: first)
