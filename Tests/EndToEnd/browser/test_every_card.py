@@ -4,15 +4,13 @@ import pytest
 from support.accessibility import findings
 from support.browser import Person
 from support.program import Program
-from support.rotation import cases
+from support.rotation import LONG_PERIOD, cases
 
 from .samples import bundled_labs, serve
 
-ROTATING_LABS = ["elastic/nodes", "scale-out/setup", "scale-up/setup"]
-
 
 def pytest_generate_tests(metafunc):
-    labs = cases(bundled_labs(), always=["scale-up/execute"], rotating=ROTATING_LABS)
+    labs = cases(bundled_labs(), always=["scale-up/execute"], period=LONG_PERIOD)
     metafunc.parametrize("lab", metafunc.config.getoption("lab") or labs)
 
 

@@ -3,13 +3,12 @@
 import pytest
 from support.accessibility import findings
 from support.browser import Person
-from support.rotation import cases
+from support.rotation import LONG_PERIOD, cases
 
 from .layout import TEXT_PROBLEMS, out_of_view
 from .samples import bundled_labs
 
 SIZES = [(1366, 768), (1093, 520)]
-ROTATING_LABS = ["scale-out/setup", "scale-up/setup"]
 
 
 def problems(person: Person) -> list[str]:
@@ -24,7 +23,7 @@ def problems(person: Person) -> list[str]:
 
 
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("lab", cases(bundled_labs(), always=["mongodb/connection-pools"], rotating=ROTATING_LABS))
+@pytest.mark.parametrize("lab", cases(bundled_labs(), always=["mongodb/connection-pools"], period=LONG_PERIOD))
 def test_every_step(learner, screenshot, lab):
     """A learner can see tasks, scene and shell together in every step."""
     person = learner()

@@ -14,7 +14,7 @@ def pytest_generate_tests(metafunc):
     if "kind" in metafunc.fixturenames:
         kinds = [Canvas, Moodle]
         always = random.Random(f"{metafunc.function.__name__} {metafunc.config.getoption('seed')}").choice(kinds)
-        metafunc.parametrize("kind", cases(kinds, always=[always], rotating=kinds))
+        metafunc.parametrize("kind", cases(kinds, always=[always]))
 
 
 @pytest.fixture(scope="package")

@@ -15,6 +15,7 @@ from urllib.parse import urlencode
 
 import pytest
 from support.paths import LAB_IDS, RELEASED
+from support.rotation import LONG_PERIOD
 from support.server import Server
 from support.visitor import Visitor
 
@@ -42,7 +43,7 @@ ENDED_ATTEMPTS["0.10.0"] = {("Learner B", "bakery/exam")}
 
 
 def level(test, version, database, oldest):
-    """Without --all, stores are replayed only for the oldest release, which needs every migration, and the final ones."""
+    """Stores are always replayed for the oldest release, which needs every migration, and the final ones. Others rotate."""
     if version == oldest:
         return ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
@@ -50,7 +51,7 @@ def level(test, version, database, oldest):
     else:
         is_sampled = database == "sqlite" or test in (
             test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
-    return () if is_sampled else pytest.mark.full
+    return () if is_sampled else pytest.mark.rotating(period=LONG_PERIOD)
 
 
 def pytest_generate_tests(metafunc):

@@ -5,16 +5,12 @@ import json
 import pytest
 from support.paths import LAB_IDS, QUICK_BUILD
 from support.program import Program
-from support.rotation import cases
+from support.rotation import LONG_PERIOD, cases
 from support.server import Server
 from support.visitor import Visitor
 
 # One lab of the database and one of the platform. Another test plays the first lab with both programs.
 SAMPLE = {"mongodb/queries", "patterns/caching"}
-ROTATING_LABS = [
-    "elastic/nodes", "scale-out/execute", "scale-out/overview", "scale-out/setup", "scale-up/overview",
-    "scale-up/setup",
-]
 STEP = ":solution run\n:check\n:next\n"
 WARNING = "This is a quick build"
 
@@ -40,7 +36,7 @@ def journal(file):
     return [{key: line[key] for key in line.keys() - {"clock"}} for line in lines if "input" in line]
 
 
-@pytest.mark.parametrize("lab", cases(LAB_IDS, always=SAMPLE, rotating=ROTATING_LABS))
+@pytest.mark.parametrize("lab", cases(LAB_IDS, always=SAMPLE, period=LONG_PERIOD))
 def test_journals_are_identical(program, quick, lab):
     steps = next(entry["steps"] for entry in program.json("list") if entry["id"] == lab)
     play(program, lab, steps, "full")

@@ -2,12 +2,14 @@
 
 import os
 import zlib
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 
 import pytest
 
 # A case with the marker `rotating` runs on one of this many commits.
 PERIOD = 4
+# The period of a test with many long cases, such as one for each bundled lab.
+LONG_PERIOD = 20
 # A test with the marker `reseeded` gets one of this many seeds, from --seed on.
 SEEDS = 3
 
@@ -21,16 +23,18 @@ def is_due(item: pytest.Item) -> bool:
     """Whether the case runs without --all. Without a rotation, all rotating cases do."""
     if item.get_closest_marker("full"):
         return False
-    if not item.get_closest_marker("rotating") or (number := rotation()) is None:
+    marker = item.get_closest_marker("rotating")
+    if marker is None or (number := rotation()) is None:
         return True
-    return zlib.crc32(item.nodeid.encode()) % PERIOD == number % PERIOD
+    period = marker.kwargs.get("period", PERIOD)
+    return zlib.crc32(item.nodeid.encode()) % period == number % period
 
 
 def seed_of(test: pytest.Item) -> int:
     return test.config.getoption("seed") + ((rotation() or 0) % SEEDS if test.get_closest_marker("reseeded") else 0)
 
 
-def cases(values: Iterable, always: Iterable, rotating: Iterable) -> list:
-    """Parameters for a test. Those that are in neither collection run only with --all."""
-    marks = dict.fromkeys(rotating, pytest.mark.rotating) | dict.fromkeys(always, ())
-    return [pytest.param(value, marks=marks.get(value, pytest.mark.full)) for value in values]
+def cases(values: Iterable, always: Container, period: int = PERIOD) -> list:
+    """Parameters for a test. Those that are not in `always` rotate."""
+    rotating = pytest.mark.rotating(period=period)
+    return [pytest.param(value, marks=() if value in always else rotating) for value in values]

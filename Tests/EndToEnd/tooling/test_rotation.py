@@ -34,6 +34,10 @@ def test_rotating(number):
     record(f"rotating-{number}")
     assert number != 5
 
+@pytest.mark.rotating(period=2)
+def test_frequent():
+    record("frequent")
+
 @pytest.mark.full
 def test_hanging():
     record("full")
@@ -74,6 +78,7 @@ def test_every_rotating_case_and_seed_comes_up_and_a_failure_can_be_repeated(che
         return [name for _, ran in runs for name in ran if name.startswith(kind)]
 
     assert sorted(seen("rotating")) == sorted(f"rotating-{number}" for number in range(12))
+    assert len(seen("frequent")) == len(rotations) // 2
     assert [len(set(seen(kind))) for kind in ("required", "reseeded", "full")] == [1, SEEDS, 0]
 
     [(output, ran)] = [(output, ran) for output, ran in runs if "FAILED" in output]

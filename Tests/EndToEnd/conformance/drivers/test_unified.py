@@ -33,7 +33,7 @@ def pytest_generate_tests(metafunc):
         unified = [file for file in files if "schemaVersion" in json.loads(file.read_bytes())]
         names = [str(file.relative_to(TESTS).with_suffix("")) for file in unified]
         sampled = random.Random(metafunc.config.getoption("seed")).sample(names, SAMPLE)
-        metafunc.parametrize("name", cases(names, always=sampled, rotating=names))
+        metafunc.parametrize("name", cases(names, always=sampled))
 
 
 @pytest.fixture(scope="module")
