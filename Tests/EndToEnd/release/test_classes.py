@@ -43,7 +43,7 @@ ENDED_ATTEMPTS["0.10.0"] = {("Learner B", "bakery/exam")}
 
 
 def level(test, version, database, oldest):
-    """Stores are always replayed for the oldest release, which needs every migration, and the final ones. Others rotate."""
+    """The oldest release needs every migration, so all its cases always run. For the others, the slow cases rotate."""
     if version == oldest:
         return ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
