@@ -82,7 +82,7 @@ struct NodePanel {
         let top = Point(chart.x(deadline), min(y(bytes), area.maxY - 5))
         canvas.rect(Rect(top.x - 5, top.y, 10, area.maxY - top.y), .solid, .failure, radius: 0)
         let text = "\(node) still holds \(Figure.bytes(Int64(bytes)))"
-        // The label goes on the side of the curve that has more free space.
+        // Draw the label above or below the curve, wherever there is more space.
         let rows = [area.y + 10, area.maxY - 9]
         _ = (top.y < area.centre.y ? rows.reversed() : rows).contains {
             canvas.textIfFree(text, at: Point(top.x - 9, $0), .bold, .failure, anchor: .end)
