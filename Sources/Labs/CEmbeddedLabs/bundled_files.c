@@ -852,34 +852,38 @@ static const unsigned char file_211[] = {
 };
 
 static const unsigned char file_212[] = {
-#embed "released/0.2.0.tar.gz"
+#embed "released/0.12.0.tar.gz"
 };
 
 static const unsigned char file_213[] = {
-#embed "released/0.3.0.tar.gz"
+#embed "released/0.2.0.tar.gz"
 };
 
 static const unsigned char file_214[] = {
-#embed "released/0.4.0.tar.gz"
+#embed "released/0.3.0.tar.gz"
 };
 
 static const unsigned char file_215[] = {
-#embed "released/0.5.0.tar.gz"
+#embed "released/0.4.0.tar.gz"
 };
 
 static const unsigned char file_216[] = {
-#embed "released/0.6.0.tar.gz"
+#embed "released/0.5.0.tar.gz"
 };
 
 static const unsigned char file_217[] = {
-#embed "released/0.7.0.tar.gz"
+#embed "released/0.6.0.tar.gz"
 };
 
 static const unsigned char file_218[] = {
-#embed "released/0.8.0.tar.gz"
+#embed "released/0.7.0.tar.gz"
 };
 
 static const unsigned char file_219[] = {
+#embed "released/0.8.0.tar.gz"
+};
+
+static const unsigned char file_220[] = {
 #embed "released/0.9.0.tar.gz"
 };
 
@@ -1096,14 +1100,15 @@ static const struct bundled_file files[] = {
     {"released/0.1.0.tar.gz", file_209, sizeof file_209},
     {"released/0.10.0.tar.gz", file_210, sizeof file_210},
     {"released/0.11.0.tar.gz", file_211, sizeof file_211},
-    {"released/0.2.0.tar.gz", file_212, sizeof file_212},
-    {"released/0.3.0.tar.gz", file_213, sizeof file_213},
-    {"released/0.4.0.tar.gz", file_214, sizeof file_214},
-    {"released/0.5.0.tar.gz", file_215, sizeof file_215},
-    {"released/0.6.0.tar.gz", file_216, sizeof file_216},
-    {"released/0.7.0.tar.gz", file_217, sizeof file_217},
-    {"released/0.8.0.tar.gz", file_218, sizeof file_218},
-    {"released/0.9.0.tar.gz", file_219, sizeof file_219},
+    {"released/0.12.0.tar.gz", file_212, sizeof file_212},
+    {"released/0.2.0.tar.gz", file_213, sizeof file_213},
+    {"released/0.3.0.tar.gz", file_214, sizeof file_214},
+    {"released/0.4.0.tar.gz", file_215, sizeof file_215},
+    {"released/0.5.0.tar.gz", file_216, sizeof file_216},
+    {"released/0.6.0.tar.gz", file_217, sizeof file_217},
+    {"released/0.7.0.tar.gz", file_218, sizeof file_218},
+    {"released/0.8.0.tar.gz", file_219, sizeof file_219},
+    {"released/0.9.0.tar.gz", file_220, sizeof file_220},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
