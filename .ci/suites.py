@@ -113,6 +113,13 @@ def strict(labs: list[str]) -> Suite:
     return replace(lab_tests("labs", labs, required, "--strict"), forbidden=UNACCEPTED_RISK)
 
 
+def solutions(seeds: int) -> Suite:
+    """Each rotation has seeds of its own."""
+    first = int(os.environ.get("SHARDLAB_ROTATION", "0")) % 1_000_000 * 1000 + 1
+    labs = lab_ids()
+    return lab_tests("solutions", labs, labs[:1], "--solutions", "--seeds", str(seeds), "--from", str(first))
+
+
 def seeded(name: str, variable: str, default: int) -> Suite:
     """A batch has a fifth of the seeds, up to 200. The first batch is required."""
     def command(some: list[str]) -> list[str]:
@@ -162,7 +169,9 @@ def quick() -> list[Suite]:
 
 def integration() -> list[Suite]:
     browser, *folders = (pytest_folder(name, required) for name, required in REQUIRED_IN_FOLDER.items())
-    return [browser, swift(FULL_BUILD), strict(lab_ids()), *folders, *simulation(RESEEDED_LABS, 2, 100, 15, 150)]
+    return [
+        browser, swift(FULL_BUILD), strict(lab_ids()), *folders, solutions(1),
+        *simulation(RESEEDED_LABS, 2, 100, 15, 150)]
 
 
 def everything() -> list[Suite]:
@@ -180,6 +189,7 @@ def everything() -> list[Suite]:
         *(pytest(f"pymongo-{part}", "/conformance/pymongo", "--all", "-k", f"part{part}") for part in (1, 2, 3)),
         pytest("applications", "/conformance/applications", "--all"),
         pytest("drivers", "/conformance/drivers", "--all"),
+        solutions(20),
         *simulation(lab_ids(), 20, 2000, 500, 2000),
         *lint(),
     ]

@@ -19,6 +19,12 @@ struct Test: ParsableCommand {
     @Option(help: ArgumentHelp("The number of seeds to test each lab or case with.", valueName: "count"))
     var seeds = 1
 
+    @Option(help: ArgumentHelp("Start with the seed of the learner named learner-NUMBER.", valueName: "number"))
+    var from: Int = 1
+
+    @Flag(help: "Play only the solutions, which is fast enough for hundreds of seeds.")
+    var solutions: Bool = false
+
     @Option(help: ArgumentHelp("Test only this step, after solving the earlier ones.", valueName: "number"))
     var step: Int?
 
@@ -70,6 +76,12 @@ struct Test: ParsableCommand {
 
     func validate() throws {
         guard (1...10_000).contains(seeds) else { throw ValidationError("--seeds must be between 1 and 10000.") }
+        guard (1...1_000_000_000).contains(from) else {
+            throw ValidationError("--from must be between 1 and 1000000000.")
+        }
+        if solutions, mutants || strict || advice {
+            throw ValidationError("--solutions cannot be used with --mutants, --strict or --advice.")
+        }
         if let step, step < 1 { throw ValidationError("--step must be 1 or greater.") }
         if try chosenFormat != .text && watch {
             let other = format.map { "--format \($0)" } ?? "--json"
@@ -84,6 +96,8 @@ struct Test: ParsableCommand {
             format.printScope(paths, in: library)
             var tests = TestRun(paths, in: library, format: format)
             tests.options.seeds = seeds
+            tests.options.firstLearner = from
+            tests.options.playsOnlySolutions = solutions
             tests.options.step = step
             tests.options.caseID = caseID
             tests.options.mutants = mutants || strict

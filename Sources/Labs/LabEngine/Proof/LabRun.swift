@@ -7,7 +7,9 @@ struct LabRun {
     enum Depth {
         case full
         /// Runs every solution only to record its trace.
-        case solutionsOnly
+        case repetition
+        /// Every solution of each step, after the first solutions of the earlier steps, and no other proof.
+        case solutions
         /// The first solution of each step, and the proofs that depend on the mode.
         case firstSolutions
         /// Runs the first solution of each step, the mutation tests and the strict tests.
@@ -57,7 +59,7 @@ struct LabRun {
         let session: Session
         do {
             session =
-                try depth == .solutionsOnly
+                try depth == .repetition
                 ? learners.newSession(of: index, in: mode) : learners.session(of: index, in: mode)
         } catch {
             let failure = if case .setup = error { error.message } else { error.description }
@@ -101,7 +103,8 @@ struct LabRun {
     private mutating func prove(_ entries: [Session]) -> [Session] {
         let proof = StepProof(entry: entries[0])
         switch depth {
-        case .solutionsOnly: return solve(entries)
+        case .repetition: return solve(entries)
+        case .solutions: return Array(solve(entries).prefix(1))
         case .mutants:
             if options.isStrict {
                 results.append(proof.shownCommandsOnly())
@@ -172,8 +175,9 @@ struct LabRun {
             let routes = depth == .firstSolutions ? Array(proof.routes.prefix(1)) : proof.routes
             for route in routes where !shouldStop {
                 let (result, end) = proof.solution(route, isForAuthor: true)
-                if depth != .solutionsOnly { results += [result] + proof.risks(of: result, after: end) }
-                trace.append(end.state.stateHash())
+                if depth != .repetition { results.append(result) }
+                if depth == .full || depth == .firstSolutions { results += proof.risks(of: result, after: end) }
+                if depth == .full || depth == .repetition { trace.append(end.state.stateHash()) }
                 if index == 0, end.hasPassed(step: entry.stepNumber) { ends.append(end) }
             }
         }

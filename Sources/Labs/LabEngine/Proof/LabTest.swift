@@ -5,6 +5,10 @@ package struct LabTest: Sendable {
     package struct Options: Sendable, Hashable {
         /// The number of learners to test with, each with a seed of its own.
         package var seeds = 1
+        /// The number in the first learner's name.
+        package var firstLearner: Int = 1
+        /// Whether only the solutions are played, which makes many seeds cheap.
+        package var playsOnlySolutions: Bool = false
         /// Tests only this step of the lab, from 1; earlier steps are only solved.
         package var step: Int?
         /// Tests only this case of the lab.
@@ -36,7 +40,7 @@ package struct LabTest: Sendable {
         self.isWanted = isWanted
         let ids: [String?] = source.lab.cases.isEmpty ? [nil] : source.lab.cases.map(\.id)
         learners = ids.filter { options.caseID == nil || $0 == options.caseID }.map {
-            TestLearners(source, caseID: $0, count: options.seeds)
+            TestLearners(source, caseID: $0, count: options.seeds, firstNumber: options.firstLearner)
         }
     }
 
@@ -48,7 +52,8 @@ package struct LabTest: Sendable {
     /// The number of independent parts. Each case has one per seed, one per additional graded mode, one per step that
     /// gets mutation or strict tests, and in a strict test another for each seed after the first.
     package var partCount: Int {
-        learners.count
+        if options.playsOnlySolutions { return learners.count * options.seeds }
+        return learners.count
             * (options.seeds + otherModes.count + mutatedSteps.count + (options.isStrict ? options.seeds - 1 : 0))
     }
 
@@ -59,11 +64,12 @@ package struct LabTest: Sendable {
         func run(_ learner: Int, _ depth: LabRun.Depth, in mode: Mode = source.lab.primaryMode) -> LabRun {
             LabRun(learners[caseIndex], index: learner, mode: mode, depth: depth, options: options, isWanted: isWanted)
         }
+        if options.playsOnlySolutions { return run(index, .solutions).results }
         if index < options.seeds {
             let first: LabRun = run(index, .full)
             // Repeating tests shardlab rather than the lab, so the cases take turns.
             guard first.results.allSatisfy(\.passed), index % learners.count == caseIndex else { return first.results }
-            return first.results + [first.comparison(with: run(index, .solutionsOnly))]
+            return first.results + [first.comparison(with: run(index, .repetition))]
         }
         if let mode = otherModes.dropFirst(index - options.seeds).first {
             return caseIndex == 0 || changesTasks(mode) ? run(0, .firstSolutions, in: mode).results : []

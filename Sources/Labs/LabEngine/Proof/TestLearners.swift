@@ -14,12 +14,12 @@ package final class TestLearners: Sendable {
     /// The first learner's session at the start of a case, whose setup usually simulates several minutes.
     private let opening = Mutex<Session?>(nil)
 
-    init(_ source: LabEdition, caseID: String?, count: Int) {
+    init(_ source: LabEdition, caseID: String?, count: Int, firstNumber: Int = 1) {
         self.source = source
         self.caseID = caseID
-        var (names, number): ([String], Int) = ([], 0)
-        while names.count < max(count, Self.minCount) {
-            number += 1
+        var names: [String] = []
+        for number in firstNumber... {
+            guard names.count < max(count, Self.minCount) else { break }
             let identity = SessionIdentity(lab: source.lab.id, learner: Self.name(number))
             if caseID == nil || source.lab.drawnCase(seed: identity.seed)?.id == caseID {
                 names.append(identity.learner)
