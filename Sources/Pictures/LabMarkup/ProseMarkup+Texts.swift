@@ -61,6 +61,7 @@ extension ProseMarkup {
     private func referenceID(_ footnoteID: String) -> Markup { " id=\"\(ids.unique("\(footnoteID)-ref"))\"" }
 
     private func link(_ inner: [ProseText], to target: LinkTarget) -> Markup {
+        if target == .terminal { return "" }
         if hasSpotlight, case .scene(let parts) = target, let first = parts.first {
             let style: String = names.className(of: first).map { "term " + $0 } ?? "term"
             return "<span class=\"\(style)\" data-spotlight=\"\(parts.joined(separator: " "))\">\(markup(inner))</span>"
@@ -86,7 +87,7 @@ extension ProseMarkup {
             guard let url else { return nil }
             didLink(target, text)
             return "href=\"\(url)\""
-        case .scene, .unsupported: return nil
+        case .scene, .terminal, .unsupported: return nil
         }
     }
 }

@@ -28,7 +28,7 @@ struct LinkHints {
             return plan?.enhancement(topic: topic, anchor: anchor).map { ":text \($0.id)" }
         case .course(let id, _):
             return file == "courses/\(id)" ? nil : "shardlab show \(id)"
-        case .scene, .unsupported:
+        case .scene, .terminal, .unsupported:
             return nil
         }
     }

@@ -24,7 +24,9 @@ struct ProseView {
         return view
     }
 
-    func lines(_ markdown: String) -> [String] { lines(values.blocks(of: markdown)) }
+    func lines(_ markdown: String) -> [String] {
+        lines(values.blocks(of: markdown).withoutSceneSentences(onlyMarked: true))
+    }
 
     /// Renders the prose between a file's blocks. Its footnotes are left to `footnotes(of:)`.
     func lines(_ text: Prose) -> [String] {

@@ -14,6 +14,8 @@ package enum LinkTarget: Sendable, Hashable {
     case course(id: String, anchor: String?)
     /// `scene:router,keys`: the parts of the scene to put in the spotlight.
     case scene([String])
+    /// `terminal:`: the link's text is shown only at a terminal.
+    case terminal
     /// Any other scheme or file, and paths that leave the labs folder.
     case unsupported
 
@@ -27,6 +29,8 @@ package enum LinkTarget: Sendable, Hashable {
             self = .web(destination)
         } else if lowered.hasPrefix("mailto:") {
             self = .mail(destination)
+        } else if lowered == "terminal:" {
+            self = .terminal
         } else if let scheme = ["scene:", Self.watchScheme].first(where: lowered.hasPrefix) {
             let names: [Substring] = destination.dropFirst(scheme.count).split { $0 == "," || $0.isWhitespace }
             self = .scene(names.map(String.init))

@@ -20,7 +20,7 @@ extension [LabText] {
                 case .lab(let id, _): files.insert(id)
                 case .enhancements(let topic, _): files.insert(topic.isEmpty ? "enhancements" : "\(topic)/enhancements")
                 case .course(let id, _): files.insert("courses/\(id)")
-                case .web, .mail, .scene, .unsupported: break
+                case .web, .mail, .scene, .terminal, .unsupported: break
                 }
             }
         }

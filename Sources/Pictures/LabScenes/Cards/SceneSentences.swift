@@ -4,6 +4,12 @@ extension [ProseBlock] {
     /// The text for a reader who has no picture: without the sentences of its paragraphs that are about the scene.
     package func withoutSceneSentences(onlyMarked: Bool) -> [ProseBlock] {
         compactMap { block in
+            if case .list(let start, let isTight, let items) = block {
+                let kept = items.map { $0.withoutSceneSentences(onlyMarked: true) }
+                return .list(
+                    start: start, isTight: isTight, items: zip(kept, items).filter { $0.isEmpty == $1.isEmpty }.map(\.0)
+                )
+            }
             guard case .paragraph(let texts) = block else { return block }
             let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene(onlyMarked: onlyMarked) }.flatMap(\.self)
             return kept.plainText.allSatisfy(\.isWhitespace) && kept.count < texts.count ? nil : .paragraph(kept)

@@ -26,7 +26,7 @@ extension CatalogueOverview {
             // The page shows the current step instead of one that has not been reached.
             return listed.address.path("", [("step", String(index + 1))])
                 + (place.heading.map { "#" + ProseMarkup.id(ofHeading: $0) } ?? "")
-        case .enhancements, .web, .mail, .scene, .unsupported:
+        case .enhancements, .web, .mail, .scene, .terminal, .unsupported:
             return nil
         }
     }

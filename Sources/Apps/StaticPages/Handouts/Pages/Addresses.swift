@@ -129,7 +129,7 @@ struct Addresses {
         case .course(let name, let anchor):
             guard let course = handout.course?.course, course.id == name else { return nil }
             return link(to: anchor.flatMap(FileAnchors(course).place), in: id(of: .cover), .cover)
-        case .web, .mail, .scene, .unsupported: return nil
+        case .web, .mail, .scene, .terminal, .unsupported: return nil
         }
     }
 

@@ -39,7 +39,7 @@ struct LinkLint {
         case .enhancements(let topic, let anchor):
             let id = topic.isEmpty ? "enhancements" : "\(topic)/enhancements"
             return mistake(in: id, "file `\(id).md`", anchor: anchor)
-        case .scene: return nil
+        case .scene, .terminal: return nil
         case .unsupported: return unsupported(destination)
         }
     }
