@@ -58,9 +58,12 @@ extension Machine {
             known += inner.names
             current = inner.parent
         }
-        let near = nearest(name, in: known)
+        let remedy =
+            name == state.client.database
+            ? "It is a database, so put its name in quotes: \"\(name)\", or \"\(name).COLLECTION\"."
+            : nearest(name, in: known).map { "Did you mean \($0)?" }
         return ShellError(
-            "ReferenceError", "\(name) is not defined.", at: span, remedy: near.map { "Did you mean \($0)?" } ?? "",
+            "ReferenceError", "\(name) is not defined.", at: span, remedy: remedy ?? "",
             cause: .undefinedName(name))
     }
 

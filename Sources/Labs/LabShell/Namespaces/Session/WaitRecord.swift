@@ -63,7 +63,7 @@ extension SandboxPointer {
         let moves = movesText(since: start.moves)
         // Just after a move, "0 chunks moved" would read as if that move had failed.
         let followsMove = cluster.migrations.history.last.map { (start.time - $0.end).inSeconds < 1 } ?? false
-        if !moves.isEmpty || (batches > 0 || failed > 0) && !followsMove {
+        if !moves.isEmpty || (batches > 0 || failed > 0) && !followsMove && cluster.shards.count > 1 {
             parts.append(moves.isEmpty ? "0 chunks moved" : moves)
         }
         let partitions = partitionMoves - start.partitionMoves
