@@ -12,6 +12,8 @@ package struct LabOutline: Sendable {
         package let points: Int
         /// Titles by the ids of their verdicts.
         fileprivate var tasks: [String: String] = [:]
+        /// The ids of those that are constraints.
+        package fileprivate(set) var constraints: Set<String> = []
 
         /// The id itself if the attempt uses an edition with other tasks.
         package func title(ofTask id: String) -> String { tasks[id] ?? id }
@@ -36,6 +38,8 @@ package struct LabOutline: Sendable {
                 }
             }
             for constraint in lab.builtInConstraints(of: step) { outline.tasks[constraint.id] = constraint.title }
+            let own = zip(1..., step.checks).filter { $1.isConstraint }.map { "check-\($0.0)" }
+            outline.constraints = Set(own + lab.builtInConstraints(of: step).map(\.id))
             return outline
         }
     }

@@ -43,6 +43,12 @@ struct LearnerRow {
         var isFinished: Bool { status.endedSteps >= outline.steps.count }
         var lastSeen: Int64 { status.lastInput ?? stored.attempt.began }
 
+        /// The title of the first broken constraint, unless the step has ended.
+        var brokenConstraint: String? {
+            guard let step = outline.currentStep(of: status), !status.currentStep.hasEnded else { return nil }
+            return status.openTasks?.first(where: step.constraints.contains).map(step.title(ofTask:))
+        }
+
         /// The title of the first open task; nil if there is none, or it is not known.
         var openTask: String? { status.openTasks?.first.flatMap { outline.currentStep(of: status)?.title(ofTask: $0) } }
     }

@@ -112,6 +112,7 @@ struct LearnerTable {
         return switch row.state {
         case .asking: Self.pill("bad", "? \(time)", "asks for help, \(effort)")
         case .stuck: Self.pill("warn", "! \(time)", "stuck, \(effort)")
+        case .working where work.brokenConstraint != nil: Self.pill("warn", "! \(time)", "constraint broken, \(effort)")
         case .outOfTime: Self.pill("paused", time, "out of time, \(effort)")
         default:
             row.isPresent ? Self.pill("on", time, "working, \(effort)") : Self.pill("paused", time, "away, \(effort)")
@@ -127,10 +128,11 @@ struct LearnerTable {
     private func task(_ row: LearnerRow) -> Markup {
         guard let work = row.work, !work.isFinished else { return "<td></td>" }
         if work.status.isDoneUnchecked { return "<td class=\"open-task\"><span>done, not checked</span></td>" }
-        guard let title = work.openTask else { return "<td></td>" }
+        guard let title = work.brokenConstraint ?? work.openTask else { return "<td></td>" }
         let prose = ProseMarkup(board.lab)
         let text = prose.title(title, allowsLinks: false)
-        return "<td class=\"open-task\" title=\"\(prose.plain(title))\"><span>\(text)</span></td>"
+        let label: Markup? = work.brokenConstraint.map { _ in #"<b class="error">Constraint broken:</b> "# }
+        return "<td class=\"open-task\" title=\"\(prose.plain(title))\"><span>\(label)\(text)</span></td>"
     }
 
     private func remarks(_ row: LearnerRow) -> [String] {
