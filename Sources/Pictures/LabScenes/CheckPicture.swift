@@ -29,6 +29,7 @@ package struct CheckPicture: Sendable {
         let recorder = PlaybackRecorder(frames, goals: nil) { _ in false }
         let meter = WorkMeter(limit: MomentFinder.workLimit)
         var best: (weight: Double, moment: DecidingMoment)?
+        var worst = WorstMoment(on: stage, missing: stage.goals.first)
         var next = run.start
         let end = session.replay(run) { begin in
             WaitSampler(from: max(next, begin)) { sandbox in
@@ -37,14 +38,16 @@ package struct CheckPicture: Sendable {
                     let weight = meter.measure({ session.weight(of: sandbox, in: run) }),
                     weight > best?.weight ?? -.infinity
                 {
-                    best = (weight, DecidingMoment(sandbox: CopyOnWrite(sandbox)))
+                    best = (weight, DecidingMoment(sandbox: CopyOnWrite(sandbox), isNamed: true))
                 }
+                if run.hasFailed, best == nil { worst.note(sandbox) }
                 next = sandbox.now + interval
                 return next
             }
         }
         guard let end else { return nil }
-        let moment = best?.moment ?? DecidingMoment(sandbox: CopyOnWrite(end))
+        if run.hasFailed { worst.note(end) }
+        let moment = best?.moment ?? worst.moment ?? DecidingMoment(sandbox: CopyOnWrite(end))
         let elapsed = (moment.seconds - run.start.inSeconds).rounded()
         let time =
             span - elapsed < 1

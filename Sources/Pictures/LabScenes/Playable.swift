@@ -33,7 +33,7 @@ package struct Playable: Sendable {
     package let settled: [Int]
     /// An instant try shows its result first, and so does one whose playback the learner has been shown before.
     package let isOnlyOffered: Bool
-    /// Nil unless the input is a try whose `when` came true.
+    /// Nil unless the input is a try whose `when` came true, or that has failed visibly.
     package let decidingMoment: DecidingMoment?
 
     package var isTry: Bool { if case .input(.runTry, _, _) = source { true } else { false } }
@@ -54,7 +54,8 @@ package struct Playable: Sendable {
         var forkStart = 0.0
         let isInstant: Bool = before.step.controls?.isInstant == true
         let finder = MomentFinder(for: input, in: before)
-        let plays = input.runsCode && before.step.showsScene && !(isInstant && input.isTry) && finder == nil
+        let hasCondition = finder?.hasCondition ?? false
+        let plays = input.runsCode && before.step.showsScene && !(isInstant && input.isTry) && !hasCondition
         let firstRun: FirstRun? = plays ? mayRecord.map { FirstRun(of: input, in: before, while: $0) } : nil
         var spectator = Spectator(observesTime: false) { moment, sandbox in
             if moment == .forkBegan { forkStart = sandbox.now.inSeconds }
@@ -62,8 +63,11 @@ package struct Playable: Sendable {
                 forks.append(Run(fork: forks.count, seconds: sandbox.now.inSeconds - forkStart))
             }
         }
-        if let firstRun { spectator.sampler = { firstRun.sampler(from: $0, to: $1) } }
-        if let finder { spectator.sampler = { begin, _ in finder.sampler(from: begin) } }
+        if firstRun != nil || finder != nil {
+            spectator.sampler = { begin, end in
+                WaitSampler.combining([firstRun?.sampler(from: begin, to: end), finder?.sampler(from: begin)])
+            }
+        }
         let effects = session.handle(input, clock: clock, spectator: spectator)
         let seconds = session.state.now.inSeconds - before.startState(of: input).now.inSeconds
         let runs = (seconds >= minSeconds ? [Run(fork: nil, seconds: seconds)] : []) + forks
@@ -74,9 +78,8 @@ package struct Playable: Sendable {
             return (effects, nil)
         }
         // A try that fails is undone too, and the sandbox is that of the try before it.
-        if input.isTry, !effects.contains(where: { if case .tried = $0 { true } else { false } }) {
-            return (effects, nil)
-        }
+        let verdicts = effects.compactMap { if case .tried(_, let verdicts) = $0 { verdicts } else { nil } }.first
+        if input.isTry, verdicts == nil { return (effects, nil) }
         if effects.last?.exerciseResult?.hasError == true { return (effects, nil) }
         let settled: [Int] = effects.compactMap { if case .settled(let result) = $0 { result.quiz } else { nil } }
         let isOnlyOffered: Bool = effects.contains {
@@ -89,7 +92,8 @@ package struct Playable: Sendable {
             Playable(
                 number: number, runs: runs, before: before,
                 source: .input(input, after: CopyOnWrite(session.state.sandbox), recorded),
-                settled: settled, isOnlyOffered: isOnlyOffered, decidingMoment: finder?.moment)
+                settled: settled, isOnlyOffered: isOnlyOffered,
+                decidingMoment: finder?.moment(given: verdicts ?? [], in: session))
         )
     }
 

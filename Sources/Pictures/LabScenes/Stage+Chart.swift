@@ -16,7 +16,8 @@ extension Stage {
         let earlier = commands.prefix { $0.time < playback.start - 1 }
         data.marks += earlier.suffix(Self.maxEarlierCommands).map { mark in
             let detail = "At \(ChartAxis.clock(mark.time)): \(mark.detail)"
-            return ChartData.Mark(time: playback.start, text: mark.text + " (earlier)", kind: .command, detail: detail)
+            return ChartData.Mark(
+                time: playback.start - 1, text: mark.text + " (earlier)", kind: .command, detail: detail)
         }
         data.marks += commands.dropFirst(earlier.count)
         let end = playback.start + max((playback.end - playback.start).rounded(.up), 1)
@@ -38,7 +39,7 @@ extension Stage {
         data.unit = level.unit
         let goal = goals.first { $0.measure != nil && $0.measure == level.measure }
         data.goal =
-            goal.map { ChartData.Goal($0.limit, side: $0.isMinimum ? .atLeast : .atMost) }
+            goal.map { Self.line(of: $0, last: level.value) }
             ?? level.alertBound.map { ChartData.Goal($0, side: nil, name: "alert") }
         // Without a goal, nothing else would show when the scene was red.
         if goal == nil {
@@ -52,5 +53,11 @@ extension Stage {
             }
         }
         return data
+    }
+
+    /// A goal that is met although the last value misses it is about something else, such as a peak. Nothing is red then.
+    private static func line(of goal: SceneGoal, last: Double) -> ChartData.Goal {
+        let line = ChartData.Goal(goal.limit, side: goal.isMinimum ? .atLeast : .atMost)
+        return goal.isMet && line.isMissed(by: last) ? ChartData.Goal(goal.limit, side: nil) : line
     }
 }

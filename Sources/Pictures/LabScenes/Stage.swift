@@ -21,7 +21,8 @@ package struct Stage: Sendable {
     private(set) var isCheck: Bool = false
 
     private let hiddenMethods: [String]
-    private var hasTries: Bool
+    private let headlineNames: Set<String>
+    private let isDemo: Bool
     private var handles: [SceneHandle]
     /// The scene of the sandbox as it is now.
     private let present: any Scene
@@ -42,7 +43,8 @@ package struct Stage: Sendable {
         inputCount = session.journal.lines.count
         actions = session.actions.filter { $0.step == session.stepNumber }
         hiddenMethods = session.hiddenMethods
-        hasTries = session.step.controls != nil
+        headlineNames = session.plan.lab.path.isEmpty ? [Headline.linkName] : session.linkedHeadlines
+        isDemo = session.plan.mode == .demo
         handles = view.isStepScene ? session.handles : []
     }
 
@@ -63,7 +65,6 @@ package struct Stage: Sendable {
         stage.focus.start = run.start
         stage.scene = kind.init(showing: session.state.sandbox, focus: stage.focus)
         stage.isCheck = true
-        stage.hasTries = false
         stage.handles = []
         return stage
     }
@@ -96,8 +97,11 @@ package struct Stage: Sendable {
         options.goals = goals
         options.handles = handles
         options.present = present
-        // On a phone, the tasks and the tries are out of view.
-        options.showsGoalFigures = !(hasTries && options.isInteractive && options.layout == .wide)
+        if options.isOnStage {
+            // On a phone, the tasks are out of view. A projector has the same layout.
+            options.showsGoalFigures = options.layout == .narrow && !isDemo
+            options.headlineNames = headlineNames
+        }
         options.hiddenMethods = hiddenMethods
         return options
     }
@@ -125,6 +129,20 @@ extension Stage {
             focus.start = showsSetup ? sandbox.start : session.stepStartSandbox.now
             focus.showsOnlySymptoms = session.hidesCase && !revealsCase
         }
+    }
+}
+
+extension Session {
+    /// The headlines that the step's cards link to. Each page needs them, so the texts are not parsed.
+    fileprivate var linkedHeadlines: Set<String> {
+        let texts = (stepNumber == 1 ? plan.lab.intro.proseTexts : []) + step.proseTexts
+        let brackets = texts.flatMap { $0.markdown.utf8.split(separator: UInt8(ascii: "(")) }
+        let links = brackets.filter { $0.starts(with: "scene:".utf8) || $0.starts(with: LinkTarget.watchScheme.utf8) }
+        let names = links.flatMap { link -> [String] in
+            let target = LinkTarget(String(decoding: link.prefix { $0 != UInt8(ascii: ")") }, as: UTF8.self), in: "")
+            return if case .scene(let names) = target { names } else { [] }
+        }
+        return Set(names.filter { $0.split(separator: "/").first == Headline.linkName[...] })
     }
 }
 

@@ -11,6 +11,16 @@ package final class WaitSampler {
         self.sample = sample
     }
 
+    /// One sampler that calls each of the others when it is due; nil if there are none.
+    package static func combining(_ samplers: [WaitSampler?]) -> WaitSampler? {
+        let all = samplers.compactMap(\.self)
+        guard all.count > 1, let first = all.map(\.nextTime).min() else { return all.first }
+        return WaitSampler(from: first) { sandbox in
+            for sampler in all { sampler.sample(sandbox, through: sandbox.now) }
+            return all.map(\.nextTime).min()
+        }
+    }
+
     /// Takes the samples that are due up to `time`. The sandbox has handled all events up to then, and no later one.
     func sample(_ sandbox: Sandbox, through time: Micros) {
         // This work must not count against the input's limit.

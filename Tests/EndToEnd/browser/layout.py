@@ -110,3 +110,26 @@ def out_of_view(person: Person) -> list[str]:
     ):
         hidden.append("a part of the page")
     return hidden
+
+
+def clutter(person: Person) -> list[str]:
+    """Finds a headline that repeats a task's figure, an empty chart of a playback, and a second primary button."""
+    return person.page.evaluate("""() => {
+        const shown = selector => [...document.querySelectorAll(selector)].filter(part => part.checkVisibility())
+        const plain = text => text.toLowerCase().replace(/\\s+/g, ' ').trim()
+        const tasks = shown('#task-list .quantity').map(task => plain(task.textContent))
+        const tiles = shown('#scene [id*=headline-]').map(tile => [...tile.querySelectorAll('text')].map(text => plain(text.textContent)))
+        const repeats = ([figure, ...label]) => tasks.some(task =>
+            task.startsWith(`${label.join(' ')}:`) || label.some(line => line.includes('goal')) && task.includes(figure)
+            || /\\d.* /.test(figure) && parseFloat(figure) > 0 && task.includes(`: ${figure} (`))
+        const hasLine = chart => [...chart.querySelectorAll('.plot-line, .dots')].some(line => line.getBBox().height > 0)
+        const empty = shown('.time-chart').filter(chart => chart.offsetHeight > 50 && !hasLine(chart) && !chart.querySelector('.missed'))
+        const accent = getComputedStyle(document.querySelector('#caption')).getPropertyValue('--accent')
+        const blue = Object.assign(new Option().style, { color: accent }).color
+        const primary = shown('#content :is(button, .button)').filter(button => getComputedStyle(button).backgroundColor === blue)
+        return [
+            ...tiles.filter(repeats).map(tile => `the headline "${tile.join(' ')}" repeats a task's figure`),
+            ...empty.map(() => 'the chart of the playback is empty'),
+            ...primary.length > 1 ? [`several buttons are primary: ${primary.map(button => button.textContent).join(', ')}`] : [],
+        ]
+    }""")

@@ -35,7 +35,7 @@ def test_every_page(browser, site, assert_accessible):
     assert_accessible(person, "A lab after a wait", PHONE)
     person.type("db.orders.fnid()")
     assert_accessible(person, "An error in the shell", PHONE)
-    person.press("Try on a copy")
+    person.try_on_copy()
     assert_accessible(person, "A copy of the sandbox", PHONE)
     person.press("Back to your sandbox")
     person.type("cluster.tiers()")

@@ -283,7 +283,7 @@ def test_a_refused_prediction_is_sent_once(start):
 
 def test_tasks_follow_a_copy(start):
     person = start(reduced_motion="no-preference")
-    person.press("Try on a copy")
+    person.try_on_copy()
     person.type("db.items.insertMany([{}, {}])")
     assert "2 items" in person.page.locator("#task-check-1").inner_text()
     person.press("Back to your sandbox")

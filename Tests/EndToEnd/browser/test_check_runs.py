@@ -69,13 +69,24 @@ def play(program, lab, *lines):
 def test_the_stage_has_the_figures_of_the_verdict(checked, assert_accessible):
     person = checked()
     page = person.page
-    expect(page.locator("#check-run p")).to_have_text("What the check saw, on a copy, 10 s into the rush")
+    expect(page.locator("#check-run p")).to_have_text("This test fails · 10 s into the rush")
     verdict = re.search(r"rush: ([\d,]+) ms", page.locator(".quantity").inner_text())[1]
     drawn = re.search(r"p95 ([\d.]+) s", page.locator("#s-clients-pages").text_content())[1]
     assert float(drawn) == pytest.approx(int(verdict.replace(",", "")) / 1000, abs=0.05)
-    assert f"{verdict} ms" in page.locator("#scene").text_content()
+    assert f"{verdict} ms" not in page.locator("#scene").text_content(), "The task has this figure."
     expect(page.locator(".part-menu:visible")).to_have_count(0)
     assert_accessible(person, "A check's run")
+
+
+def test_a_chart_that_changes_is_large(checked):
+    person = checked(width=1366, height=768)
+    person.page.locator(".time-chart.large").wait_for()
+    assert not out_of_view(person) + unreadable(person)
+    plot, stage = (person.page.locator(part).bounding_box() for part in ("#timeline .plot", "#scene"))
+    assert plot["height"] >= 100
+    assert person.page.locator(".time-chart").bounding_box()["width"] == pytest.approx(stage["width"], abs=2)
+    resize(person, 1093, 520)
+    assert not person.page.locator("#timeline .plot-line").is_visible(), "A low window has only the slider."
 
 
 def test_playing_and_leaving_the_run(checked):
@@ -104,7 +115,7 @@ def test_fast_clicks_all_count_and_only_the_last_is_previewed(checked):
     with person.slow_network():
         link(person, "Add a worker to db").click(click_count=3)
         link(person, "Remove a server from web").click(click_count=2)
-    expect(page.locator("#check-run")).to_contain_text("Preview: this run passes")
+    expect(page.locator("#check-run")).to_contain_text("Preview: this test passes")
     assert re.findall(r"traffic\..*\)", "\n".join(person.answers)) == [
         *(f'traffic.configure("db", {{ workers: {count} }})' for count in (2, 3, 4)),
         'traffic.scale("web", 1)',
@@ -112,7 +123,7 @@ def test_fast_clicks_all_count_and_only_the_last_is_previewed(checked):
     assert len(previews) == 1
     assert "Ready to check" in person.text, "A preview passes no step."
     person.press("Check")
-    expect(page.locator("#check-run.passed p")).to_contain_text("run passes, on a copy, 10 s into the rush")
+    expect(page.locator("#check-run.passed p")).to_contain_text("This test passes · 10 s into the rush")
 
 
 def test_a_check_that_passes_at_once_shows_its_run(learner):

@@ -5,8 +5,9 @@ import json
 import pytest
 from playwright.sync_api import expect
 from support.program import Program
+from support.visitor import Visitor
 
-from .samples import serve, write_lab
+from .samples import SHARED, serve, write_lab
 
 LAB = """---
 title: The shop
@@ -100,7 +101,9 @@ def test_a_broken_constraint_opens_with_the_way_back(learner, assert_accessible,
     person.type(DELETE)
     person.type(INDEX)
     person.press("Check")
-    assert "1 of 1 done" in tasks.inner_text() and "Not passed yet" in tasks.inner_text()
+    assert "Constraint broken" in tasks.inner_text()
+    assert not tasks.locator(".task.holds").count(), "A task that earns no points has a tick."
+    assert row.locator(".title").all_inner_texts() == ["The lab's documents are kept"]
     assert person.sees(row.locator(".advice")) and LOSS in row.inner_text()
     screenshot(person, "broken-constraint")
     assert_accessible(person, "a broken constraint")
@@ -114,6 +117,20 @@ def test_a_broken_constraint_opens_with_the_way_back(learner, assert_accessible,
     person.press("Check")
     assert "Passed, 5 of 5" in tasks.inner_text()
     assert not person.faults
+
+
+def test_the_dashboard_names_a_broken_constraint(program, browser):
+    write_lab(program.folder, LAB)
+    with serve(program, *SHARED) as server:
+        learner = Visitor(server.port)
+        learner.post("/name", {"name": "Learner 1"})
+        learner.post("/labs/shop/first", {"do": "line", "line": DELETE, "n": 0})
+        staff = browser.person(server.address)
+        staff.open(server.instructor_link)
+        staff.open("/classes/1?lab=shop/first")
+        row = staff.page.locator("#learners tbody tr")
+        expect(row).to_contain_text("Constraint broken: The lab's documents are kept")
+        expect(row.locator(".tag.warn")).to_have_count(1)
 
 
 def test_a_failed_check_offers_to_start_afresh_if_the_budget_is_used(learner, assert_accessible, screenshot):

@@ -6,6 +6,7 @@ from support.browser import Person
 from support.program import Program
 from support.rotation import LONG_PERIOD, cases
 
+from .layout import clutter
 from .samples import bundled_labs, serve
 
 
@@ -98,6 +99,7 @@ def test_every_card(learner, screenshot, pytestconfig, lab):
     def look(hidden: list[str]):
         step, name = seen[-1]
         found.extend(f"Step {step}, {name}: {part} is not in view after the action." for part in hidden)
+        found.extend(f"Step {step}, {name}: {problem} after the action." for problem in clutter(person))
         if current(person) == name and person.card.locator(".line-reply").count():
             picture(step, f"{name}-reply")
 
@@ -108,6 +110,7 @@ def test_every_card(learner, screenshot, pytestconfig, lab):
                 picture(step, name)
                 if not person.sees(person.card):
                     found.append(f"Step {step}: {name} is not fully in view.")
+                found.extend(f"Step {step}, {name}: {problem}." for problem in clutter(person))
                 kind = person.card.get_attribute("data-kind")
                 if kind not in audited or pytestconfig.getoption("all"):
                     found.extend(

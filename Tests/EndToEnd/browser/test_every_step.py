@@ -5,14 +5,14 @@ from support.accessibility import findings
 from support.browser import Person
 from support.rotation import LONG_PERIOD, cases
 
-from .layout import LONG_REPLY, TEXT_PROBLEMS, out_of_view, resize, unreadable, visible_lines
+from .layout import LONG_REPLY, TEXT_PROBLEMS, clutter, out_of_view, resize, unreadable, visible_lines
 from .samples import bundled_labs
 
 SIZES = [(1366, 768), (1093, 520)]
 
 
 def layout_problems(person: Person, moment: str) -> list[str]:
-    found = [f"{part} is out of view" for part in out_of_view(person)] + unreadable(person)
+    found = [f"{part} is out of view" for part in out_of_view(person)] + unreadable(person) + clutter(person)
     if moment == "reply" and (lines := visible_lines(person)) < 5:
         found.append(f"only {lines} lines of the reply are in view")
     if moment == "try" and not person.sees(person.page.locator("#tries .current")):

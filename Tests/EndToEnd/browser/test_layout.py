@@ -53,22 +53,18 @@ def test_many_tasks(browser, program, tmp_path):
 
 
 def test_scene_fills_its_panel(learner):
-    """A learner can see a drawing that uses its panel, with each headline once, in small and large windows."""
+    """A learner can see a drawing that uses its panel, in small and large windows."""
     person = learner()
     person.open(PATH)
     person.type('sh.shardCollection("shard_test.test_coll", { _id: 1 }); db.test_coll.insertOne({}).acknowledged')
     scene = person.page.locator("#scene > svg")
-    for width, height, has_footer in ((1366, 768, True), (1366, 560, False), (1920, 1080, True)):
-        person.page.set_viewport_size({"width": width, "height": height})
-        person.page.locator("#scene > " + ("[data-footer]" if has_footer else ":not([data-footer])")).wait_for()
+    for width, height in ((1366, 768), (1366, 560), (1920, 1080)):
+        resize(person, width, height)
         share = scene.evaluate("""svg => {
             const { width, height } = svg.viewBox.baseVal
             return width * height * svg.getScreenCTM().a ** 2 / (svg.clientWidth * svg.clientHeight)
         }""")
         assert share > 0.8, f"The scene fills {share:.0%} of its panel at {width} x {height}."
-        figure = scene.locator(".footer text").first.text_content()
-        headlines = scene.locator("text[data-part~=figures]:visible, [data-part~=figures] text:visible")
-        assert headlines.all_text_contents().count(figure) == 1
         assert scene.evaluate(TEXT_PROBLEMS) == []
 
 
@@ -108,7 +104,6 @@ def test_a_low_window_takes_turns(learner):
     assert person.button("+1 min").is_hidden()
     person.page.locator("#caption").click()
     assert person.sees(person.button("+1 min"))
-    assert person.page.locator("#scene .footer").is_visible()
     assert not out_of_view(person) + unreadable(person)
     person.field("Command").click()
     assert visible_lines(person) >= 5

@@ -59,7 +59,7 @@ def test_a_try_shows_its_deciding_moment(start, has_scripts):
     person.page.get_by_role("link", name="Show the end").click()
     person.page.get_by_role("link", name=f"Show {time}").wait_for()
     assert (drawn(person), seconds(person) - begin) == (30, 30)
-    assert f"at {time}. The shell is at its end, {person.clock}." in text
+    assert f"at {time} of {person.clock}." in text
 
 
 @pytest.mark.parametrize("has_scripts", [True, False])

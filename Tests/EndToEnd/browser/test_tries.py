@@ -313,7 +313,7 @@ def test_playbacks_last_as_long_as_something_happens(start):
 def test_on_a_copy(start):
     person = start(width=320, color_scheme="dark", reduced_motion="reduce")
     person.press("Order")
-    person.press("Try on a copy")
+    person.try_on_copy()
     person.type(":try count=6")
     person.wait_for_scene()
     assert "$12" in person.page.locator("#try-2").inner_text()

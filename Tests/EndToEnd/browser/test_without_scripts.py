@@ -8,7 +8,7 @@ def test_inputs_work_through_plain_forms(learner):
     person = learner(java_script_enabled=False)
     person.open(PATH)
 
-    person.press("Try on a copy")
+    person.try_on_copy()
     person.type("db.tried.insertOne({ _id: 1 })")
     assert "acknowledged" in person.text, "A command on the copy is not answered."
     person.press("Back to your sandbox")

@@ -194,6 +194,10 @@ class Person:
         button.click()
         self.wait()
 
+    def try_on_copy(self) -> None:
+        self.page.locator("#menu > summary").click()
+        self.press("Try on a copy")
+
     def type(self, command: str) -> None:
         """Runs a command in the shell."""
         self.field("Command").fill(command)

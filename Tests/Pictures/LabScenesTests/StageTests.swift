@@ -91,6 +91,20 @@ extension Session {
         #expect(Playable.capture(.command("wait('1m')"), in: &session).playable == nil)
     }
 
+    @Test(arguments: [
+        ("Look.", SceneLayout.wide, [String]()), ("Look.", .narrow, ["shards"]),
+        ("[Look](scene:router,figures/asked).", .wide, ["Shards asked"]), ("[Look](scene:figures/cost).", .wide, []),
+    ])
+    func theStageHasOnlyHeadlinesThatNoTaskInViewHas(card: String, layout: SceneLayout, labels: [String]) throws {
+        let setup = #"sh.shardCollection("shop.items", { n: 1 }); db.items.insertOne({ n: 1 })"#
+        var session = try session(step: "scene: shards", shell(setup, "setup") + card + "\n\n" + threeShards)
+        _ = session.handle(.command("db.items.find({ n: 1 }).toArray()"))
+        var options = RenderOptions(layout: layout)
+        options.isOnStage = true
+        let texts = session.stage.rendered(options).texts.map(\.text)
+        #expect(["shards", "Shards asked"].filter(texts.contains) == labels)
+    }
+
     @Test func aQuantityBecomesAGoalOfTheStepsOwnSceneOnly() throws {
         let session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
         #expect(session.stage.rendered().texts.map(\.text).contains("goal: at least 3"))

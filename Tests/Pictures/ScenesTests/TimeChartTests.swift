@@ -1,3 +1,4 @@
+import BSON
 import LabViews
 import Testing
 
@@ -22,6 +23,11 @@ import Testing
         ([10, 50, 20], .atMost, "Latency: 20 ms, no longer above the goal of 30 ms since 0:00:20."),
         ([40, 30, 20], .atLeast, "Latency: 20 ms, below the goal of 30 ms since 0:00:20."),
         ([10, 50, 20], nil, "Latency: up from 10 ms to 20 ms, with a peak of 50 ms at 0:00:10."),
+        (
+            [50, 50, 10, 60], .atMost,
+            "Latency: 60 ms, above the goal of 30 ms since 0:00:30, and for 20 s before that."
+        ),
+        ([105, 0, 112, 109], nil, "Latency: up from 105 ms to 109 ms, with a low of 0 at 0:00:10."),
         ([10, 10], nil, "Latency: steady at 10 ms."), ([], .atMost, "No data yet."),
     ])
     func saysWhatHappenedAndIsRedOnlyForAMiss(values: [Double], goal: ChartData.Goal.Side?, sentence: String) {
@@ -33,6 +39,22 @@ import Testing
     @Test func aPlaybackSaysThatItsValueIsTheLastOne() {
         let chart = TimeChart(Self.data([Self.line([10, 50, 60])], goal: .atMost), size: .strip)
         #expect(chart.sentence == "Latency: 60 ms at the end, above the goal of 30 ms since 0:00:10.")
+    }
+
+    @Test(
+        arguments: [([], false), ([8, 8], false), ([20, 20.1], false), ([10, 20], true), ([50, 50], true)]
+            as [([Double], Bool)])
+    func onlyAChangeOrAMissIsWorthAChart(values: [Double], hasChange: Bool) {
+        #expect(TimeChart(Self.data([Self.line(values)], goal: .atMost), size: .strip).hasChange == hasChange)
+    }
+
+    @Test(arguments: [
+        (["18 h", "24 h", "3 h"], ["3 h", "18 h", "24 h"]), (["1.25 s", "1.5 s"], ["1.25 s", "1.5 s"]),
+        (["b", "a"], ["b", "a"]),
+    ])
+    func barsInTheOrderOfTextAreSortedByTheirNumbers(given: [String], shown: [String]) {
+        let points = given.map { BSONValue.document(["x": .string($0), "y": .double(1)]) }
+        #expect(ChartData(chart: ["points": .array(points)], epochMs: 0).axis == .names(shown))
     }
 
     @Test func theTablesHavePeaksCrossingsAndMarkers() {
@@ -121,6 +143,7 @@ import Testing
     @Test(arguments: [
         (["kill a", "kill b", "kill c"], ChartData.Mark.Kind.command, 100.0, "You: kill (3\u{D7})"),
         (["shard-03 added", "shard-04 added"], .event, 175.0, "shard-03 added and 1 more"),
+        (["db down", "db up", "web down"], .event, 100.0, "db down +2"),
         (["after 3 min", "after 5 min"], .passed, 100.0, "2 passed"),
     ])
     func mergedMarkersSayWhatTheyStandFor(texts: [String], kind: ChartData.Mark.Kind, width: Double, name: String) {

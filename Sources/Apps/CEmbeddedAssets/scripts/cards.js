@@ -81,7 +81,7 @@ function showCard(card, view) {
   setButtons(fold, isFoldable ? [['fold', ('failed' in card.dataset ? 'Failed: ' : '') + title(card, true), mark(card)]] : [])
   fold.firstChild?.setAttribute('aria-expanded', view === 'reopened')
   const hasContinue = view === 'current' && awaitsContinue(card) && !showsAll && !isDemo
-  const onward = 'failed' in card.dataset ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
+  const onward = 'failed' in card.dataset || byId('constraints')?.matches('.broken') ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
   setButtons(actions, [
     ...hasContinue && (isResult(card) ? !step.order.hasLeft(card) : !viewing.isUnfinished) ? [onward] : [],
     ...'playable' in card.dataset ? [['watch', 'Watch again']] : [],

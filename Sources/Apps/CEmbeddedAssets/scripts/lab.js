@@ -16,6 +16,7 @@ import './tries.js'
 import './written.js'
 import './cards.js'
 import './stage.js'
+import './primary-button.js'
 
 // Few scenes have handles. They are hidden until their script has loaded.
 const loadHandles = () => document.querySelector('#scene .handle') && import('./handles.js')

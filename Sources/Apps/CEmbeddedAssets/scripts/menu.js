@@ -18,7 +18,7 @@ export function toggleMenu() {
 }
 
 document.addEventListener('click', (event) => {
-  for (const menu of openMenus()) if (!menu.contains(event.target)) close(menu)
+  for (const menu of openMenus()) if (!menu.contains(event.target) || event.target.matches('[value=copy]')) close(menu)
 })
 
 document.addEventListener('keydown', (event) => {

@@ -20,13 +20,12 @@ const SMALL_SCALE = 0.6
 // A wide scene without its figures.
 const BARE_BOX = '-4 -4 728 308'
 
-// A wide scene has its figures in a column, in its footer, or not at all. Other scenes have one view.
+// A wide scene can do without its figures. Other scenes have one view.
 function viewsOf(svg) {
-  const footer = svg.querySelector(':scope > .footer')?.dataset
-  const own = footer?.without ?? svg.dataset.box ?? svg.getAttribute('viewBox')
-  return [own, footer?.with, !svg.matches('.tall, .narrow') && BARE_BOX].filter(Boolean).map((box) => {
+  const own = svg.dataset.box ?? svg.getAttribute('viewBox')
+  return [own, !svg.matches('.tall, .narrow') && BARE_BOX].filter(Boolean).map((box) => {
     const [, , width, height] = box.split(' ').map(Number)
-    return { box, width, height, hasFooter: box === footer?.with, isBare: box !== own && box === BARE_BOX }
+    return { box, width, height, isBare: box !== own }
   })
 }
 
@@ -47,17 +46,15 @@ export function readableHeights(container) {
   return { least: height(views.at(-1)), whole: height(fullestView(container, views)) }
 }
 
-// Chooses the view with the largest drawing. The figures are left out only if that makes it readable.
+// The figures are left out only if that makes the drawing readable.
 function fit(container) {
   const svg = container.querySelector(':scope > .scene')
   if (!svg) return
   const views = viewsOf(svg)
   const least = leastScale(container, views)
   const scale = (view) => Math.min(container.offsetWidth / view.width, container.offsetHeight / view.height)
-  const largest = views.filter(({ isBare }) => !isBare).reduce((a, b) => (scale(b) > scale(a) ? b : a))
-  const view = [largest, views.at(-1)].find((each) => scale(each) >= least) ?? fullestView(container, views)
+  const view = views.find((each) => scale(each) >= least) ?? fullestView(container, views)
   svg.dataset.box = views[0].box
-  svg.toggleAttribute('data-footer', view.hasFooter)
   svg.toggleAttribute('data-bare', view.isBare)
   if (svg.getAttribute('viewBox') !== view.box) svg.setAttribute('viewBox', view.box)
   container.style.setProperty('--least-width', fullWindow.matches ? `${view.width * least}px` : '0px')

@@ -10,7 +10,11 @@ const MIN_LOG_HEIGHT = 44
 // A dashboard, a table, or a drawing below an editor: these scroll.
 const LEAST_CONTENT = 140
 // What a scene with handles leaves for the rest of the stage, a full table and a short reply.
-const BESIDE_HANDLES = 360
+const BESIDE_HANDLES = 300
+// A playback's large chart, whose plot has 100 px.
+const LARGE_CHART = 126
+// A line of a reply that a card would have to wrap.
+const LONG_LINE = /.{72}/
 // The list of a learner's inputs, on the pages for staff.
 const LEAST_HISTORY = 100
 
@@ -23,6 +27,7 @@ const heightOf = (element) => element?.getBoundingClientRect().height ?? 0
 const pixels = (element, property) => Number.parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0
 const setPixels = (property, value) => root.style.setProperty(property, `${value}px`)
 const lastEntry = () => byId('entries').lastElementChild
+const hasLargeChart = () => stage.querySelector('.time-chart.large') !== null
 const isCut = (part) => root.matches(`[data-cut~=${part}]`)
 
 // Whether the learner has used the shell more recently than the stage.
@@ -35,7 +40,10 @@ function needsRoom(entry) {
   const input = entry.id.replace('exchange-', '')
   const reply = document.querySelector(`.line-reply[id$="-${input}"]`)
   if (entry.querySelector('.error')) return true
-  return reply ? reply.scrollWidth > reply.clientWidth : !document.querySelector(`.step-card[data-reply="${input}"]`)
+  if (!reply) return !document.querySelector(`.step-card[data-reply="${input}"]`)
+  const isWrapped =
+    reply.scrollHeight > reply.clientHeight && LONG_LINE.test(reply.querySelector('pre')?.textContent ?? '')
+  return isWrapped || reply.scrollWidth > reply.clientWidth
 }
 
 // The height of the log with the first lines of its last entry.
@@ -61,13 +69,13 @@ function drawingHeights(room) {
   const heights = !side.querySelector('#editors:not([data-view=scene])') && readableHeights(scene)
   if (!heights) return { least: LEAST_CONTENT, whole: LEAST_CONTENT }
   if (!scene.querySelector('.handle')) return heights
-  const fixed = Math.max(heights.least, Math.min(room - BESIDE_HANDLES, scene.offsetWidth / 2))
+  const fixed = Math.max(heights.least, Math.min(room - BESIDE_HANDLES, 0.44 * scene.offsetWidth))
   return { least: fixed, whole: fixed }
 }
 
-// Measures with nothing cut, and with the playback's row at its lowest.
+// Measures with nothing cut but the playback's chart.
 function measure() {
-  root.dataset.cut = ''
+  root.dataset.cut = 'chart'
   root.dataset.measuring = ''
   const gap = pixels(side, '--gap')
   const room = side.clientHeight - 2 * gap
@@ -77,7 +85,7 @@ function measure() {
   const prompt = byId('history') ? LEAST_HISTORY : fields.reduce((sum, field) => sum + heightOf(field), 2)
   const logs = Array.from({ length: REPLY_LINES + 2 }, (_, lines) => logHeight(lines))
   const sizes = { gap, room, resized, frame, prompt, logs, table: tableHeights(gap), ...drawingHeights(room) }
-  root.dataset.cut = 'playback'
+  root.dataset.cut = 'chart playback'
   sizes.playback = resized ? 0 : frame - (heightOf(stage) - heightOf(scene))
   delete root.dataset.measuring
   return sizes
@@ -105,11 +113,15 @@ function divide() {
   if (!showsReply) give('table', table[2])
   if (!resized) give('stage', given.stage + whole - least)
   give('table', table[2])
+  const mayHaveChart = hasPlayback && hasLargeChart() && !side.querySelector('#editors')
+  const fitsResized = resized >= frame + least + LARGE_CHART
+  const hasChart = mayHaveChart && (resized ? fitsResized : give('stage', given.stage + LARGE_CHART))
   for (const lines of [1, SHORT_LINES]) give('log', logs[lines])
   for (const height of table) give('table', height)
 
   const cuts = {
     playback: !hasPlayback,
+    chart: !hasChart,
     tries: table.length > 1 && !hasTable,
     'older-tries': table.length > 2 && given.table === table[1],
     log: entry !== null && given.log === 0 && !byId('history'),
@@ -132,6 +144,7 @@ function shape() {
     stage.dataset.state,
     'unfinished' in stage.dataset,
     root.dataset.hidden,
+    hasLargeChart(),
     byId('chart-tabs').children.length,
   ]
   return JSON.stringify([heights, state, readableHeights(scene), scene.querySelector('.handle') !== null])

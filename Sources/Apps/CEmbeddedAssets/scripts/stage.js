@@ -75,7 +75,7 @@ function showPresent() {
 
 function updateControls() {
   const isPlaying = player?.isPlaying ?? false
-  stage.dataset.state = loading || wantedCheck ? 'loading' : isPlaying ? 'playing' : isPresent ? 'now' : 'paused'
+  stage.dataset.state = loading && !loading.isSkipped || wantedCheck ? 'loading' : isPlaying ? 'playing' : isPresent ? 'now' : 'paused'
   byId('on-fork').hidden = isPresent || !isFork()
   stage.toggleAttribute('data-unfinished', viewing.isUnfinished)
   document.dispatchEvent(new Event('stage:change'))
@@ -94,7 +94,7 @@ function stop() {
   player = null
 }
 
-/** Returns whether the run's frames are there. A busy server refuses an automatic request. */
+/** Returns whether the run's frames are there to be shown. A busy server refuses an automatic request. */
 async function load(number, isAutomatic) {
   stop()
   run = number
@@ -109,7 +109,7 @@ async function load(number, isAutomatic) {
   const playback = await loadPlayback(address, request.signal).catch(() => null)
   clearTimeout(hold)
   if (loading !== request) return false
-  if (isNarrow !== narrowWindow.matches) return load(number, isAutomatic)
+  if (isNarrow !== narrowWindow.matches) return !request.isSkipped && load(number, isAutomatic)
   loading = null
   if (!playback?.frames) {
     const isOffered = isAutomatic && playback?.status === 503
@@ -124,7 +124,8 @@ async function load(number, isAutomatic) {
   player = new Player(playback, { show, changed: updateControls, ended })
   player.rest()
   byId('timeline').replaceChildren(player.chart)
-  return true
+  if (request.isSkipped) showPresent()
+  return !request.isSkipped
 }
 
 /** The end of a fork or an incident stays on the stage, since the sandbox itself shows nothing of it. */
@@ -262,7 +263,8 @@ export async function watchAgain() {
 
 export function skipToEnd() {
   viewing.isUnfinished = false
-  if (loading) stop()
+  // Its chart is still wanted.
+  if (loading) loading.isSkipped = true
   if (player && isFork()) player.seek(player.last)
   else showPresent()
 }

@@ -8,6 +8,14 @@ const valuesOf = (controls) => [...controls.querySelectorAll('input')].map((fiel
 
 const timeOfDay = (minutes) => [Math.floor(minutes / 60), minutes % 60].map((n) => `${n}`.padStart(2, '0')).join(':')
 
+const isChanged = (field) => field.type === 'range' ? Number(field.value) !== Number(field.defaultValue) : field.checked !== field.defaultChecked
+
+// The page says so while controls that wait for their button differ from the run that it shows.
+function markUntried() {
+  const isUntried = [...document.querySelectorAll('#controls:enabled:not([data-instant]) input')].some(isChanged)
+  document.documentElement.toggleAttribute('data-untried', isUntried)
+}
+
 function showValues(controls) {
   for (const slider of controls.querySelectorAll('.slider')) {
     const [range, field] = slider.querySelectorAll('input')
@@ -73,6 +81,7 @@ function update() {
     for (const { field, ...state } of pending ?? edited) Object.assign(field, state)
     showValues(controls)
   }
+  markUntried()
 }
 
 function showCurrentTry() {
@@ -85,6 +94,7 @@ function showCurrentTry() {
 document.addEventListener('input', ({ target }) => {
   const controls = target.closest('[data-settings]')
   if (controls) showValues(controls)
+  markUntried()
   if (controls?.matches('.lab-form')) edited = valuesOf(controls)
   if (controls && 'instant' in controls.dataset && target.type !== 'text') schedule(controls, target)
 })

@@ -1,5 +1,7 @@
+package import LabFormat
+
 /// Finds the end of a text's first sentence, which the period of an abbreviation or an ordinal number is not.
-enum FirstSentence {
+package enum FirstSentence {
     private static let abbreviations = Set(
         "approx aprox bspw bzgl bzw ca cf ej esp evtl ex excl ggf incl inkl nr p resp sog vgl vs zzgl".split(
             separator: " "))
@@ -19,6 +21,22 @@ enum FirstSentence {
             endsSentence(words[index], after: index > 0 ? words[index - 1] : "", before: words[index + 1])
         }
         return words[...(last ?? words.count - 1)].joined(separator: " ")
+    }
+
+    /// The first sentence and the rest. Emphasis, code or a link in which the sentence ends stays whole.
+    package static func split(_ texts: [ProseText]) -> (first: [ProseText], rest: [ProseText]) {
+        guard let sentence = of(texts.plainText), texts.plainText.hasPrefix(sentence) else { return (texts, []) }
+        var first: [ProseText] = []
+        var rest = texts[...]
+        while case let missing = sentence.count - first.plainText.count, missing > 0, let text = rest.popFirst() {
+            if case .text(let literal) = text, literal.count > missing {
+                return (
+                    first + [.text(String(literal.prefix(missing)))], [.text(String(literal.dropFirst(missing)))] + rest
+                )
+            }
+            first.append(text)
+        }
+        return (first, Array(rest))
     }
 
     private static func endsSentence(_ word: Substring, after previous: Substring, before next: Substring) -> Bool {

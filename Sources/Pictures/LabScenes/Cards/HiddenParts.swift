@@ -40,6 +40,9 @@ package struct HiddenParts {
     package func names(on card: Card) -> [String] {
         guard !names.isEmpty else { return [] }
         var introduced = card.sceneNames + (card.tasks + card.goals).map { "task-" + $0 }
+        if card.sceneNames.contains(where: { $0.hasPrefix(Headline.linkName + "/") }) {
+            introduced.append(Headline.linkName)
+        }
         let isTry = if case .controls = card.action { true } else { false }
         if isTry || card.commands.contains(where: { $0.text(entered: [:]).callsWait }) {
             introduced.append(Reveal.clock.rawValue)

@@ -26,21 +26,15 @@ extension ChartData {
         // If any x value is a string, all of them are treated as names.
         let isStacked = chart["type"]?.string == "stacked"
         let isNamed = isStacked || points.contains { $0.document?["x"]?.string != nil }
-        var names: [String] = []
-        var places: [String: Int] = [:]
+        let names = isNamed ? Self.names(of: points) : []
+        let places = Dictionary(zip(names, 0...)) { first, _ in first }
         var isTime = false
         var lines = NamedPoints()
         for point in points {
             guard case .document(let fields) = point, let y = fields["y"]?.double, let x = fields["x"] else { continue }
             let place: Double
             if isNamed {
-                let name = Self.name(x)
-                let index = places[name] ?? names.count
-                if index == names.count {
-                    names.append(name)
-                    places[name] = index
-                }
-                place = Double(index)
+                place = Double(places[Self.name(x)] ?? 0)
             } else if case .date(let ms) = x {
                 isTime = true
                 place = (Double(ms) - Double(epochMs)) / 1_000
@@ -58,6 +52,27 @@ extension ChartData {
         self.isStacked = isStacked
         goal = chart["goal"]?.double.flatMap { ChartScale.holds($0) ? Goal($0, side: nil) : nil }
         if chart["unit"] != nil || chart["metric"] != nil { unit = String(yTitle.unicodeScalars.prefix(20)) }
+    }
+
+    /// In the order of the points. If that is the order of text, numbers count by their values: 3 h, 18 h, 24 h.
+    private static func names(of points: [BSONValue]) -> [String] {
+        var seen: Set<String> = []
+        let drawn = points.compactMap(\.document).filter { $0["y"]?.double != nil }
+        let names = drawn.compactMap { $0["x"].map(name) }.filter { seen.insert($0).inserted }
+        guard names == names.sorted() else { return names }
+        return names.map { (name: $0, key: paddingNumbers(in: $0)) }.sorted { $0.key < $1.key }.map(\.name)
+    }
+
+    private static func paddingNumbers(in name: String) -> String {
+        var padded = ""
+        var rest = name.prefix(120)
+        while let first = rest.first {
+            let run = rest.prefix { $0.isNumber == first.isNumber }
+            if first.isNumber, padded.last != "." { padded += String(repeating: "0", count: max(12 - run.count, 0)) }
+            padded += run
+            rest = rest.dropFirst(run.count)
+        }
+        return padded
     }
 
     private static func name(_ value: BSONValue) -> String {

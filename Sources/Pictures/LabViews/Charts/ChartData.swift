@@ -146,8 +146,8 @@ package struct ChartData: Sendable, Hashable {
     static let maxSeries = 20
     package static let colourCount: Int = 8
 
-    /// The colour of a series that is no shard, by the order of first use. The first shards' colours come last.
-    package static func colour(ofSeries rank: Int) -> Int { [5, 7, 6, 4, 3, 2, 1, 0][rank % colourCount] }
+    /// The colour of a series that is no shard, by the order of first use. The darkest colours come last.
+    package static func colour(ofSeries rank: Int) -> Int { [5, 7, 3, 1, 0, 2, 6, 4][rank % colourCount] }
 
     /// The chart as it is shown: its first series, with names of bounded length.
     package var limited: ChartData {

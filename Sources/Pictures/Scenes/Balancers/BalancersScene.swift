@@ -26,8 +26,6 @@ package struct BalancersScene: Scene {
 
     package var extraParts: [String] { TrafficSnapshot.figures }
 
-    package var extents: [Scale: Double] { [.failures: Double(heap.total)] }
-
     package func draw(on canvas: Canvas, target: Self?) {
         guard !traffic.services.isEmpty || !planned.isEmpty else {
             return canvas.placeholder("There are no servers yet. traffic.service creates some.")

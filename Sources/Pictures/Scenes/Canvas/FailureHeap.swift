@@ -12,7 +12,6 @@ struct FailureHeap: Equatable {
     let reasons: [Reason]
 
     private static let maxRows = 8
-    private static let maxDots = maxRows * (maxRows + 1) / 2
 
     /// Reasons with the same words are added up.
     init(_ all: [Reason]) {
@@ -37,18 +36,16 @@ struct FailureHeap: Equatable {
     func draw(on canvas: Canvas, at origin: Point) {
         guard total > 0 else { return }
         guard !canvas.isNarrow else { return drawLine(on: canvas, at: origin.moved(0, -7)) }
-        // A heap that meets the goal stays small.
-        let needed = max(Double(total), min(6 * (canvas.goal(for: "failed")?.limit ?? 0), 1e9))
-        let unit = Self.unit(for: Int(canvas.extent(of: .failures, needed: needed)), cells: Self.maxDots)
+        // All heaps share one scale, on which both 50 and 2,500 failures have room.
+        let dots = Int((Double(total) / 2).squareRoot().rounded(.up))
         canvas.group("heap") {
-            for (index, place) in Self.places((total + unit - 1) / unit).enumerated() {
+            for (index, place) in Self.places(dots).enumerated() {
                 canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")
             }
-            var lines = reasons.prefix(unit > 1 ? 2 : 3).map { ("\(Figure.whole($0.count)) \($0.words)", Ink.failure) }
-            if unit > 1 { lines.append(("1 dot = \(Figure.whole(unit)) requests", .dim)) }
-            for (row, (text, ink)) in lines.enumerated() {
+            let lines = reasons.prefix(3).map { "\(Figure.whole($0.count)) \($0.words)" }
+            for (row, text) in lines.enumerated() {
                 let point = origin.moved(96, Double(row - lines.count) * 15.5 + 9)
-                canvas.text(text, at: point, .small, ink, maxWidth: 164, key: "line-\(row)")
+                canvas.text(text, at: point, .small, .failure, maxWidth: 164, key: "line-\(row)")
             }
         }
     }

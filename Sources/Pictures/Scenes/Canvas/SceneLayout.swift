@@ -13,9 +13,5 @@ package enum SceneLayout: String, Sendable, CaseIterable {
     /// The drawing and the headlines, with a margin.
     var viewBox: Rect { pick(Rect(-4, -4, 888, 308), narrow: Rect(-4, -4, 360, 292)) }
 
-    /// In a tall panel, the page shows a wide scene's headlines here instead, which lets it enlarge the drawing.
-    static let footer = Rect(0, 307, 720, 44)
-    static let viewBoxWithFooter = Rect(0, 0, footer.maxX, footer.maxY).inset(-4, -4)
-
     func pick<Value>(_ wide: Value, narrow: Value) -> Value { self == .wide ? wide : narrow }
 }

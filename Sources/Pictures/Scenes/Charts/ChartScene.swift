@@ -43,6 +43,9 @@ package struct ChartScene: Scene {
             data, size: .stage, axis: testStart.map { ChartAxis(axis.start...axis.end, labels: .minutes(since: $0)) })
     }
 
+    /// What the chart shows, for its Table; nil for stacked bars.
+    package var sentence: String? { data.isStacked ? nil : chart.sentence }
+
     package var caption: String {
         var sentences = [data.limited.title]
         let maxSeries = data.isStacked ? ChartData.colourCount : data.limited.lines.count

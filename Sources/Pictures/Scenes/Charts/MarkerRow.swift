@@ -16,9 +16,13 @@ struct MarkerRow {
             var texts = (isCommand ? [.max, 2, 1] : [.max]).map { Self.list(marks, maxWords: $0) }
             if marks.count > 1 {
                 let kind = marks[0].kind
-                let noun = [.passed, .failed].contains(kind) ? kind.rawValue : "events"
-                texts.append("\(marks[0].text) and \(marks.count - 1) more")
-                texts.append("\(marks.count) \(isCommand ? "commands" : noun)")
+                let rest = marks.count - 1
+                texts.append("\(marks[0].text) and \(rest) more")
+                switch kind {
+                case .command: texts.append("\(marks.count) commands")
+                case .passed, .failed: texts.append("\(marks.count) \(kind.rawValue)")
+                case .event, .alert: texts.append("\(ChartLabel.fitting(marks[0].text, in: 80)) +\(rest)")
+                }
             }
             texts.append(ChartLabel.fitting(texts[texts.count - 1], in: 150))
             names = texts.map { isCommand ? "You: " + $0 : $0 }.map { ($0, ChartLabel.width(of: $0) + 11) }

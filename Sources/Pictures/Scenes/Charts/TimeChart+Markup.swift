@@ -28,7 +28,7 @@ extension TimeChart {
             """
         let asides = (data.unitNote.map { [$0] } ?? []) + (xNote.map { [$0] } ?? []) + notes
         let title: Markup = "\(if: size == .panel || size == .card, "<b>\(data.title)</b>")"
-        let isTold = size != .panel && !sentence.isEmpty && !data.isEmpty
+        let isTold = remark != nil && !sentence.isEmpty && !data.isEmpty
         return """
             <figure class="metric metric-\(size.rawValue)">
               \(if: size != .strip, "<figcaption>\(title)<span>\(asides.joined(separator: " \u{B7} "))</span></figcaption>")

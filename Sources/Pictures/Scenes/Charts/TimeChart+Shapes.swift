@@ -7,7 +7,7 @@ extension TimeChart {
 
     var shapes: Markup {
         let step = data.form == .bar ? data.barStep : 0
-        let rules = scale.ticks.map { "M0,\(px: y($0))H1000" as Markup }
+        let rules = (data.isEmpty ? [] : scale.ticks).map { "M0,\(px: y($0))H1000" as Markup }
         let others = data.lines.filter { line in !named.contains { $0.line.name == line.name } }
         let lines = others.map { ($0, Ink.rule) } + named.map { ($0.line, $0.ink) }
         let drawn = lines.enumerated().map { shapes(of: $1.0, ink: $1.1, index: $0, barStep: step) }

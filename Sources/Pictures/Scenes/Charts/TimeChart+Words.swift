@@ -1,4 +1,5 @@
 package import LabViews
+import Wording
 
 extension TimeChart {
     /// A stretch in which a line misses the goal. `end` is the first value that meets it again.
@@ -38,7 +39,9 @@ extension TimeChart {
         let hasPeak = !ends.contains(data.figure(peak.y))
         let lowest = highest.points.min { $0.y < $1.y } ?? first
         let dip = ends.contains(data.figure(lowest.y)) ? nil : "\(data.figure(lowest.y)) at \(axis.label(lowest.x))"
-        let extreme = hasPeak ? ", with a peak of \(top)" : dip.map { ", with a low of " + $0 }
+        let isDipLarger = min(first.y, last.y) - lowest.y > peak.y - max(first.y, last.y)
+        let low = dip.map { ", with a low of " + $0 }
+        let extreme = hasPeak && (low == nil || !isDipLarger) ? ", with a peak of \(top)" : low
         if ends[0] == ends[1] {
             return "\(data.title): \(extreme == nil ? "steady at " : "")\(ends[1])\(extreme ?? "")."
         }
@@ -54,7 +57,11 @@ extension TimeChart {
         let moment = size == .strip ? " at the end" : ""
         let subject = "\(data.title): " + (value.map { $0 + moment + ", " } ?? "")
         let limit = "the \(goal.name) of \(data.figure(goal.value))"
-        if let ongoing { return "\(subject)\(goal.missedSide) \(limit) since \(axis.label(ongoing.start))." }
+        if let ongoing {
+            let earlier = misses.filter { $0.name == ongoing.name }.reduce(0) { $0 + ($1.end ?? $1.start) - $1.start }
+            let before = earlier >= 1 ? ", and for \(Figure.span(seconds: earlier.rounded())) before that" : ""
+            return "\(subject)\(goal.missedSide) \(limit) since \(axis.label(ongoing.start))\(before)."
+        }
         guard let end = misses.compactMap(\.end).max() else { return "\(subject)never \(goal.missedSide) \(limit)." }
         return "\(subject)no longer \(goal.missedSide) \(limit) since \(axis.label(end))."
     }
@@ -82,7 +89,10 @@ extension TimeChart {
         return SceneTable("Markers", columns: ["time", "kind", "what"], rows: rows)
     }
 
-    package var tableMarkup: Markup { "\(tables.map { ReportTables.table($0.table, caption: $0.title) })" }
+    /// The sentence and the tables.
+    package var tableMarkup: Markup {
+        "\(if: !data.isEmpty, "<p>\(sentence)</p>")\(tables.map { ReportTables.table($0.table, caption: $0.title) })"
+    }
 }
 
 extension ChartData.Line {

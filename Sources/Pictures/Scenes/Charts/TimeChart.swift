@@ -38,7 +38,7 @@ package struct TimeChart: Sendable {
     var lanes: [Lane] = []
     /// Markers below the lanes.
     var verdicts: [ChartData.Mark] = []
-    /// Replaces the sentence.
+    /// Replaces the sentence, and is shown below the chart.
     var remark: String?
     /// False if a chart above has the same markers.
     package var namesMarks: Bool = true
@@ -71,6 +71,25 @@ package struct TimeChart: Sendable {
         if data.axis == .time, self.marks.count < marks.count {
             notes.append("\(marks.count - self.marks.count) earlier markers are left out.")
         }
+    }
+
+    /// Whether it has more to show than flat lines.
+    package var hasChange: Bool {
+        let isChanging = data.lines.contains { line in
+            let values = line.points.map(\.y)
+            guard let low = values.min(), let high = values.max() else { return false }
+            return high - low > (scale.high - scale.low) / 25
+        }
+        return isChanging || !misses.isEmpty
+    }
+
+    /// Only the axis and the markers.
+    package var withoutLines: TimeChart {
+        var bare = ChartData(title: data.title, axis: data.axis, lines: [])
+        bare.marks = marks.map { ChartData.Mark(time: $0.time, text: "", kind: $0.kind, end: $0.end) }
+        var chart = TimeChart(bare, size: size, axis: axis)
+        chart.remark = "The time of the playback"
+        return chart
     }
 
     /// Many events must not push out the learner's commands.

@@ -29,6 +29,8 @@ package struct LoadTestScene: Scene {
 
     package var headlines: [Headline] { [Headline(Figure.whole(Int(run?.documents ?? 0)), "Inserted documents")] }
 
+    package var showsHistory: Bool { true }
+
     package var level: Level? {
         run?.durations.last.map { Level("Batch time", $0.value, unit: "s", measure: "batchTime") }
     }

@@ -5,5 +5,5 @@ package enum Scale: Sendable, Hashable {
     case shardDocuments, totalDocuments
     /// The number of writes per log cell: while all logs agree, and while one has diverged.
     case logCell, divergedLogCell
-    case cache, nodeSize, demand, throughput, failures, examined
+    case cache, nodeSize, demand, throughput, examined
 }

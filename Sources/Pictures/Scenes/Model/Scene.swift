@@ -38,6 +38,8 @@ package protocol Scene: Sendable, Equatable {
     func textDrawing(on surface: Surface) -> [String]?
     /// The value that the time chart plots.
     var level: Level? { get }
+    /// Whether the drawing has a time axis of its own, and so shows a whole run at its end.
+    var showsHistory: Bool { get }
     /// A further value, which the chart of a check's run plots if the task's quantity marks it.
     func level(of measure: String) -> Level?
     /// The maximum value that each of the scene's scales must fit.
@@ -70,6 +72,7 @@ extension Scene {
     package var extraParts: [String] { [] }
     package var plannedParts: [String] { [] }
     package var captionIsFailure: Bool { false }
+    package var showsHistory: Bool { false }
 
     package func level(of measure: String) -> Level? { nil }
 

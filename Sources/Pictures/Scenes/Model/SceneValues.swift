@@ -24,6 +24,15 @@ package struct Headline: Sendable, Hashable {
 
     /// "Failed requests: 212"
     package var text: String { "\(label): \(figure)" }
+
+    /// What a `scene:` link calls all headlines.
+    package static let linkName: String = "figures"
+
+    /// What such a link can call this one: also `figures/` with its measure, or with a word of its label.
+    var linkNames: [String] {
+        let words = label.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+        return [Self.linkName] + (words + [measure].compactMap(\.self)).map { "\(Self.linkName)/\($0)" }
+    }
 }
 
 /// One point of the time chart.

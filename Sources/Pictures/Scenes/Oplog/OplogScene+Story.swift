@@ -6,6 +6,7 @@ import Wording
 extension OplogScene {
     package var caption: String { story.sentence }
     package var captionIsFailure: Bool { story.isFailure }
+    package var showsHistory: Bool { true }
 
     private var story: SceneEvent {
         guard let set else { return SceneEvent("There is no replica set yet.") }

@@ -33,7 +33,7 @@ struct HeadlineColumn {
         let total = entries.reduce(-Self.gap) { $0 + $1.height + Self.gap }
         var top = (Self.area.height - total) / 2
         for (index, entry) in entries.enumerated() {
-            canvas.named(["figures"]) {
+            canvas.named([Headline.linkName] + entry.content.names) {
                 canvas.group("headline-\(index)") { draw(entry, top: top, on: canvas) }
             }
             top += entry.height + Self.gap

@@ -6,24 +6,33 @@ struct HeadlineEntry {
     /// The limit of a goal; empty for a headline.
     var goal: String = ""
     var goalInk: Ink = .accent
+    /// For the spotlight.
+    var names: [String] = [Headline.linkName]
 
     /// The goals come first. One without a value leaves its place to the scene's own headlines.
-    static func all(_ headlines: [Headline], goals: [SceneGoal], showsGoals: Bool) -> [HeadlineEntry] {
+    static func all(_ headlines: [Headline], options: RenderOptions) -> [HeadlineEntry] {
         // Goals that are weighed against each other, and all met, accept the failures that remain.
-        let isSolved = goals.count > 1 && goals.allSatisfy(\.isMet)
-        let goals: [SceneGoal] = goals.filter { $0.figure != nil }
-        let measures = Set(goals.compactMap(\.measure))
+        let isSolved = options.goals.count > 1 && options.goals.allSatisfy(\.isMet)
+        let goals: [SceneGoal] = options.goals.filter { $0.figure != nil }
         let failing = Set(headlines.filter(\.isFailure).compactMap(\.measure))
-        return (showsGoals ? goals : []).map { goal in
+        let own = headlines.filter { $0.isDrawn && !goals.contains(where: $0.repeats) }.map { headline in
+            HeadlineEntry(
+                figure: headline.figure, ink: headline.isFailure && !isSolved ? .failure : .text, label: headline.label,
+                names: headline.linkNames.filter(options.headlineNames.contains))
+        }
+        return (options.showsGoalFigures ? goals : []).map { goal in
             let prefix = goal.isMet && !goal.hasZeroTarget ? "" : "goal: "
             return HeadlineEntry(
                 figure: goal.figure ?? "",
                 ink: goal.isMet ? .good : goal.measure.map(failing.contains) == true ? .failure : .warning,
                 label: goal.label, goal: (goal.isMet ? "\u{2713} " : "") + prefix + goal.limitText,
                 goalInk: goal.isMet ? .good : .accent)
-        }
-            + headlines.filter { $0.isDrawn && $0.measure.map(measures.contains) != true }.map {
-                HeadlineEntry(figure: $0.figure, ink: $0.isFailure && !isSolved ? .failure : .text, label: $0.label)
-            }
+        } + own.filter { !$0.names.isEmpty }
+    }
+}
+
+extension Headline {
+    fileprivate func repeats(_ goal: SceneGoal) -> Bool {
+        measure != nil && measure == goal.measure || label.lowercased() == goal.label.lowercased()
     }
 }

@@ -9,25 +9,9 @@ struct HeadlineRow {
 
     func draw(on canvas: Canvas) {
         for (index, cell) in Self.area.columns(min(entries.count, 2), gap: 8).enumerated() {
-            canvas.named(["figures"]) {
+            canvas.named([Headline.linkName] + entries[index].names) {
                 canvas.group("headline-\(index)") { draw(entries[index], in: cell, on: canvas) }
             }
-        }
-    }
-
-    /// Tiles that share the footer in proportion to their texts.
-    func drawFooter(on canvas: Canvas) {
-        let widths = entries.map { entry -> Double in
-            let firstLine = TextStyle.medium.width(of: entry.figure) + 5 + TextStyle.small.width(of: entry.goal)
-            return max(firstLine, TextStyle.small.width(of: entry.label)) + 29
-        }
-        var tile = SceneLayout.footer
-        let scale = (tile.width + 8) / widths.reduce(0, +)
-        for (entry, width) in zip(entries, widths) {
-            tile.width = width * scale - 8
-            canvas.rect(tile, .wash, entry.ink == .text ? .rule : entry.ink, radius: 9)
-            draw(entry, in: tile.inset(10, 4), on: canvas)
-            tile.x = tile.maxX + 8
         }
     }
 

@@ -16,8 +16,12 @@ package struct RenderOptions: Sendable, Equatable {
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
     package var handles: [SceneHandle] = []
-    /// False if the page has the figures of the goals in its table of tries.
+    /// Whether the scene stands beside its step's cards and tasks, which leave it few headlines to show.
+    package var isOnStage = false
+    /// False if the tasks are in view.
     package var showsGoalFigures = true
+    /// The headlines to draw, by their names in `scene:` links.
+    package var headlineNames: Set<String> = [Headline.linkName]
     /// The scene after the step's solution.
     @ComparedScene package var target: (any Scene)?
     /// The scene of the sandbox on which commands run, while another moment or a copy is drawn.
@@ -49,9 +53,9 @@ package struct ComparedScene: Sendable, Equatable {
 package struct RenderedScene: Sendable {
     package let parts: [Part]
     package let texts: [DrawnText]
-    /// Everything that a `scene:` link can name.
-    package let names: Set<String>
 
+    private let partNames: Set<String>
+    private let headlines: [Headline]
     private let kind: String
     private let label: String
     private let options: RenderOptions
@@ -62,7 +66,8 @@ package struct RenderedScene: Sendable {
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
         let canvas = Canvas(options)
         scene.draw(on: canvas, anyTarget: options.target)
-        let entries = HeadlineEntry.all(scene.headlines, goals: options.goals, showsGoals: options.showsGoalFigures)
+        headlines = scene.headlines
+        let entries = HeadlineEntry.all(headlines, options: options)
         ownBounds = canvas.ownBounds
         chart = canvas.fluidChart
         if !options.isThumbnail, ownBounds == nil {
@@ -73,23 +78,16 @@ package struct RenderedScene: Sendable {
         }
         parts = canvas.parts
         texts = canvas.texts
-        content = "\(canvas.markup)\(canvas.overlay)\(canvas.ownBounds == nil ? Self.footer(entries, options) : "")"
-        names = canvas.names
+        content = "\(canvas.markup)\(canvas.overlay)"
+        partNames = canvas.names
         kind = scene.kind
         // A thumbnail shows a solved step, so its caption could give an answer away.
         label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
         self.options = options
     }
 
-    private static func footer(_ entries: [HeadlineEntry], _ options: RenderOptions) -> Markup {
-        guard options.isInteractive, options.layout == .wide else { return "" }
-        let canvas = Canvas(options)
-        HeadlineRow(entries).drawFooter(on: canvas)
-        return """
-            <g class="footer" display="none" data-part="figures" data-without="\(numbers(of: options.layout.viewBox))"
-              data-with="\(numbers(of: SceneLayout.viewBoxWithFooter))">\(canvas.markup)</g>
-            """
-    }
+    /// Everything that a `scene:` link can name.
+    package var names: Set<String> { partNames.union(headlines.flatMap(\.linkNames)) }
 
     private static func numbers(of box: Rect) -> Markup {
         "\(px: box.x) \(px: box.y) \(px: box.width) \(px: box.height)"
@@ -114,7 +112,10 @@ package struct RenderedScene: Sendable {
     }
 
     private var viewBox: Rect {
-        (ownBounds ?? (options.isThumbnail ? options.layout.bounds : nil))?.inset(-4, -4) ?? options.layout.viewBox
+        // It does not depend on the headlines that there are, so that it stays the same during a playback.
+        let mayHaveHeadlines = !options.headlineNames.isEmpty || options.showsGoalFigures && !options.goals.isEmpty
+        let isBare = options.isThumbnail || !mayHaveHeadlines
+        return (ownBounds ?? (isBare ? options.layout.bounds : nil))?.inset(-4, -4) ?? options.layout.viewBox
     }
 
     private func element(style: Markup) -> Markup {

@@ -20,8 +20,6 @@ package struct PoolsScene: Scene {
         planned = Array(focus.missing(from: Self.subjects(in: sandbox)).prefix(3 - pools.clients.count))
     }
 
-    package var extents: [Scale: Double] { [.failures: Double(heap.total)] }
-
     package func draw(on canvas: Canvas, target: Self?) {
         guard !pools.clients.isEmpty || !planned.isEmpty else {
             return canvas.placeholder("There are no connection pools yet. pools.create creates one.")

@@ -4,11 +4,11 @@ import PromQL
 extension Graph {
     /// The lines with the test's events. A lane for each rule shows when it was pending and firing.
     var chart: TimeChart {
-        let drawn = lines.map { line in
+        let drawn = zip(lines, distinctNames).map { line, name in
             let points = line.values.enumerated().compactMap { step, value in
                 value.map { ChartData.Point(x: seconds(grid[step]), y: $0) }
             }
-            return ChartData.Line(name: lines.count == 1 ? ruleName ?? line.name : line.name, points: points)
+            return ChartData.Line(name: lines.count == 1 ? ruleName ?? name : name, points: points)
         }
         var data = ChartData(title: ruleName ?? "Series", axis: .time, lines: drawn)
         data.goal = threshold.map { ChartData.Goal($0, side: nil, name: "threshold") }
@@ -30,6 +30,16 @@ extension Graph {
             chart.notes.append("A rule's bar is thin while it is pending, and thick while it fires.")
         }
         return chart
+    }
+
+    /// The names of the lines without the metric and the labels that they all share.
+    private var distinctNames: [String] {
+        let parts = lines.map { $0.name.split { "{}".contains($0) }.flatMap { $0.split(separator: ", ") } }
+        let shared = parts.reduce(Set(parts.first ?? [])) { $0.intersection($1) }
+        return zip(lines, parts).map { line, parts in
+            let own = parts.filter { !shared.contains($0) }
+            return own.isEmpty || shared.isEmpty ? line.name : own.joined(separator: ", ")
+        }
     }
 
     /// A recording that begins at a round time has its first evaluation up to two steps later.

@@ -190,6 +190,8 @@ package struct RingScene: Scene {
         return headlines + [balance, Headline(Figure.span(seconds: run.seconds.rounded()), "Rebalance time")]
     }
 
+    package var showsHistory: Bool { aspect == .timeline }
+
     package var level: Level? {
         if let load { return load.level }
         if aspect == .gossip, let rumour = store.rumour {

@@ -91,7 +91,7 @@ extension ScalerLane {
         let problem = "Requests\(place(isOnly: isOnly)) \(state.run == nil ? "fail" : "are late")"
         if state.current.demand > 0.9 * capacity(of: state.current) { return "\(problem): \(balance)." }
         let cause = state.run == nil ? "many are still waiting in the queues" : "some nodes are overloaded or down"
-        return "\(problem) although the capacity is enough: \(cause)."
+        return "\(problem), because \(cause)."
     }
 
     func sentence(for action: ScalingSnapshot.Action) -> String {

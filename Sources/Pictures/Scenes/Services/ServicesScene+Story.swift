@@ -10,6 +10,8 @@ extension ServicesScene {
         var isFailure = false
         /// Whether the sentence leaves open what clients notice.
         var isCause = false
+        /// Whether its ending sounds as if all were well.
+        var endsInRecovery = false
     }
 
     package var caption: String {
@@ -42,7 +44,10 @@ extension ServicesScene {
     package func events(since earlier: Self) -> [SceneEvent] {
         let (before, now) = (earlier.findings, findings)
         let begun = now.filter { finding in !before.contains { $0.ending == finding.ending } }
-        let ended = before.filter { finding in !now.contains { $0.ending == finding.ending } }
+        let isFailing = now.contains(where: \.isFailure) || map.callers.contains(where: \.hasFailingAttempts)
+        let ended = before.filter { finding in
+            !now.contains { $0.ending == finding.ending } && !(finding.endsInRecovery && isFailing)
+        }
         let flushed = calls.filter { call in
             guard let cache = call.cache, let old = earlier.calls.first(where: { $0.name == call.name })?.cache
             else { return false }
@@ -111,7 +116,8 @@ extension ServicesScene {
             service.waitsForCalls
             ? "whose workers wait for calls" : "the oldest for \(Figure.span(seconds: service.oldestSeconds))"
         return Finding(
-            sentence: "\(waiting) are queued at \(service.name), \(detail).", ending: "\(service.name) has caught up.")
+            sentence: "\(waiting) are queued at \(service.name), \(detail).", ending: "\(service.name) has caught up.",
+            endsInRecovery: true)
     }
 
     private func errors(of caller: ServiceMapSnapshot.Caller) -> Finding? {

@@ -28,7 +28,8 @@ extension StepWalk {
         for chosen in [settings.chosen, block.controls.map(\.solution)] {
             var session = start
             settings.chosen = chosen
-            guard let moment = Playable.capture(settings.input, in: &session).playable?.decidingMoment else { continue }
+            let moment = Playable.capture(settings.input, in: &session).playable?.decidingMoment
+            guard let moment, moment.isNamed else { continue }
             stages.append(Stage(session, verdicts: session.currentVerdicts).at(moment))
         }
         let never = "`when` is never true while a try waits, with the default settings or with the `solution`."

@@ -21,10 +21,20 @@ struct LabMenu {
           <summary class="button small">Menu</summary>
           <div>
             \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"\(url: "/")\">All labs</a></li>\(accountLinks)</ul>" : labItems)
+            \(copyButton)
             <div id="keys" data-keep></div>
           </div>
         </details>
         """
+    }
+
+    private var copyButton: Markup? {
+        guard !page.isDemo, !page.isOnCopy, !page.isReadOnly, page.earlierStep == nil else { return nil }
+        let button: Markup = """
+            <button name="do" value="copy"
+              title="Nothing you do on a copy affects your sandbox or your points.">Try on a copy</button>
+            """
+        return "<div id=\"try-copy\">\(page.form(button))</div>"
     }
 
     private var labItems: Markup {

@@ -144,7 +144,8 @@ final class LabPage {
     /// Section navigation for phones, where the page scrolls as a whole.
     private var places: Markup {
         let verdicts = shownVerdicts.tasks
-        let count: Markup = #" <span class="tag">\#(verdicts.count(where: \.holds))/\#(verdicts.count)</span>"#
+        let done = shownVerdicts.brokenConstraints.isEmpty ? verdicts.count(where: \.holds) : 0
+        let count: Markup = #" <span class="tag">\#(done)/\#(verdicts.count)</span>"#
         return """
             <nav class="places" id="places" aria-label="Sections of this page">
               <a href="#text">Text</a>
@@ -185,6 +186,7 @@ final class LabPage {
     private var sceneOptions: RenderOptions {
         if checkPicture != nil { return .ofCheck(sceneLayout) }
         var options: RenderOptions = isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)
+        options.isOnStage = true
         options.hasMenus = earlierStep == nil
         options.allowsResizing = earlierStep == nil
         return options

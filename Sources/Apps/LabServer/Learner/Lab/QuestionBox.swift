@@ -38,7 +38,7 @@ struct QuestionBox {
             \(refusal?.markup ?? mistake(in: quiz.number))
             <div class="answer" id="answer-\(quiz.number)">
               \(if: options == nil, field)
-              <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
+              <button name="do" value="answer" class="main" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
               \(if: cost > 0, "<span class=\"dim\">A wrong answer costs \(counted(cost, "point")).</span>")
               \(if: quiz.isOptional && !page.isDemo, "<span class=\"dim\">A wrong guess costs nothing.</span>")
             </div>

@@ -6,7 +6,8 @@ import LabViews
 import Wording
 
 extension TaskList {
-    /// One row for all constraints, which lists them on request. Advice on a broken one opens it.
+    /// One row for all constraints, which lists them on request. While any is broken, it has only those, and their
+    /// advice opens it.
     var constraints: Markup? {
         let all = page.shownVerdicts.constraints
         guard !all.isEmpty else { return nil }
@@ -15,7 +16,7 @@ extension TaskList {
         let titles = (broken.isEmpty ? all : broken).map { page.prose.plain($0.title) }
         let label =
             broken.isEmpty ? inflected("Constraint", for: all.count) : "\(counted(broken.count, "constraint")) broken"
-        let rows = (broken + all.filter { !broken.contains($0) }).map { verdict in
+        let rows = (broken.isEmpty ? all : broken).map { verdict in
             row(verdict, isBroken: broken.contains(verdict), showsAdvice: !isPaused && verdict.id == advised?.id)
         }
         return """

@@ -14,6 +14,7 @@ struct TaskList {
     private var verdicts: [Verdict] { page.shownVerdicts.tasks }
     /// Whether the tasks wait for the scenario to be restored, whatever their values are.
     var isPaused: Bool { page.live.shown.session.scenarioWarning != nil }
+    private var breaksConstraint: Bool { !page.shownVerdicts.brokenConstraints.isEmpty }
 
     func markup() -> Markup {
         let buttons: Markup = page.isReadOnly ? "" : StepButtons(page: page).markup()
@@ -28,12 +29,12 @@ struct TaskList {
             <section id="tasks" aria-labelledby="tasks-head">
               <header>
                 <h2 id="tasks-head">Tasks</h2>
-                \(if: !verdicts.isEmpty, count)\(questions)
+                \(if: !verdicts.isEmpty && !breaksConstraint, count)\(questions)
                 \(state)
               </header>
               \(notice)
               <ul id="task-list" role="list" aria-labelledby="tasks-head" tabindex="0"\(if: tasks.isEmpty, " hidden")>\(tasks)</ul>
-              \(constraints)\(budgetNotice)\(dueWait)\(buttons)
+              \(constraints)\(budgetNotice)\(dueWait)\(untriedNotice)\(buttons)
             </section>
             """
     }
@@ -71,6 +72,15 @@ struct TaskList {
             """)
     }
 
+    /// tries.js shows it while the controls differ from those of the last try.
+    private var untriedNotice: Markup? {
+        guard let controls = session.step.controls, !controls.isInstant, !page.isReadOnly else { return nil }
+        return """
+            <p id="untried">The tasks and Check do not know your new settings yet. \
+            Press <b>\(page.replaced(controls.button))</b>.</p>
+            """
+    }
+
     private var count: Markup {
         "<p class=\"dim\" id=\"task-count\">\(verdicts.count(where: \.holds)) of \(verdicts.count) done</p>"
     }
@@ -97,6 +107,7 @@ struct TaskList {
         }
         if session.hasGivenUp(step: session.stepNumber) { return #"<p class="tag warn">Given up</p>"# }
         if isPaused { return #"<p class="tag warn">Scenario changed</p>"# }
+        if breaksConstraint { return #"<p class="tag bad">Constraint broken</p>"# }
         if page.live.isReadyToCheck { return #"<p class="tag on">Ready to check</p>"# }
         return page.live.exchanges.last?.isCheck == true ? #"<p class="tag warn">Not passed yet</p>"# : nil
     }
@@ -104,15 +115,19 @@ struct TaskList {
     private func task(_ verdict: Verdict, advice: String?) -> Markup {
         let showsAdvice = advice != nil
         let (style, word): (String, String) =
-            verdict.holds
-            ? ("holds", "Done") : isPaused && verdict.part != .fill ? ("open paused", "Paused") : ("open", "To do")
+            if verdict.holds {
+                breaksConstraint ? ("open paused", "Paused") : ("holds", "Done")
+            } else {
+                isPaused && verdict.part != .fill ? ("open paused", "Paused") : ("open", "To do")
+            }
         let isPartial = verdict.points != verdict.of && verdict.points > 0
         let points: Markup = """
             <span class="points">\(if: isPartial, "\(verdict.points)/")\(verdict.of)<span
               class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
             """
         let advice = advice.map { text -> Markup in
-            "<p class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(page.prose.inline(text))</p>"
+            let content = AdviceText(page: page, verdict: verdict).markup(text)
+            return "<div class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(content)</div>"
         }
         return """
             <li class="task \(style)" id="task-\(verdict.id)">
@@ -151,7 +166,9 @@ struct TaskList {
             """
         }
         let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
-        let problem: String = verdict.problem ?? "This limit is met, but the task is not done yet."
+        let followsOpenTask = verdicts.prefix { $0.id != verdict.id }.contains { !$0.holds }
+        let reason = followsOpenTask ? "Finish the tasks above first." : "The task needs more than this limit."
+        let problem: String = verdict.problem ?? reason
         let rest = quantity.isMet && !isDone && !showsAdvice && !isPaused ? ". " + problem : ""
         return "<div class=\"quantity\" data-label=\"\(quantity.label)\">\(sentence)\(rest)\(meter)</div>"
     }

@@ -19,6 +19,13 @@ struct CardList {
     private var answers: [QuizRecord.State] { page.live.session.answers(ofStep: step.number) }
     private var isCurrent: Bool { step.number == session.stepNumber }
 
+    /// While a constraint is broken, the last card whose tasks hold stays open.
+    private var blockedCard: Int? {
+        guard isCurrent, !page.isDemo, !page.shownVerdicts.brokenConstraints.isEmpty else { return nil }
+        let holding = page.shownVerdicts.filter(\.holds).map(\.id)
+        return cards.lastIndex { !$0.tasks.isEmpty && $0.tasks.allSatisfy(holding.contains) }
+    }
+
     /// - Parameter contents: What each card shows.
     func markup(_ contents: [Markup]) -> Markup {
         var results: [Int: [Markup]] = [:]
@@ -37,6 +44,7 @@ struct CardList {
         let progress = CardProgress(
             of: card, in: step, session: page.live.session, copy: page.live.trial?.session,
             verdicts: isCurrent ? page.shownVerdicts : [])
+        let isDone = progress.isDone && index != blockedCard
         let reply: Int? =
             isCurrent ? input(toReadIn: card, hasResult: hasResult) ?? (progress.awaitsGoal ? 0 : nil) : nil
         var isRefused = false
@@ -45,7 +53,7 @@ struct CardList {
         }
         let revealed = page.hiddenParts?.names(on: card).joined(separator: " ") ?? ""
         let marks: [Markup] = [
-            "\(if: progress.isDone, " data-done")\(if: progress.isStarted || progress.awaitsGoal, " data-started")",
+            "\(if: isDone, " data-done")\(if: progress.isStarted || progress.awaitsGoal, " data-started")",
             "\(if: progress.hasFailed || isRefused, " data-failed")\(reply.map { " data-reply=\"\($0)\"" })",
             "\(if: !revealed.isEmpty, " data-reveals=\"\(revealed)\"")",
         ]

@@ -24,6 +24,13 @@ struct ReplyBox {
             return box(last.effects, input: last.number)
         }
         guard let reply = shown.session.reply(toLine: line) else { return nil }
+        if reply.hasFailed, case .command(let typed) = shown.session.journal.lines[reply.input - 1].input {
+            // It may differ from the card's line, for example in its quotes.
+            let code = typed.excerpt(maxLines: 4, maxCharacters: 300)
+            return """
+                <p class="dim typed-line">You typed <code translate="no">\(code)</code></p>\(box(reply.effects, input: reply.input))
+                """
+        }
         let advice: Markup = #"<p class="dim">If an earlier command caused this, undo it and run this line again.</p>"#
         return "\(box(reply.effects, input: reply.input))\(if: reply.hasFailed && !page.isReadOnly, advice)"
     }

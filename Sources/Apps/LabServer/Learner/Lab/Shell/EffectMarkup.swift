@@ -61,7 +61,8 @@ struct EffectMarkup {
     /// A failed check counts as a mistake, so its advice may be shown.
     private func advice(_ verdict: Verdict) -> Markup {
         guard let advice = verdict.advice else { return "" }
-        return "<p class=\"open-task\"><b>\(prose.title(verdict.markdown)):</b> \(prose.inline(advice))</p>"
+        let text = AdviceText(page: page, verdict: verdict).markup(advice)
+        return "<div class=\"open-task\"><b>\(prose.title(verdict.markdown)):</b> \(text)</div>"
     }
 
     private func solution(_ solution: NamedSolution) -> Markup {

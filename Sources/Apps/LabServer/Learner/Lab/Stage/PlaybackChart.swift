@@ -3,19 +3,21 @@ import LabViews
 import Scenes
 import Wording
 
-/// A playback's chart, whose cursor is its slider.
+/// A playback's chart, whose cursor is its slider. It is large, or else it is only that slider.
 struct PlaybackChart {
     private let playback: Playback
     private let chart: TimeChart
+    private let isLarge: Bool
 
     init(_ playback: Playback, stage: Stage) {
         self.playback = playback
         chart = stage.chart(of: playback)
+        isLarge = chart.hasChange && !stage.scene.showsHistory
     }
 
     /// For the stage's Table. charts.js puts them there if the playback was loaded later.
     var tables: Markup {
-        "<div class=\"playback-tables\">\(if: !chart.data.isEmpty, "<p>\(chart.sentence)</p>")\(chart.tableMarkup)</div>"
+        "<div class=\"playback-tables\">\(chart.tableMarkup)</div>"
     }
 
     func markup(at time: Double) -> Markup {
@@ -26,8 +28,8 @@ struct PlaybackChart {
               aria-valuetext="\(ChartAxis.clock(time))">
             """
         return """
-            <div class="time-chart">
-              \(chart.markup(slider: slider, stops: playback.frames.map(\.time)))
+            <div class="time-chart\(if: isLarge, " large")">
+              \((isLarge ? chart : chart.withoutLines).markup(slider: slider, stops: playback.frames.map(\.time)))
               <template>\(tables)</template>
             </div>
             """

@@ -81,6 +81,7 @@ extension RenderOptions {
     static func interactive(_ layout: SceneLayout) -> RenderOptions {
         var options = RenderOptions(layout: layout)
         options.isInteractive = true
+        options.isOnStage = true
         return options
     }
 }

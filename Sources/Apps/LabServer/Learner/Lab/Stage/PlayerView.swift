@@ -34,11 +34,8 @@ struct PlayerView {
         if let picture = page.checkPicture { return markup(of: picture) }
         guard let playable = page.live.shown.playable(allowsSolutions: page.isReadOnly || page.limits.allowsIncident)
         else {
-            let idle: String =
-                page.live.session.step.playsIncident
-                ? "You can watch the incident once the solutions are released."
-                : page.isReadOnly ? "Step to a wait to play it." : "Time only passes when you wait."
-            return "<div id=\"player\"><p class=\"idle\">\(idle)</p></div>"
+            let withheld: Markup = #"<p class="idle">You can watch the incident once the solutions are released.</p>"#
+            return "<div id=\"player\">\(if: page.live.session.step.playsIncident, withheld)</div>"
         }
         let still = page.still
         let run = still?.run.flatMap { playable.runs.firstIndex(of: $0) } ?? 0
@@ -52,15 +49,11 @@ struct PlayerView {
         let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)"
         // A reviewer who steps through inputs wants to see their results at once, without autoplay.
         let isNew = playable.number == session.journal.lines.count && !page.isReadOnly && !playable.isOnlyOffered
-        let idle: String =
-            playable.runs[run].fork != nil
-            ? "Play what happened on the copy."
-            : playable.isTry
-                ? "Watch how this try went." : playable.isIncident ? "Watch the incident." : "Play what happened."
+        let offer: Markup? = playable.isIncident ? #"<p class="idle">Watch the incident.</p>"# : nil
         return """
             <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")>
               \(transport(run: run, runs: runs))
-              <div id="timeline">\(still.map { slider($0, run: run) } ?? "<p class=\"idle\">\(idle)</p>")</div>
+              <div id="timeline">\(still.map { slider($0, run: run) } ?? offer)</div>
             </div>
             """
     }

@@ -53,7 +53,7 @@ struct StageView {
               \(tabs.markup(sceneName: name))
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="\(name)">\(page.part(content.picture))</div>
               <div id="part-menus">\(page.part(content.menus))</div>
-              <div class="stage-controls">\(page.part(player))<p id="scene-note">\(note)</p>\(waitButtons.map(page.part))</div>
+              <div class="stage-controls">\(page.part(player))<p id="scene-note">\(note)</p><div class="waits">\(waitButtons.map(page.part))</div></div>
             </section>
             """
     }
@@ -67,13 +67,10 @@ struct StageView {
                 """
         }
         let run = picture.run
-        let title =
-            isChecked
-            ? (run.hasFailed ? "What the check saw" : "The check\u{2019}s run passes")
-            : "Preview: this run \(run.hasFailed ? "fails" : "passes")"
+        let title = "\(isChecked ? "This" : "Preview: this") test \(run.hasFailed ? "fails" : "passes")"
         return """
             <div id="check-run" class="\(run.hasFailed ? "failed" : "passed")" data-shown="\(url: page.address.path("", run.query))">
-              <p><b>\(title)</b>, on a copy<span\(if: page.still != nil, " hidden")>, \(picture.place)</span></p>
+              <p><b>\(title)</b><span\(if: page.still != nil, " hidden")> \u{B7} \(picture.place)</span></p>
               <a class="tool" href="\(url: page.address.path())">Back to your sandbox</a>
             </div>
             """
@@ -99,7 +96,7 @@ struct StageView {
         let picture = RenderedScene(chart, options: .interactive(page.sceneLayout)).markup
         return Content(
             caption: chart.caption, picture: picture, tools: "\(if: isEditable, "\(copyButton)")",
-            table: table([], chart.tableMarkup))
+            table: table([], "\(chart.sentence.map { "<p>\($0)</p>" as Markup })\(chart.tableMarkup)"))
     }
 
     private var replacement: Content? {
@@ -136,12 +133,12 @@ struct StageView {
         let time = Figure.timeOfDay(seconds: Int64(moment.seconds))
         let end = Figure.timeOfDay(seconds: Int64(session.state.now.inSeconds))
         guard page.moment != nil else {
-            return "This is the end of the try. <a href=\"\(url: page.address.path())\" data-end>Show \(time)</a>"
+            return "The end of the try. <a href=\"\(url: page.address.path())\" data-end>Show \(time)</a>"
         }
         let path = page.address.path("", [("show", "end")])
         return """
-            This is the try at <span data-seconds="\(Figure.decimal(moment.seconds))">\(time)</span>. \
-            The shell is at its end, \(end). <a href="\(url: path)">Show the end</a>
+            The try at <span data-seconds="\(Figure.decimal(moment.seconds))">\(time)</span> of \(end). \
+            <a href="\(url: path)">Show the end</a>
             """
     }
 
@@ -178,15 +175,8 @@ struct StageView {
     }
 
     private var copyButton: Markup? {
-        if page.isOnCopy {
-            return page.form(#"<button name="do" value="leave-copy" class="tool on">Back to your sandbox</button>"#)
-        }
-        guard session.plan.mode != .demo else { return nil }
-        return page.form(
-            """
-            <button name="do" value="copy" class="tool"
-              title="Nothing you do on a copy affects your sandbox or your points.">Try on a copy</button>
-            """)
+        guard page.isOnCopy else { return nil }
+        return page.form(#"<button name="do" value="leave-copy" class="tool on">Back to your sandbox</button>"#)
     }
 
     private func table(_ figures: [Headline], _ tables: Markup) -> Markup {
@@ -202,14 +192,22 @@ struct StageView {
             """
     }
 
+    /// Whether the step, one of its solutions or the learner has a reason to let time pass.
+    private var involvesWaiting: Bool {
+        let step = session.step
+        if page.address.isSandbox || page.isOnCopy || step.wait != nil || step.dashboard != nil { return true }
+        let commands = step.commands.map { $0.text(entered: [:]) } + step.solutions.map(\.text)
+        return commands.contains(where: \.callsWait) || page.live.exchanges.contains { $0.text.hasPrefix("wait") }
+    }
+
     private var waitButtons: Markup? {
-        guard session.plan.mode != .demo, !page.isReadOnly else { return nil }
+        guard session.plan.mode != .demo, isEditable, involvesWaiting else { return nil }
         let buttons = [("10s", "10 s"), ("1m", "1 min"), ("15m", "15 min")].map { span, label -> Markup in
             """
             <button name="line" value="wait(&quot;\(span)&quot;)" class="tool"
               title="Let \(label) pass">+\(label)</button>
             """
         }
-        return page.form(style: "waits", "<input type=\"hidden\" name=\"do\" value=\"line\">\(buttons)")
+        return page.form("<input type=\"hidden\" name=\"do\" value=\"line\">\(buttons)")
     }
 }

@@ -1,0 +1,49 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabMarkup
+import LabViews
+
+/// A task's advice. Its first sentence says what happened, and the rest is behind "More".
+struct AdviceText {
+    let page: LabPage
+    let verdict: Verdict
+
+    func markup(_ advice: String) -> Markup {
+        let (first, rest) = FirstSentence.split(page.prose.values.texts(of: advice))
+        // Staff and presenters are not looking for the repair.
+        guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint, !rest.plainText.allSatisfy(\.isWhitespace)
+        else { return page.prose.inline(advice) }
+        return """
+            \(page.prose.inline(first))
+            <details class="more"\(if: hasFailedAgain, " open")><summary>More</summary>\(page.prose.inline(rest))</details>
+            """
+    }
+
+    /// Whether a Check has shown this task's advice, and the task has failed a try or a Check after a later change.
+    private var hasFailedAgain: Bool {
+        let sinceAdvice = page.live.exchanges.drop { exchange in
+            !exchange.isCheck || exchange.verdicts.tasks.first { $0.advice != nil }?.id != verdict.id
+        }
+        return sinceAdvice.drop { !$0.mayHaveChanged }.contains { exchange in
+            exchange.verdicts.contains { $0.id == verdict.id && !$0.holds }
+        }
+    }
+}
+
+extension Exchange {
+    /// Those of a Check or a try.
+    fileprivate var verdicts: [Verdict] {
+        effects.flatMap { effect -> [Verdict] in
+            switch effect {
+            case .verdicts(let verdicts), .tried(_, let verdicts): verdicts
+            default: []
+            }
+        }
+    }
+
+    /// False for a word such as `:check` or `:hint`.
+    fileprivate var mayHaveChanged: Bool {
+        !command.hasPrefix(":") || effects.last?.exerciseResult != nil
+    }
+}
