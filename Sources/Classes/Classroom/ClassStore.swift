@@ -23,6 +23,13 @@ package struct ClassStore: Sendable {
         }
     }
 
+    /// Whether more than one class has not ended.
+    package func hasSeveralClasses() throws(StoreError) -> Bool {
+        try progress.read { db in
+            try Int.fetchOne(db, sql: "SELECT 1 FROM class WHERE ended IS NULL LIMIT 1 OFFSET 1") != nil
+        }
+    }
+
     package func labClass(id: ClassID) throws(StoreError) -> LabClass? {
         try progress.read { db in try Self.labClass(id: id, db) }
     }

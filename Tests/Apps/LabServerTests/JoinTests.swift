@@ -49,7 +49,7 @@ struct JoinTests {
         let fields = ["name": "Ann", "class": "\(spring.id)"]
         #expect(try await site.post("/name", fields).status == 403)
         try site.classStore.changeClass(spring.id) { $0.admission = .open }
-        #expect(try await site.get("/").body.contains("<option value=\"\(spring.id)\">Spring"))
+        #expect(try await site.get("/").link("Join Spring without a code") == "/join?class=\(spring.id)")
         #expect(try await site.post("/name", fields).status == 303)
         #expect(try members(of: spring, on: site) == ["Ann"])
     }

@@ -25,22 +25,52 @@ function addNameFilter(picker) {
   picker.before(filter)
 }
 
-// Gives a course a checkbox for all of its labs, and copies its deadline to them as it is typed.
+// A lab that is in several courses has its controls in the first, and a field with the course that has assigned it.
+function controlsOf(form, lab) {
+  const box = all('[name=lab]', form).find(({ value }) => value === lab)
+  const home = box.closest('.lab-group').dataset.course
+  return { box, home, due: form.elements[`due-${lab}`], course: form.elements[`course-of-${lab}`] ?? { value: '' } }
+}
+
+function describeDate({ box, due }) {
+  if (!box.checked) return 'Not selected'
+  const date = new Date(`${due.value}Z`)
+  if (Number.isNaN(date.getTime())) return 'No due date'
+  const [weekday, day, month, year] = date.toUTCString().split(/,? /)
+  return `Due ${weekday} ${Number(day)} ${month} ${year}, ${due.value.slice(-5)}`
+}
+
+// Gives a course a checkbox for all of its labs, and copies its deadline to them as it is typed. Neither changes a lab
+// that is assigned through another course.
 function connectCourse(form, group) {
-  const labs = all('[data-lab]', group).map(({ dataset }) => ({
-    box: all('[name=lab]', form).find((box) => box.value === dataset.lab),
-    due: form.elements[`due-${dataset.lab}`],
-  }))
+  const id = group.dataset.course
+  const labs = all('[data-lab]', group).map((row) => ({ row, ...controlsOf(form, row.dataset.lab) }))
+  const select = ({ box, course }) => {
+    box.checked = true
+    course.value = id
+  }
   const heading = group.querySelector('h2')
   const allBox = create('input', { type: 'checkbox', ariaLabel: `All labs of ${heading.textContent}` })
   heading.before(allBox)
-  allBox.addEventListener('change', () => { for (const { box } of labs) box.checked = allBox.checked })
+  allBox.addEventListener('change', () => {
+    for (const lab of labs) {
+      if (allBox.checked && !lab.box.checked) select(lab)
+      if (!allBox.checked && (lab.course.value || lab.home) === id) lab.box.checked = false
+    }
+  })
+  for (const { box, due, course } of labs.filter(({ home }) => home === id)) {
+    for (const field of [box, due]) field.addEventListener('change', () => { course.value = id })
+  }
 
   const common = group.querySelector('.due input')
   const copyDeadline = () => {
     if (!common.value) return
-    const selected = labs.filter(({ box }) => box.checked)
-    for (const { box, due } of selected.length ? selected : labs) [box.checked, due.value] = [true, common.value]
+    const own = labs.filter(({ box, course }) => !box.checked || ['', id].includes(course.value))
+    const selected = own.filter(({ box }) => box.checked)
+    for (const lab of selected.length ? selected : own) {
+      select(lab)
+      lab.due.value = common.value
+    }
   }
   // The labs' own fields are sent instead, so that one of them can still be changed.
   common.removeAttribute('name')
@@ -50,7 +80,10 @@ function connectCourse(form, group) {
   const update = () => {
     allBox.checked = labs.every(({ box }) => box.checked)
     allBox.indeterminate = !allBox.checked && labs.some(({ box }) => box.checked)
-    for (const { box, due } of labs) due.disabled = !box.checked
+    for (const lab of labs) {
+      lab.due.disabled = !lab.box.checked
+      lab.row.querySelector('.repeated-date')?.replaceChildren(describeDate(lab))
+    }
   }
   form.addEventListener('change', update)
   update()

@@ -60,14 +60,21 @@ struct AssignmentOpening {
         guard !isPractice, access != LabAccess() else { return [] }
         let started: LabAccess = try classes.access(of: learner, to: lab.id, className: className)
         session.limits = started.limits(now: WallTime.now())
-        return lines(of: started) + [started.enrolment?.limitNotice(forAttempt: session.savedID)].compactMap(\.self)
+        let otherClass = started.classWithoutCredit(forAttempt: session.savedID).map {
+            $0.hasEnded ? $0.notice : "\($0.notice) Choose the class with --class."
+        }
+        let overLimit = started.enrolment?.limitNotice(forAttempt: session.savedID)
+        return lines(of: started) + [overLimit, otherClass].compactMap(\.self)
     }
 
     /// Asks the store again, because the rules may have changed while the learner worked.
     func limitNotice(for session: Session) -> String? {
-        guard !isPractice, let own = try? classes.access(of: learner, to: lab.id, className: className).enrolment,
+        guard !isPractice, let current = try? classes.access(of: learner, to: lab.id, className: className) else {
+            return nil
+        }
+        guard let own = current.enrolment,
             let attempts = try? classes.progress.gradedAttempts(of: learner, lab: lab.id, in: own.scope)
-        else { return nil }
+        else { return current.uncountedNotice(forAttempt: nil) }
         let header = session.journal.header
         let attempt = attempts.last { $0.header.mode == header.mode && $0.header.number == header.number }
         return own.limitNotice(forAttempt: attempt?.id)

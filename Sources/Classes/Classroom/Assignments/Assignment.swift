@@ -42,6 +42,8 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var platformDue: Int64?
     /// Whether `due` changes with `platformDue`.
     package var followsPlatform = false
+    /// The id of the course through which the lab was assigned; nil for the first course that lists it.
+    package var course: String?
 
     package init(due: Int64? = nil) { self.due = due }
 
@@ -91,6 +93,7 @@ package struct Assignment: Sendable, Hashable, Codable {
         var rules = Assignment(homework: lab, courses: courses)
         (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
         (rules.platformDue, rules.followsPlatform) = (platformDue, followsPlatform)
+        rules.course = course
         switch preset {
         case .homework: break
         case .practice: (rules.isGraded, rules.modes, rules.solutions) = (false, Set(Mode.allCases), .open)
@@ -116,6 +119,7 @@ extension Assignment {
         platformDue = try row.decode(forColumn: "platform_due")
         followsPlatform = try row.decode(forColumn: "follows_platform")
         withholdsWrittenPoints = try row.decode(forColumn: "withholds_written_points")
+        course = try row.decode(forColumn: "course")
     }
 
     var columns: KeyValuePairs<String, (any SQLConvertible)?> {
@@ -125,6 +129,7 @@ extension Assignment {
             "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
+            "course": course,
         ]
     }
 }

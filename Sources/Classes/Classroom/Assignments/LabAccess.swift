@@ -12,6 +12,10 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     /// Nil if none of their classes has the lab.
     package var enrolment: Enrolment?
+    /// See `classWithoutCredit`, which needs its attempts to be loaded.
+    package var otherClass: OtherClass?
+    /// Whether they are a learner in more than one class that has not ended.
+    package private(set) var hasSeveralClasses = false
     /// See `Schedule.solutionsWithheldUntil`.
     package private(set) var solutionsWithheldUntil: Int64?
     /// When the last exam on this lab closes for everybody.
@@ -20,7 +24,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// Set by an exam in another of their classes, a pack that hides the lab, or a class that awaits its rules.
     private var block: Block?
 
-    private var attendsClass = false
+    package private(set) var attendsClass = false
     /// Whether written answers may be graded without a closing date, now or once the lab is assigned.
     private var isGradedWithoutEnd = false
 
@@ -32,6 +36,8 @@ package struct LabAccess: Sendable, Hashable, Codable {
     ///   - classes: At least those in which the person is a learner.
     package init(of person: Person, lab: String, in chosen: ScheduledClass?, classes: [ScheduledClass]) {
         enrolment = chosen.flatMap { Enrolment(of: person, lab: lab, in: $0) }
+        otherClass = OtherClass(for: lab, besides: enrolment, among: classes)
+        hasSeveralClasses = classes.count { $0.membership.role == .learner && !$0.hasEnded } > 1
         // A class that has chosen the lab is not blocked by an exam that is over, as for a learner who repeats a course.
         let isChosen: Bool =
             chosen.map { !$0.hasEnded && ($0.membership.role > .learner || $0.schedule.hasChosen(lab)) } ?? false
@@ -72,6 +78,17 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     /// The assignment whose rules apply; nil for staff.
     package var learnerEnrolment: Enrolment? { enrolment?.role == .learner ? enrolment : nil }
+
+    /// The class in which the learner may expect a graded attempt to count, although it does not.
+    package func classWithoutCredit(forAttempt id: Int64?) -> OtherClass? {
+        otherClass.flatMap { other in other.countedAttempts.contains { $0 == id } ? nil : other }
+    }
+
+    /// Tells the learner that a graded attempt earns nothing, because of a limit or because their class has ended.
+    package func uncountedNotice(forAttempt id: Int64?) -> String? {
+        guard let enrolment else { return otherClass?.notice }
+        return enrolment.limitNotice(forAttempt: id)
+    }
 
     package func offersSolutions(now: Int64) -> Bool { now > solutionsWithheldUntil ?? .min }
 
@@ -168,6 +185,7 @@ extension ClassStore {
         if access.enrolment?.isLimited == true {
             try access.enrolment?.loadAttempts(of: person, lab: lab, in: progress)
         }
+        try access.otherClass?.loadAttempts(of: person, lab: lab, in: progress)
         return access
     }
 }

@@ -45,7 +45,7 @@ package struct Schedule: Sendable, Hashable {
     package func hides(_ lab: String) -> Bool { hiddenUnlessAssigned.contains(lab) && assignments[lab] == nil }
 
     /// False for a lab without a due date that the class only has because it has all labs.
-    func hasChosen(_ lab: String) -> Bool {
+    package func hasChosen(_ lab: String) -> Bool {
         assignments[lab].map { !hasAllLabs || $0.due != nil || puzzles.contains(lab) } ?? false
     }
 

@@ -28,7 +28,9 @@ package struct StoredRows: Sendable, Hashable, Encodable {
     private(set) var tables: [String: [[String: Value]]] = [:]
 
     /// Columns that are not exported: they are secrets of the server, and say nothing about a person.
-    private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
+    private static let secrets: Set<String> = [
+        "link.hash", "session.hash", "session.link_key", "class.secret", "assignment.start_code", "member.entered_code",
+    ]
     /// Columns that are not exported because they are internal to the server.
     private static let internals: Set<String> = ["class.schedule_revision", "scratch.token", "scratch.line_bytes"]
     /// Attempts are exported as journals, packs and grades are downloaded as files, and `name_key` is an index.

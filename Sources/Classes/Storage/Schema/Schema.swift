@@ -30,6 +30,7 @@ enum Schema {
             name: "drafts and releases",
             sql: [drafts, sharedAnswers, retakenDue, releases, offeredEditions, cases].joined(separator: "\n"),
             backfill: DataStore.markSharedAnswers),
+        Migration(name: "assigned courses and start codes", sql: assignedCourses + "\n" + startCodes),
     ]
 }
 
@@ -41,6 +42,15 @@ extension DataStore {
 extension Schema {
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"
+
+    /// See `Assignment.course`.
+    static let assignedCourses = "ALTER TABLE assignment ADD COLUMN course TEXT;"
+
+    /// `entered_code` is the last right start code that a member has entered.
+    static let startCodes = """
+        ALTER TABLE assignment ADD COLUMN start_code TEXT;
+        ALTER TABLE member ADD COLUMN entered_code TEXT;
+        """
 
     /// What the last replay recorded for finding signs of copying, as JSON.
     static let fingerprints = """

@@ -10,7 +10,8 @@ extension Authenticator {
         var choices: [LabClass] = []
     }
 
-    /// Computes the visitor's access from cached schedules. Only an assignment that limits attempts or time needs a query.
+    /// Computes the visitor's access from cached schedules. Only a limit on attempts or time, or a lab that a
+    /// second class has assigned, needs a query.
     ///
     /// - Parameter classID: The class that the URL names. It is ignored unless the visitor has the lab there.
     func grant(for visitor: Visitor, _ account: Account, lab: String?, classID: ClassID?) async throws -> Grant {
@@ -31,6 +32,13 @@ extension Authenticator {
         grant.access = LabAccess(of: visitor.person, lab: lab, in: named ?? candidates.last, classes: attended)
         if let limited = grant.access.enrolment, limited.isLimited {
             grant.access.enrolment = try await withAttempts(limited, of: visitor.person, lab: lab)
+        }
+        if let other = grant.access.otherClass, !other.hasEnded {
+            grant.access.otherClass = try await services.query(for: visitor.person.learner) { classes in
+                var loaded = other
+                try loaded.loadAttempts(of: visitor.person, lab: lab, in: classes.progress)
+                return loaded
+            }
         }
         // Two classes may have different versions of the lab.
         if let index = grant.packs.firstIndex(where: { $0.classID == grant.access.enrolment?.classID }) {

@@ -10,7 +10,7 @@ struct CatalogueOverview {
     /// The lab at the top of the home page.
     enum Suggestion {
         /// The unfinished lab that was worked on last, at this step.
-        case resume(ListedLab, step: Int)
+        case resume(ListedLab, step: Int, attempt: Int64)
         /// The next lab of a course, or the first of all for a newcomer.
         case start(ListedLab, in: CourseSection)
     }
@@ -103,6 +103,17 @@ struct CatalogueOverview {
         return catalogue.puzzles.compactMap { puzzle in listed.first { $0.id == puzzle.id } }
     }
 
+    /// Nil if work at this address counts wherever the learner may expect it to, or if its page asks for the class.
+    func classWithoutCredit(at address: LabAddress, attempt: Int64?, of person: Person) -> OtherClass? {
+        let candidates = scheduledClasses.assigning(address.lab).filter {
+            address.classID == nil || $0.labClass.id == address.classID
+        }
+        guard candidates.count <= 1 else { return nil }
+        var access = LabAccess(of: person, lab: address.lab, in: candidates.first, classes: scheduledClasses)
+        try? access.otherClass?.loadAttempts(of: person, lab: address.lab, in: provider.store)
+        return access.classWithoutCredit(forAttempt: attempt)
+    }
+
     /// The unfinished labs that a lab builds on.
     func missingPrerequisites(of lab: String) -> [ListedLab] {
         let names = catalogue.labs[lab]?.prerequisites.map(\.name) ?? []
@@ -156,6 +167,7 @@ struct CatalogueOverview {
         } else if classes.contains(where: { $0.hasAttempt(summary.attempt.id, at: lab.id) }) {
             return nil
         }
-        return summary.status.endedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
+        guard summary.status.endedSteps < listed.steps else { return nil }
+        return .resume(listed, step: summary.status.step, attempt: summary.attempt.id)
     }
 }

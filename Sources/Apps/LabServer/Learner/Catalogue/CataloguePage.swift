@@ -75,35 +75,45 @@ struct CataloguePage {
 
     private var suggestion: Markup? {
         switch overview.suggestion {
-        case .resume(let lab, let step):
+        case .resume(let lab, let step, let attempt):
+            let home = memberships.first { $0.labClass.id == lab.address.classID }
+            let state = home.map { "In progress in \($0.labClass.name)" } ?? "In progress"
             return LabCards.feature(
-                lab, kicker: "In progress \u{B7} step \(step) of \(lab.steps)", action: "Continue",
-                picture: lab.address.path(PictureRoutes.currentScene))
+                lab, kicker: "\(state) \u{B7} step \(step) of \(lab.steps)", action: "Continue",
+                picture: lab.address.path(PictureRoutes.currentScene), notice: notice(for: lab, attempt: attempt))
         case .start(let lab, let section):
             let lead = overview.isNewcomer ? "New here? Start with this lab" : "Next in \(section.title)"
-            return LabCards.feature(lab, kicker: "\(lead) \u{B7} \(lab.minutes) min", action: "Start")
+            return LabCards.feature(
+                lab, kicker: "\(lead) \u{B7} \(lab.minutes) min", action: "Start", notice: notice(for: lab))
         case nil:
             return nil
         }
     }
 
+    private func notice(for lab: ListedLab, attempt: Int64? = nil) -> Markup? {
+        overview.classWithoutCredit(at: lab.address, attempt: attempt, of: visitor.person)?
+            .markup(openingThere: lab.address)
+    }
+
     /// Nil if there is nothing to say beyond the page's heading.
     private func section(_ section: ClassSection) -> Markup? {
         let (labClass, isOnlyClass) = (section.labClass, memberships.count == 1)
-        if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass { return nil }
-        let hasOnlyDates = labClass.hasAllLabs && section.labs.allSatisfy { $0.skill == nil }
+        let hasEnded = labClass.ended != nil
+        if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass, !hasEnded { return nil }
+        let hasOnlyDates = labClass.hasAllLabs && !hasEnded && section.labs.allSatisfy { $0.skill == nil }
         let title = !isOnlyClass ? labClass.name : hasOnlyDates ? "Labs with a due date" : "Assigned labs"
         let overdue = section.labs.count(where: \.isOverdue)
-        let hasDeadlines = section.labs.contains { $0.assigned?.due != nil }
+        let hasDeadlines = !hasEnded && section.labs.contains { $0.assigned?.due != nil }
         let empty = labClass.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
         return """
             <section class="course">
               <div class="course-head">
                 <h2>\(title)</h2>
-                \(if: labClass.ended != nil, "<span class=\"tag\">Ended</span>")
+                \(if: hasEnded, "<span class=\"tag\">Ended</span>")
                 \(if: overdue > 0, "<span class=\"tag bad\">\(overdue) overdue</span>")
                 \(if: !section.labs.isEmpty, LabCards.progress(in: section.asCourse))
               </div>
+              \(if: hasEnded, "<p class=\"story\">This class has ended, so further work does not count towards its grades.</p>")
               \(if: hasDeadlines, "<p class=\"story\">Due dates are in the time zone \(labClass.timeZone).</p>")
               \(section.labs.isEmpty ? "<p class=\"story\">\(empty)</p>" : LabCards.grid(section.labs))
             </section>
@@ -144,7 +154,7 @@ struct CataloguePage {
 
     private func section(_ section: CourseSection, isPath: Bool, isCompact: Bool) -> Markup {
         let course = section.course
-        let assigned = overview.classes.flatMap(\.labs)
+        let assigned = overview.classes.filter { $0.labClass.ended == nil }.flatMap(\.labs)
         let labs = section.labs.map { lab in assigned.first { $0.id == lab.id } ?? lab }
         let title: Markup =
             course.map { "<a href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }

@@ -36,6 +36,7 @@ struct ClassSection {
                 rules, cutoffs: cutoffs, grade: rules.isGraded ? grades[lab.id] : nil, dates: dates, now: now)
             assigned.isChosen = !schedule.hasAllLabs || source.isPuzzle || cutoffs.due != nil || rules.opens != nil
             assigned.isOpen = assigned.isOpen && !scheduled.hasEnded
+            assigned.hasClassEnded = scheduled.hasEnded
             lab.address.classID = scheduled.hasEnded || classes.assigning(lab.id).count > 1 ? labClass.id : nil
             if let mode = rules.gradedModes(of: source).first, !rules.modes.contains(lab.address.mode) {
                 (lab.address.mode, lab.address.course) = (mode, "")

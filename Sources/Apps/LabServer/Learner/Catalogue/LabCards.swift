@@ -13,7 +13,8 @@ enum LabCards {
 
     /// A wide card for the lab to do next. `kicker` is the line above its title.
     static func feature(
-        _ lab: ListedLab, kicker: String, action: String, picture: String? = nil, isMain: Bool = true
+        _ lab: ListedLab, kicker: String, action: String, picture: String? = nil, isMain: Bool = true,
+        notice: Markup? = nil
     ) -> Markup {
         """
         <section class="feature card continue" aria-labelledby="feature-title">
@@ -21,7 +22,7 @@ enum LabCards {
             <p class="kicker">\(kicker)</p>
             <h2 id="feature-title">\(lab.markedTitle)</h2>
             \(if: !lab.description.isEmpty, "<p class=\"lead\">\(lab.description)</p>")
-            \(deadline(lab))
+            \(deadline(lab))\(notice.map { "<p class=\"notice\">\($0)</p>" })
             <a class="button\(if: isMain, " main")" href="\(url: lab.address.path())"
               aria-describedby="feature-title">\(action)</a>
           </div>

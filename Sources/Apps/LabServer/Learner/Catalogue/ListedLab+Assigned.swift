@@ -22,6 +22,8 @@ extension ListedLab {
         var isOpen: Bool
         /// False if the class only has the lab because it has all labs.
         var isChosen = true
+        /// The dates of a class that has ended no longer apply.
+        var hasClassEnded = false
         /// The ids of the learner's attempts in it; nil for the staff.
         var attempts: Set<Int64>?
         private let opensText: String?
@@ -40,6 +42,7 @@ extension ListedLab {
         }
 
         func dateText(isOverdue: Bool) -> String? {
+            if hasClassEnded { return nil }
             if let opensText { return "Opens \(opensText)" }
             let lead: String =
                 isOverdue ? "Overdue:" : isExam && hasPassed ? "Ended" : isExtended ? "Extended to" : "Due"

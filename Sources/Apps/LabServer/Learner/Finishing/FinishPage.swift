@@ -29,7 +29,13 @@ struct FinishPage {
     private var enrolment: Enrolment? { visitor.enrolment }
     private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
 
-    private var limitNotice: String? { enrolment?.limitNotice(forAttempt: live.savedID) }
+    private var limitNotice: String? { canSubmit ? visitor.access.uncountedNotice(forAttempt: live.savedID) : nil }
+
+    private var otherClassNotice: Markup? {
+        guard canSubmit, let other = visitor.access.classWithoutCredit(forAttempt: live.savedID), !other.hasEnded
+        else { return nil }
+        return "<p class=\"notice\">\(other.markup(openingThere: address))</p>"
+    }
 
     private var canDownload: Bool { canSubmit && !visitor.access.hasExam(now: WallTime.now()) }
 
@@ -76,7 +82,7 @@ struct FinishPage {
                 <h1\(Markup.language(plan.lab.language))>\(title)</h1>
                 \(plan.lab.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
                 <p class="buttons">\(buttons(in: section))</p>\(anotherForm)
-                <p class="note">\(live.skill.map { "\($0.progress). " })\(note)</p>
+                <p class="note">\(live.skill.map { "\($0.progress). " })\(note)</p>\(otherClassNotice)
               </div>
               \(scoreRing?.markup())
             </section>

@@ -9,7 +9,8 @@ struct JoinPage: Sendable {
     enum Step: Sendable {
         /// The only user of the server enters a name.
         case owner
-        case name(openClasses: [LabClass])
+        /// The class is only named if the server has others.
+        case name(LabClass?)
         /// The open classes are offered as an alternative.
         case code(openClasses: [LabClass])
         /// The code was right.
@@ -55,8 +56,8 @@ struct JoinPage: Sendable {
     private var title: String {
         switch step {
         case .code where visitor != nil: "Join a class"
-        case .owner, .name, .code: "Welcome to ShardLab"
-        case .invitation(let labClass): "Join \(labClass.name)"
+        case .owner, .name(nil), .code: "Welcome to ShardLab"
+        case .invitation(let labClass), .name(let labClass?): "Join \(labClass.name)"
         case .member(let labClass): labClass.name
         case .roster(_, let question):
             !question.candidates.isEmpty
@@ -92,9 +93,9 @@ struct JoinPage: Sendable {
         switch step {
         case .owner:
             "\(nameForm("/name", button: "Start"))\(Self.hint("Your name appears on the work that you submit."))"
-        case .name(let classes):
+        case .name(let labClass):
             """
-            \(nameForm("/name", button: "Join", fields: Self.choice(of: classes)))
+            \(nameForm("/name", button: "Join", fields: labClass.map { .hidden("class", String($0.id)) }))
             \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
             \(secondAccountOffer("/name"))
             \(alternatives("<a href=\"\(url: JoinRoutes.path + next.query)\">Enter a join code</a>"))
@@ -146,18 +147,15 @@ struct JoinPage: Sendable {
         """
     }
 
-    private static func choice(of classes: [LabClass]) -> Markup? {
-        guard classes.count > 1 else { return nil }
-        let options: [Markup] = classes.map { "<option value=\"\($0.id)\">\($0.name)</option>" }
-        return """
-            <label for="class">Class</label>
-            <select id="class" name="class" required><option value="">Choose your class</option>\(options)</select>
-            """
-    }
-
     private func withoutCode(_ classes: [LabClass]) -> Markup? {
         guard !classes.isEmpty else { return nil }
-        guard visitor != nil else { return "<a href=\"\(url: "/")\(next.query)\">Join without a code</a>" }
+        guard visitor != nil else {
+            let query = next.map { "&\(ReturnPath.field)=\(LabAddress.encoded($0.path))" } ?? ""
+            let links: [Markup] = classes.map {
+                "<a href=\"\(url: "\(JoinRoutes.path)?class=\($0.id)\(query)")\">Join \($0.name) without a code</a>"
+            }
+            return "\(links)"
+        }
         let buttons: [Markup] = classes.map { "<button name=\"class\" value=\"\($0.id)\">Join \($0.name)</button>" }
         return """
             <span>No code needed:</span>

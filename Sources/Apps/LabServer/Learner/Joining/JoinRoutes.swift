@@ -29,14 +29,19 @@ struct JoinRoutes: Sendable {
 
     /// The first page of a visitor who is not signed in.
     func welcome(returningTo next: ReturnPath?, status: HTTPResponse.Status = .ok) async throws -> Response {
-        var page = JoinPage(step: firstStep(try await openClasses()), next: next)
+        var page = JoinPage(step: try await firstStep(openClasses()), next: next)
         page.isInterruption = status == .unauthorized
         page.hasPlatform = try await services.query { try !$0.platforms().isEmpty } && !authenticator.isSingleUser
         return await respond(page, status: status)
     }
 
-    private func firstStep(_ open: [LabClass]) -> JoinPage.Step {
-        authenticator.isSingleUser ? .owner : open.isEmpty ? .code(openClasses: []) : .name(openClasses: open)
+    /// With several classes the code comes first, so that nobody joins an open class by mistake.
+    private func firstStep(_ open: [LabClass], chosen: LabClass? = nil) async throws -> JoinPage.Step {
+        if authenticator.isSingleUser { return .owner }
+        guard try await services.query({ try $0.hasSeveralClasses() }) else {
+            return open.isEmpty ? .code(openClasses: []) : .name(nil)
+        }
+        return chosen.map(JoinPage.Step.name) ?? .code(openClasses: open)
     }
 
     private func openClasses() async throws -> [LabClass] {
@@ -48,15 +53,16 @@ struct JoinRoutes: Sendable {
     private func joinByName(_ request: Request, _ context: SiteContext, as person: Person?) async throws -> Response {
         let (fields, open) = (try await services.forms.fields(of: request), try await openClasses())
         let name = person?.name ?? fields["name"] ?? ""
-        var page = JoinPage(step: firstStep(open), next: ReturnPath(in: fields))
+        let chosenID = fields["class"].flatMap { ClassID($0) } ?? open.first?.id
+        let chosen = open.first { $0.id == chosenID }
+        var page = JoinPage(step: try await firstStep(open, chosen: chosen), next: ReturnPath(in: fields))
         do {
             if authenticator.isSingleUser {
                 let name = try Applicant.validName(name)
                 try await services.query { try $0.progress.remember(name: $0.progress.knownName(name)) }
                 return .seeOther(page.next.pathOrHome)
             }
-            let chosen: ClassID? = fields["class"].flatMap { ClassID($0) } ?? open.first?.id
-            guard let labClass = open.first(where: { $0.id == chosen }) else {
+            guard let labClass = chosen else {
                 throw SiteError(.forbidden, "Enter the join code of your class.")
             }
             (page.text, page.chosenClass) = (name, labClass.id)
@@ -78,6 +84,9 @@ struct JoinRoutes: Sendable {
         if let text = request.query["code"] { return try await joinByCode(text, request, context) }
         let others = try await openClasses().filter { !Self.isMember(context, of: $0) }
         let next = ReturnPath(in: request.query)
+        if context.knownVisitor == nil, let chosen = others.first(where: { String($0.id) == request.query["class"] }) {
+            return await respond(JoinPage(step: .name(chosen), next: next))
+        }
         return await respond(JoinPage(step: .code(openClasses: others), next: next, visitor: context.knownVisitor))
     }
 

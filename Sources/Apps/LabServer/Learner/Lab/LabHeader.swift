@@ -49,14 +49,29 @@ struct LabHeader {
             """
     }
 
-    /// A tag with the due date or time left, which links to the rules and the grade.
+    /// A tag that says where and until when the work counts, and links to the rules and the grade.
     private var deadline: Markup? {
-        guard session.journal.header.isGraded, let enrolment = page.visitor.enrolment,
-            let (text, style) = status(in: enrolment, now: WallTime.now())
-        else { return nil }
-        return """
-            <a id="deadline" class="\(style)" href="\(url: page.address.path(AssignmentRoutes.part))" title="Rules and grade">\(text)</a>
-            """
+        guard session.journal.header.isGraded else { return nil }
+        let access = page.visitor.access
+        guard let enrolment = access.enrolment else {
+            if let ended = access.otherClass {
+                var rules = page.address
+                rules.classID = ended.id
+                return link(to: rules, "Class ended: points do not count", style: "tag warn")
+            }
+            let isUnassigned = access.attendsClass && page.puzzle == nil
+            return isUnassigned ? "<p id=\"deadline\" class=\"facts\">Not assigned</p>" : nil
+        }
+        let status = status(in: enrolment, now: WallTime.now())
+        guard access.hasSeveralClasses else { return status.map { link(to: page.address, $0.text, style: $0.style) } }
+        let text: Markup = "<bdi>\(enrolment.className)</bdi>\(status.map { " · \($0.text)" })"
+        return link(to: page.address, text, style: status?.style ?? "facts")
+    }
+
+    private func link(to address: LabAddress, _ text: Markup, style: String) -> Markup {
+        """
+        <a id="deadline" class="\(style)" href="\(url: address.path(AssignmentRoutes.part))" title="Rules and grade">\(text)</a>
+        """
     }
 
     private func status(in enrolment: Enrolment, now: Int64) -> (text: Markup, style: String)? {
@@ -71,7 +86,9 @@ struct LabHeader {
         {
             return ("\(remark)", "tag warn")
         }
-        guard let due = enrolment.cutoffs.due else { return nil }
+        guard let due = enrolment.cutoffs.due else {
+            return enrolment.assignment.isGraded ? nil : ("Not graded", "facts")
+        }
         if now <= due || !enrolment.assignment.isGraded { return ("Due \(enrolment.dates.text(due))", "facts") }
         let percent: Int = now <= enrolment.cutoffs.closes ?? due ? enrolment.assignment.latePercent : 0
         return (

@@ -53,10 +53,14 @@ struct LabMenu {
         let canSubmit =
             session.plan.mode.counts && address.seed == nil && address.start == nil
             && !page.visitor.access.hasExam(now: WallTime.now())
-        let rules: Markup = "<li><a href=\"\(url: address.path(AssignmentRoutes.part))\">Rules and grade</a></li>"
+        let rules: Markup? = page.visitor.enrolment.map {
+            """
+            <li><a href="\(url: address.path(AssignmentRoutes.part))">Rules and grade<span class="dim"> in \($0.className)</span></a></li>
+            """
+        }
         return """
             <li><a href="\(url: address.path("finish"))">Results</a></li>
-            \(if: page.visitor.enrolment != nil, rules)
+            \(rules)
             \(page.visitor.learnerView.map { "<li><a href=\"\(url: ClassAddress(id: $0.classID).guide(to: address.lab))\">Guide for staff</a></li>" })
             \(if: canSubmit, "<li><a href=\"\(url: address.path("submission"))\">Download your submission</a></li>")
             \(accountLinks)

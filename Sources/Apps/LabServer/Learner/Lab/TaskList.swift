@@ -41,8 +41,12 @@ struct TaskList {
 
     private var limitNotice: Markup? {
         guard !page.isReadOnly else { return nil }
-        return page.visitor.enrolment?.limitNotice(forAttempt: page.live.savedID).map {
-            "<div class=\"scenario\" id=\"over-limit\"><p>\($0) You can resume earlier work from the menu.</p></div>"
+        if let text = page.visitor.enrolment?.limitNotice(forAttempt: page.live.savedID) {
+            return
+                "<div class=\"scenario\" id=\"over-limit\"><p>\(text) You can resume earlier work from the menu.</p></div>"
+        }
+        return page.classWithoutCredit.map {
+            "<div class=\"scenario\" id=\"other-class\"><p>\($0.markup(openingThere: page.address))</p></div>"
         }
     }
 

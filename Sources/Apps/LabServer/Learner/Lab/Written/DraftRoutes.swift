@@ -102,11 +102,11 @@ struct DraftRoutes: Sendable {
 struct DraftWords {
     /// Shown once the server has a draft.
     let label: String
-    /// Empty unless the answer is late, or its attempt is over the limit.
+    /// Empty unless the answer is late, or its attempt does not count.
     let note: String
 
     init(_ visitor: Visitor, attempt: Int64?, isGraded: Bool, now: Int64) {
-        if let notice = visitor.enrolment?.limitNotice(forAttempt: attempt) {
+        if isGraded, let notice = visitor.access.uncountedNotice(forAttempt: attempt) {
             label = "Draft saved."
             note = notice
             return

@@ -4,6 +4,7 @@ import LabFormat
 import LabHosting
 import LabServer
 import Storage
+import Wording
 
 /// Saves which labs a class has, and their deadlines.
 struct LabsForm {
@@ -29,21 +30,31 @@ struct LabsForm {
         let catalogue: Catalogue = request.catalogue
         let deadlines: [String: Int64] = change.schedule.deadlines
         let ticked = Set(request.fields.all("lab"))
+        let groups = LabGroup.all(in: catalogue)
         var labs: [String: Int64?] = [:]
+        var owners: [String: LabGroup] = [:]
         for lab in catalogue.orderedLabs {
             let subject = "The due date of “\(catalogue.title(ofLab: lab))”"
             let due = try DeadlineField.seconds(
                 LabGroup.field(ofLab: lab), in: request, subject: subject, was: deadlines[lab])
             // A new deadline selects its lab.
-            if ticked.contains(lab) || (due != nil && due != deadlines[lab]) { labs[lab] = .some(due) }
+            guard ticked.contains(lab) || (due != nil && due != deadlines[lab]) else { continue }
+            labs[lab] = .some(due)
+            owners[lab] = groups.owner(of: lab, in: change.old)
+            let course = request.fields[LabGroup.courseField(ofLab: lab)] ?? ""
+            if due != deadlines[lab] || owners[lab] == nil, due != nil || !course.isEmpty {
+                owners[lab] = groups.owner(of: lab, named: course.isEmpty ? owners[lab]?.course : course)
+            }
         }
-        for group in LabGroup.all(in: catalogue) {
+        for group in groups {
             let subject = "The due date of “\(group.title)”"
             guard let due = try DeadlineField.seconds(group.field, in: request, subject: subject) else { continue }
-            let selected = group.labs.filter { labs[$0] != nil }
-            for lab in selected.isEmpty ? group.labs : selected {
+            let own = group.labs.filter { owners[$0] == nil || owners[$0]?.field == group.field }
+            let selected = own.filter { labs[$0] != nil }
+            for lab in selected.isEmpty ? own : selected {
                 try stored.requireUnchanged(LabGroup.field(ofLab: lab), since: request.fields)
                 labs[lab] = due
+                owners[lab] = group
             }
         }
         change.schedule.labClass.hasAllLabs = catalogue.labs.allSatisfy { id, lab in
@@ -52,6 +63,14 @@ struct LabsForm {
         // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
         for (id, lab) in catalogue.labs {
             change.schedule.assignments[id] = try labs[id].map { try assignment(of: lab, due: $0, in: change.schedule) }
+            guard let owner = owners[id] else { continue }
+            change.schedule.assignments[id]?.course =
+                owner.field == groups.listing(id).first?.field ? nil : owner.course
+        }
+        let deleted = catalogue.orderedLabs.filter { deadlines[$0] != nil && labs[$0] == nil }
+        if !deleted.isEmpty, request.fields["preview"] != nil {
+            let titles = deleted.map { "“\(catalogue.title(ofLab: $0))”" }
+            change.warnings.append("This deletes the dates and rules of \(listed(titles)).")
         }
         let path: String = request.address.path("labs")
         return try change.save(reason: "Labs or due dates changed", from: path, on: .labs)

@@ -63,7 +63,7 @@ struct LabsPage {
         let hasPuzzles = group.labs.contains { request.catalogue.labs[$0]?.isPuzzle == true }
         let note: Markup = "<p class=\"dim\">Puzzles are open to everybody, and only graded if you select them.</p>"
         return """
-            <section class="card lab-group">
+            <section class="card lab-group" data-course="\(group.course ?? "")">
               <div class="group-head"><h2>\(group.title)</h2>\(if: hasPuzzles, note)
                 <label class="due"><span class="dim">One due date for all</span>\(field)</label>
               </div>
@@ -75,11 +75,19 @@ struct LabsPage {
     /// A lab that is in several courses has its controls in the first one.
     private func row(_ id: String, in group: LabGroup) -> Markup {
         let title = request.catalogue.title(ofLab: id)
-        if let first = groups.first(where: { $0.labs.contains(id) }), first.field != group.field {
+        let owner = groups.owner(of: id, in: schedule)
+        if let first = groups.listing(id).first, first.field != group.field {
+            let date = schedule.deadlines[id].map { "Due \(request.dates.text($0))" } ?? "No due date"
             return """
-                <li data-lab="\(id)"><span class="repeated">\(title)</span><span class="dim">Set under \(first.title)</span></li>
+                <li data-lab="\(id)"><span class="repeated">\(title)</span><span class="dim">Set under \(first.title)</span>
+                  <span class="repeated-date">\(schedule.contains(id) ? date : "Not selected")</span></li>
                 """
         }
+        let courseField = LabGroup.courseField(ofLab: id)
+        let course: Markup = """
+            \(Markup.hidden(courseField, sent?[courseField] ?? owner?.course ?? ""))
+            \(owner.map { "\(if: $0.field != group.field, "<span class=\"tag\">assigned with \($0.title)</span>")" })
+            """
         let facts: String =
             request.catalogue.labs[id].map { lab in
                 "\(lab.minutes) min, \(counted(lab.classPoints, "point"))"
@@ -98,7 +106,7 @@ struct LabsPage {
         return """
             <li data-lab="\(id)" data-minutes="\(request.catalogue.labs[id]?.minutes ?? 0)"\(if: request.catalogue.labs[id]?.isPuzzle == true, " data-puzzle")>
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
-              \(tag)<span class="dim">\(facts)</span>
+              \(if: groups.listing(id).count > 1, course)\(tag)<span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
               <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
               <p class="about dim">\(request.catalogue.labs[id].map { ListedLab(linking: $0).description })
