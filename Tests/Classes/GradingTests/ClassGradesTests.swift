@@ -95,7 +95,7 @@ import Testing
         var chosen = self
         chosen.labClass.hasAllLabs = false
         #expect(try chosen.grades().labs.map(\.id) == ["t/more"])
-        #expect(try chosen.grades().rows[0].total == 0)
+        #expect(try chosen.grades().gradebook.spreadsheet().rows[2].last == "0")
     }
 
     @Test(arguments: [("true", [Input.check], false), ("db.t.countDocuments() > 0", Classroom.solved, true)])

@@ -17,7 +17,7 @@ package struct Catalogue: Sendable {
     package private(set) var courses: [Course] = []
     /// The listed labs by id.
     package private(set) var labs: [String: Lab] = [:]
-    /// Each id once, in the order of the gradebook's columns.
+    /// Each id once, in the order of the columns of downloaded grades.
     package private(set) var orderedLabs: [String] = []
     /// The id of the bundled course for newcomers; nil if it is not listed, or an author's course has replaced it.
     package private(set) var introductoryCourse: String?

@@ -3,44 +3,59 @@ import DataFiles
 import Storage
 
 extension ClassGrades {
+    private struct Detail {
+        let name: String
+        let rosterIDs: String
+        let lab: Column
+        let grade: LabGrade
+    }
+
+    private typealias DetailColumn = (heading: String, cell: (Detail) -> String)
+
     /// A row for each grade, with its breakdown and the help that was used.
     ///
     /// - Parameter roster: Supplies the identifiers that distinguish learners with the same name.
     package func details(roster: Roster?) -> GradebookTable {
-        let header: [String] = [
-            "learner", "roster IDs", "lab", "title", "grade", "maximum", "points on time", "of which not checked",
-            "late points", "late credit", "lab maximum", "reason for override", "help used",
-        ]
-        let ids = identifiers(on: roster)
-        let hasWritten = rows.contains { $0.grades.values.contains { $0.work?.written.isEmpty == false } }
-        let writtenHeader = hasWritten ? ["written points", "written maximum", "answers not graded"] : []
-
-        let cells: [[String]] = rows.enumerated().flatMap { index, row -> [[String]] in
-            let person: [String] = [
-                row.member.person.name, ids[index],
-            ]
-            return labs.compactMap { lab in
+        let details: [Detail] = zip(rows, identifiers(on: roster)).flatMap { row, ids in
+            labs.compactMap { lab -> Detail? in
                 guard let grade = row.grades[lab.id], grade.work != nil || grade.override != nil else { return nil }
-                let work: LabGrade.Work? = grade.work
-                let numbers: [Double?] = [
-                    grade.maximum, work.map { Double($0.points) }, work.map { Double($0.uncheckedPoints) },
-                    Double(grade.latePoints), work?.lateCredit, work.map { Double($0.maxPoints) },
-                ]
-                let cells: [String] =
-                    (person + [lab.id, lab.title]).map(CSVText.plain)
-                    + [grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText]
-                    + numbers.map { $0.map { Points.text($0) } ?? "" }
-                    + [grade.override?.reason ?? "", grade.help.text].map(CSVText.plain)
-                let labCase = CSVText.plain(work?.labCase ?? "")
-                guard hasWritten else { return cells + [labCase] }
-                guard let work else { return cells + ["", "", "", labCase] }
-                return cells + [
-                    Points.text(work.writtenPoints), "\(work.possible - work.maxPoints)", "\(grade.ungradedAnswers)",
-                    labCase,
-                ]
+                return Detail(name: row.member.person.name, rosterIDs: ids, lab: lab, grade: grade)
             }
         }
-        return GradebookTable(header: header + writtenHeader, rowsEndingInCase: cells)
+        var columns: [DetailColumn] = [
+            text("learner") { $0.name },
+            text("roster IDs") { $0.rosterIDs },
+            text("lab") { $0.lab.id },
+            text("title") { $0.lab.title },
+            ("grade", { $0.grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText }),
+            number("maximum") { $0.maximum },
+            number("points on time") { $0.work.map { Double($0.points) } },
+            number("of which not checked") { $0.work.map { Double($0.uncheckedPoints) } },
+            number("late points") { Double($0.latePoints) },
+            number("late credit") { $0.work?.lateCredit },
+            number("lab maximum") { $0.work.map { Double($0.maxPoints) } },
+            text("reason for override") { $0.grade.override?.reason ?? "" },
+            text("help used") { $0.grade.help.text },
+        ]
+        if !details.allSatisfy({ $0.grade.work?.written.isEmpty ?? true }) {
+            columns += [
+                number("written points") { $0.work?.writtenPoints },
+                number("written maximum") { $0.work.map { Double($0.possible - $0.maxPoints) } },
+                number("answers not graded") { $0.work == nil ? nil : Double($0.ungradedAnswers) },
+            ]
+        }
+        let cells = details.map { detail in
+            columns.map { $0.cell(detail) } + [CSVText.plain(detail.grade.work?.labCase ?? "")]
+        }
+        return GradebookTable(header: columns.map(\.heading), rowsEndingInCase: cells)
+    }
+
+    private func text(_ heading: String, _ value: @escaping (Detail) -> String) -> DetailColumn {
+        (heading, { CSVText.plain(value($0)) })
+    }
+
+    private func number(_ heading: String, _ value: @escaping (LabGrade) -> Double?) -> DetailColumn {
+        (heading, { value($0.grade).map { Points.text($0) } ?? "" })
     }
 }
 

@@ -1,5 +1,4 @@
 package import Classroom
-import DataFiles
 import LabFormat
 package import Storage
 
@@ -20,8 +19,6 @@ package struct ClassGrades: Sendable {
         package let member: Member
         /// By lab; without the labs that the learner has not started.
         package let grades: [String: LabGrade]
-
-        package var total: Double { Points.rounded(grades.values.reduce(0) { $0 + ($1.points ?? 0) }) }
     }
 
     /// A class with all labs only lists those that have work or a deadline, and the puzzles that it has assigned.
@@ -35,20 +32,13 @@ package struct ClassGrades: Sendable {
     /// How many attempts and accepted uploads did not replay when the class was verified, whether or not they are the best ones.
     package let differingAttempts: Int
 
-    package var maxTotal: Double { labs.reduce(0) { $0 + $1.maxPoints } }
-
-    /// Without the labs that the learner is excused from.
-    package func maxTotal(for row: Row) -> Double {
-        labs.reduce(0) { $0 + (row.grades[$1.id]?.isExcused == true ? 0 : $1.maxPoints) }
-    }
-
     /// Whether staff have graded written answers whose points the learners cannot see yet.
     package func hasUnreleasedPoints(in lab: String) -> Bool {
         schedule.assignments[lab]?.withholdsWrittenPoints == true
             && rows.contains { $0.grades[lab]?.answers.contains { $0.grade != nil } == true }
     }
 
-    /// The grades as a `Gradebook`, with person ids as row ids.
+    /// The grades as a `Gradebook`, with person ids as row ids. The page's totals and every download come from it.
     package var gradebook: Gradebook {
         Gradebook(
             labs: labs.map { Gradebook.Lab(id: $0.id, title: $0.title, maxPoints: $0.maxPoints) },
@@ -109,17 +99,7 @@ extension ClassGrader {
 extension ClassGrades {
     /// The plain table for people to read: with the labs' titles, and each learner's IDs if there is a roster.
     package func titledTable(roster: Roster?) -> GradebookTable {
-        var table = gradebook.spreadsheet().rows
-        for (index, lab) in labs.enumerated() {
-            let isUnique = labs.count { $0.title == lab.title } == 1
-            table[0][index + 1] = CSVText.plain(isUnique ? lab.title : "\(lab.title) (\(lab.id))")
-        }
-        if let roster {
-            for (index, cell) in (["roster IDs", ""] + identifiers(on: roster)).enumerated() {
-                table[index].insert(CSVText.plain(cell), at: 1)
-            }
-        }
-        return GradebookTable(rows: table)
+        gradebook.spreadsheet(hasTitles: true, rosterIDs: roster.map { identifiers(on: $0) })
     }
 
     /// One text for each row. A learner without a match has the identifier from their platform, if any.

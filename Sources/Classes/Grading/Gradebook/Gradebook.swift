@@ -41,31 +41,49 @@ package struct Gradebook: Sendable {
         }
     }
 
+    /// One column of a download. Its texts are safe for a spreadsheet.
+    private struct Column {
+        let heading: String
+        var maximum = ""
+        /// One for each row.
+        let cells: [String]
+    }
+
     package var labs: [Lab]
     package var rows: [Row]
 
+    package func total(of row: Row, _ choices: ImportChoices = ImportChoices()) -> Double {
+        Points.rounded(labs.reduce(0) { $0 + (points(of: row, in: $1, choices) ?? 0) })
+    }
+
+    /// Without the labs that the row's learner is excused from.
+    package func maxTotal(for row: Row? = nil, _ choices: ImportChoices = ImportChoices()) -> Double {
+        labs.filter { row?.scores[$0.id] != .excused }.reduce(0) { $0 + maximum(of: $1, choices) }
+    }
+
     /// Names and points only, for scripts.
     package func plainTable(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
-        let lines = zip(distinctNames, rows).map { name, row in [name] + cells(of: row, choices) }
-        return GradebookTable(rows: [header] + lines)
+        table([nameColumn] + labs.map { column(of: $0, titled: $0.id, choices) }, hasMaxima: false)
     }
 
     /// The plain table with a column of totals, and a row of the maxima below the header. If anybody is excused
     /// from a lab, a last column has the points that each total is out of.
-    package func spreadsheet(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
-        let total = { (points: [Double?]) -> [String] in [Points.text(points.reduce(0) { $0 + ($1 ?? 0) })] }
-        let maxima: [Double] = labs.map { choices.maximum(of: $0.id) ?? $0.maxPoints }
-        let hasExcused: Bool = rows.contains { row in labs.contains { row.scores[$0.id] == .excused } }
-        let lines: [[String]] = zip(distinctNames, rows).map { name, row in
-            let own: [String] =
-                hasExcused ? total(zip(labs, maxima).map { row.scores[$0.id] == .excused ? nil : $1 }) : []
-            return [name] + cells(of: row, choices) + total(points(of: row, choices)) + own
+    ///
+    /// - Parameters:
+    ///   - hasTitles: Whether the labs' columns have their titles instead of their ids.
+    ///   - rosterIDs: One text for each row, for a column after the names.
+    package func spreadsheet(
+        _ choices: ImportChoices = ImportChoices(), hasTitles: Bool = false, rosterIDs: [String]? = nil
+    ) -> GradebookTable {
+        var columns = [nameColumn]
+        if let rosterIDs { columns.append(Column(heading: "roster IDs", cells: rosterIDs.map(CSVText.plain))) }
+        columns += labs.map { column(of: $0, titled: hasTitles ? distinctTitle(of: $0) : $0.id, choices) }
+        let totals = rows.map { Points.text(total(of: $0, choices)) }
+        columns.append(Column(heading: "total", maximum: Points.text(maxTotal(for: nil, choices)), cells: totals))
+        if rows.contains(where: { row in labs.contains { row.scores[$0.id] == .excused } }) {
+            columns.append(Column(heading: "out of", cells: rows.map { Points.text(maxTotal(for: $0, choices)) }))
         }
-        var head: [[String]] = [
-            header + ["total"], ["Points possible"] + maxima.map { Points.text($0) } + total(maxima),
-        ]
-        if hasExcused { head = [head[0] + ["out of"], head[1] + [""]] }
-        return GradebookTable(rows: head + lines)
+        return table(columns, hasMaxima: true)
     }
 
     /// The learners without any score, and the people on the roster whom no learner matches. Sorted.
@@ -75,7 +93,17 @@ package struct Gradebook: Sendable {
         return (idle + absent.map(\.displayName)).sorted { $0.lowercased() < $1.lowercased() }
     }
 
-    private var header: [String] { ["learner"] + labs.map { CSVText.plain($0.id) } }
+    private func table(_ columns: [Column], hasMaxima: Bool) -> GradebookTable {
+        let head = [columns.map(\.heading)] + (hasMaxima ? [columns.map(\.maximum)] : [])
+        return GradebookTable(rows: head + rows.indices.map { row in columns.map { $0.cells[row] } })
+    }
+
+    private var nameColumn: Column { Column(heading: "learner", maximum: "Points possible", cells: distinctNames) }
+
+    private func distinctTitle(of lab: Lab) -> String {
+        guard let title = lab.title else { return lab.id }
+        return labs.count { $0.title == title } == 1 ? title : "\(title) (\(lab.id))"
+    }
 
     private var distinctNames: [String] {
         let namesakes = Dictionary(grouping: rows) { NameWords.identifier($0.name) }
@@ -84,14 +112,20 @@ package struct Gradebook: Sendable {
         }
     }
 
-    private func points(of row: Row, _ choices: ImportChoices) -> [Double?] {
-        labs.map { row.scores[$0.id]?.scaled(to: choices.maximum(of: $0.id) ?? $0.maxPoints) }
+    private func maximum(of lab: Lab, _ choices: ImportChoices) -> Double {
+        choices.maximum(of: lab.id) ?? lab.maxPoints
     }
 
-    private func cells(of row: Row, _ choices: ImportChoices) -> [String] {
-        zip(labs, points(of: row, choices)).map { lab, points in
-            points.map { Points.text($0) } ?? (row.scores[lab.id] == .excused ? Score.excusedText : "")
+    private func points(of row: Row, in lab: Lab, _ choices: ImportChoices) -> Double? {
+        row.scores[lab.id]?.scaled(to: maximum(of: lab, choices))
+    }
+
+    private func column(of lab: Lab, titled title: String, _ choices: ImportChoices) -> Column {
+        let cells = rows.map { row -> String in
+            guard row.scores[lab.id] != .excused else { return Score.excusedText }
+            return points(of: row, in: lab, choices).map { Points.text($0) } ?? ""
         }
+        return Column(heading: CSVText.plain(title), maximum: Points.text(maximum(of: lab, choices)), cells: cells)
     }
 }
 

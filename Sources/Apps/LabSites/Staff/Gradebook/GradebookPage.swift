@@ -12,6 +12,8 @@ struct GradebookPage {
     let progress: ReplayProgress
     let passback: PassbackLink?
     let regrades: RegradeNotice
+    /// The ids of the labs in the order of their courses.
+    let courseOrder: [String]
 
     private var address: ClassAddress { ClassAddress(membership.labClass) }
 
@@ -52,22 +54,39 @@ struct GradebookPage {
         return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
     }
 
+    /// By due date, and then by course. The downloads keep the order of `grades.labs`.
+    private var columns: [ClassGrades.Column] {
+        func place(of lab: ClassGrades.Column) -> (Int64, Int) {
+            (lab.deadline ?? .max, courseOrder.firstIndex(of: lab.id) ?? .max)
+        }
+        return grades.labs.sorted { place(of: $0) < place(of: $1) }
+    }
+
     private var table: Markup {
-        """
-        <div class="card sheet gradebook" tabindex="0" role="region" aria-label="Points by learner and lab">
-          <table>
-            <thead><tr>
-              <th scope="col">Learner</th>
-              \(grades.labs.map(heading))
-              <th scope="col" class="number">Total<small>\(Points.counted(grades.maxTotal))</small></th>
-            </tr></thead>
-            <tbody>\(zip(grades.rows, grades.rows.map(\.member).labelledPeople).map(row))</tbody>
-            <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
-          </table>
-        </div>
-        <p class="dim legend">Click a grade for its breakdown, or to change it. <span
-          aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
-        """
+        let labs = columns
+        let gradebook = grades.gradebook
+        let people = grades.rows.map(\.member).labelledPeople
+        let rows: [Markup] = grades.rows.indices.map { index in
+            let cells = cells(of: grades.rows[index], for: people[index], in: labs)
+            return "<tr>\(cells)\(total(of: gradebook.rows[index], in: gradebook))</tr>"
+        }
+        let hasVerified = grades.rows.contains { $0.grades.values.contains { $0.work?.state == .verified } }
+        let mark: Markup =
+            " <span aria-hidden=\"true\"><b class=\"done\">✓</b> marks a grade that a replay has verified.</span>"
+        return """
+            <div class="card sheet gradebook" tabindex="0" role="region" aria-label="Points by learner and lab">
+              <table>
+                <thead><tr>
+                  <th scope="col">Learner</th>
+                  \(labs.map(heading))
+                  <th scope="col" class="number">Total<small>\(Points.counted(gradebook.maxTotal()))</small></th>
+                </tr></thead>
+                <tbody>\(rows)</tbody>
+                <tfoot><tr><th scope="row">Average</th>\(labs.map(average))<td></td></tr></tfoot>
+              </table>
+            </div>
+            <p class="dim legend">Click a grade for its breakdown, or to change it.\(if: hasVerified, mark)</p>
+            """
     }
 
     private func heading(_ lab: ClassGrades.Column) -> Markup {
@@ -76,8 +95,8 @@ struct GradebookPage {
         return "<th scope=\"col\">\(lab.title)<small>\(Points.counted(lab.maxPoints))</small>\(due)</th>"
     }
 
-    private func row(_ row: ClassGrades.Row, of person: Person) -> Markup {
-        let cells: [Markup] = grades.labs.map { lab in
+    private func cells(of row: ClassGrades.Row, for person: Person, in labs: [ClassGrades.Column]) -> Markup {
+        let cells: [Markup] = labs.map { lab in
             let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(
                 grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension, address: address
@@ -86,10 +105,13 @@ struct GradebookPage {
         let name: Markup =
             membership.canGrade
             ? "<a href=\"\(url: address.person(person.id))\">\(person.name)</a>" : .text(person.name)
-        let possible: Double = grades.maxTotal(for: row)
-        let own: Markup? = possible == grades.maxTotal ? nil : " <small>of \(Points.text(possible))</small>"
-        return
-            "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(Points.text(row.total))\(own)</td></tr>"
+        return "<th scope=\"row\">\(name)</th>\(cells)"
+    }
+
+    private func total(of row: Gradebook.Row, in gradebook: Gradebook) -> Markup {
+        let possible = gradebook.maxTotal(for: row)
+        let own: Markup? = possible == gradebook.maxTotal() ? nil : " <small>of \(Points.text(possible))</small>"
+        return "<td class=\"number total\">\(Points.text(gradebook.total(of: row)))\(own)</td>"
     }
 
     private func average(_ lab: ClassGrades.Column) -> Markup {

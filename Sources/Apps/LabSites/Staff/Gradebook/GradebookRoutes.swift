@@ -49,7 +49,8 @@ struct GradebookRoutes: Sendable {
             return GradebookPage(
                 membership: membership, grades: grades,
                 progress: try classes.replayProgress(in: labClass.id), passback: try PassbackLink(membership, classes),
-                regrades: try RegradeNotice(grades.attempts, in: grades.schedule, grader: grader, for: membership)
+                regrades: try RegradeNotice(grades.attempts, in: grades.schedule, grader: grader, for: membership),
+                courseOrder: try labs.includingPacks(of: labClass).catalogue().ordered(Set(grades.labs.map(\.id)))
             ).html
         }
         return .page(html)

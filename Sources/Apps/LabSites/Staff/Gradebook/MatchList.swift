@@ -22,7 +22,7 @@ struct MatchList {
             <span class="tag \(matched == learners.count ? "good" : "warn")">\(matched) of \(learners.count) match</span>
             """
         let folded: Markup = """
-            <details><summary>\(counted(settled.count, "learner")) with the same name or ID</summary>
+            <details><summary>\(counted(settled.count, "learner")) matched by name or ID</summary>
               \(table(settled.map(row), label: "Matched names"))</details>
             """
         return """
