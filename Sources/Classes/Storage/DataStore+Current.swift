@@ -20,10 +20,9 @@ extension DataStore {
         let all = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
         let numbers = all.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
         identity.attempt = (numbers.max() ?? 0) + 1
-        let earlier = scope?.origin == .exam ? all.map(\.attempt.header) : []
         let own = try openable(among: attempts(among: all, in: scope), in: scope)
         guard let current = own.current(preferring: requested.course)?.attempt.header else {
-            let first = try separatedFromPractice(avoidingCases(of: earlier, identity))
+            let first = try starting(identity, of: lab, after: all.last, in: scope)
             guard let lab, lab.isPuzzle, !first.isPractice, scope?.origin != .exam else { return first }
             return try drawing(lab.cases.first?.id, of: lab, first)
         }
@@ -34,21 +33,23 @@ extension DataStore {
             }
         }
         if !again || requested.course.isEmpty { identity.course = current.course }
-        return again ? try separatedFromPractice(avoidingCases(of: earlier, identity)) : identity
+        return again ? try starting(identity, of: lab, after: all.last, in: scope) : identity
     }
 
-    /// Extends the salt until the seed draws a case that the learner has not had recently.
-    private func avoidingCases(of earlier: [JournalHeader], _ new: SessionIdentity) throws(StoreError)
-        -> SessionIdentity
+    /// The identity of a new attempt. An exam avoids the cases that the learner has opened.
+    ///
+    /// - Parameter lab: Nil for the edition of `last`.
+    private func starting(_ new: SessionIdentity, of lab: Lab?, after last: AttemptSummary?, in scope: AttemptScope?)
+        throws(StoreError) -> SessionIdentity
     {
-        guard let last = earlier.last, last.labCase != nil, new.salt != nil, !new.isPractice,
-            let lab = try texts(logic: last.logic, withFiles: false)?.edition?.lab
-        else { return new }
-        // Half of the cases stay possible, so that earlier attempts do not give the new one away.
-        let recent = earlier.suffix(lab.cases.count / 2).map(\.labCase)
-        var identity = new
-        while recent.contains(lab.drawnCase(seed: identity.seed)?.id) { identity.salt? += "0" }
-        return identity
+        let identity = try separatedFromPractice(new)
+        guard scope?.origin == .exam, !identity.isPractice else { return identity }
+        var played = lab
+        if played == nil, let header = last?.attempt.header, header.labCase != nil {
+            played = try texts(logic: header.logic, withFiles: false)?.edition?.lab
+        }
+        guard let played else { return identity }
+        return try drawingUnseenCase(of: played, identity)
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.

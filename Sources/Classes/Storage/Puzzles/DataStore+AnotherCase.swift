@@ -10,6 +10,7 @@ package enum AnotherCase: Sendable {
 
 extension DataStore {
     /// Chooses the next case that is not yet solved without hints, or else the next case. It changes nothing.
+    /// In an exam, it chooses the case that the learner has seen least.
     ///
     /// An untouched attempt at that case is reused only if no later attempt has work, because an `AttemptLimit` counts
     /// the oldest attempts. Once the learner has as many attempts as the quota allows, any attempt at it is reused.
@@ -19,6 +20,7 @@ extension DataStore {
         let identity = try identity(opening: requested, of: puzzle, mode: mode, again: true, scope: scope)
         let own = try attempts(like: requested, mode: mode, scope: scope)
         guard let current = own.first(where: \.isCurrent) else { return .new(identity) }
+        if scope?.origin == .exam, own.count < Quota.maxAttemptsPerPuzzle { return .new(identity) }
         let wanted = Skill(puzzle, attempts: own).nextCase(after: current)
         let earlier = own.filter { $0.attempt.header.labCase == wanted }
         let lastWorked = own.last { $0.inputs > 0 }?.attempt.id ?? .min

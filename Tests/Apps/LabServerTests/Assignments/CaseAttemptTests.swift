@@ -158,8 +158,9 @@ struct CaseAttemptTests {
         #expect(try lab.grade() == "4 of 8")
     }
 
-    @Test func aRetakeDrawsAnotherCase() async throws {
-        let lab = try AssignedLab(SampleLab.outage())
+    @Test func aRetakeDrawsOneOfTheTwoLeastSeenCases() async throws {
+        let ids = ["disk", "link", "fan", "power"]
+        let lab = try AssignedLab(SampleLab.outage(ids))
         try lab.assign(.exam)
         for _ in 1...8 {
             try await lab.send(["do": "start"])
@@ -169,8 +170,11 @@ struct CaseAttemptTests {
         let headers = try lab.managed.classes.progress.summaries().map(\.attempt.header)
         let cases = headers.map(\.labCase)
         #expect(headers.map(\.number) == Array(1...8))
-        let repeats = zip(cases, cases.dropFirst()).count { $0.0 == $0.1 }
-        #expect(repeats == 0)
+        for (index, drawn) in cases.enumerated() {
+            let counts = ids.map { id in cases[..<index].count { $0 == id } }.sorted()
+            let seen = cases[..<index].count { $0 == drawn }
+            #expect(seen <= counts[1], "\(cases)")
+        }
     }
 
     @Test func aPacksNoticeCountsAnAttemptWithOnlyADraft() async throws {
