@@ -26,7 +26,7 @@ REQUIRED_SWIFT_TESTS = [
     # Privacy
     "PrivacyTests/", "AccountTests/", "AuthorityTests/", r"\.LogTests/",
     # Access to exams and their answers
-    "ExamTests/", "JoinTests/", "AnswerKeyTests/",
+    "ExamTests/", "StartCodeTests/", "JoinTests/", "AnswerKeyTests/",
     # Grades
     "GradeModelTests/", "RegradeTests/", "WrittenPointsTests/",
 ]

@@ -6,6 +6,7 @@ package struct ClassCopy: Sendable {
     /// The source's current packs, except those that share a name, lab or course with one of the target's.
     package let packs: [UploadedPack]
     /// By lab, with the dates moved. The solutions of graded work and the written points of exams are withheld again.
+    /// Exams get new start codes.
     package private(set) var assignments: [String: Assignment] = [:]
     private let source: LabClass
     private let target: ClassID
@@ -17,6 +18,7 @@ package struct ClassCopy: Sendable {
         packs = try ClassStore.packs(where: current, [source.id], db).filter { !own.contains(where: $0.overlaps) }
         let (schedule, dates) = (try Schedule(source, db), ClassDate(timeZone: source.timeZone))
         let missing = schedule.uploadedLabs.subtracting((own + packs).flatMap { $0.report?.labs ?? [] })
+        var newCodes: [JoinCode: JoinCode] = [:]
         for (lab, var rules) in schedule.assignments where !missing.contains(lab) {
             for date in [\Assignment.opens, \.due, \.closes] {
                 rules[keyPath: date] = rules[keyPath: date].map { dates.adding(days: days, to: $0) }
@@ -24,6 +26,10 @@ package struct ClassCopy: Sendable {
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
             if rules.isExam { rules.withholdsWrittenPoints = true }
+            if let old = rules.startCode {
+                rules.startCode = newCodes[old] ?? .random()
+                newCodes[old] = rules.startCode
+            }
             assignments[lab] = rules
         }
     }

@@ -1,5 +1,5 @@
-/// The code with which learners join a class, such as K7M-4QD. Case, spaces and hyphens do not matter.
-package struct JoinCode: Sendable, Hashable, CustomStringConvertible {
+/// The code with which learners join a class or start an exam, such as K7M-4QD. Case, spaces and hyphens do not matter.
+package struct JoinCode: Sendable, Hashable, Codable, CustomStringConvertible {
     /// The stored form: upper case, without separators.
     package let characters: String
 

@@ -35,7 +35,8 @@ struct RoleTests {
         /// The list has only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"
-        /// An assistant reads work, replies and grades written answers, but changes nothing else and exports nothing.
+        /// An assistant reads work, replies, grades written answers and replaces start codes, but changes nothing else
+        /// and exports nothing.
         static let assistants: Set<String> = Set(
             [
                 "", "/projector", "/view", "/gradebook", "/uploads", "/uploads/progress", "/uploads/{upload}",
@@ -43,10 +44,11 @@ struct RoleTests {
                 "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
                 "/people/{person}/grades/{topic}/{name}", "/questions/{topic}/{name}",
-                "/questions/{topic}/{name}/{question}", "/guide/{topic}/{name}",
+                "/questions/{topic}/{name}/{question}", "/guide/{topic}/{name}", "/start-code/{topic}/{name}",
             ].map { "GET /classes/{class}\($0)" } + [
                 "POST /classes/{class}/names", "POST /classes/{class}/help/{request}",
                 "POST /classes/{class}/questions/{topic}/{name}/{question}",
+                "POST /classes/{class}/start-code/{topic}/{name}",
             ])
         static let formsAfterEnd: Set<String> = Set(
             ["grades", "grades/roster", "names", "people/{person}", "settings"].map { "/classes/{class}/\($0)" })
@@ -61,6 +63,7 @@ struct RoleTests {
 
         static let withHiddenNames: [String] =
             (["", "/projector", "/view", "/skills", "/questions/{topic}/{name}", "/guide/{topic}/{name}"]
+            + ["/start-code/{topic}/{name}"]
             + ["", "/film", "/output"].map { "/people/{person}/labs/{topic}/{name}\($0)" }).map {
                 "GET /classes/{class}\($0)"
             }

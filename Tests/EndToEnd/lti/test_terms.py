@@ -30,6 +30,19 @@ def test_repeated_course(world):
     assert lesson.column.grade(learner.user) == 25
 
 
+def test_a_launch_names_its_class_and_asks_for_the_start_code(world):
+    lesson = Class(world, Moodle())
+    user = lesson.learner().user
+    copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
+    assert re.search('id="deadline"[^>]*><bdi>Next term', Visitor(lesson.platform, copy.links[0], copy.enrol(user)).page.source)
+
+    exam = {"preset": "exam", "opens": field_value(-2), "due": field_value(2), "start-code": "on"}
+    lesson.instructor.post(f"{lesson.instructor.path}/rules", lab=LAB, confirmed="1", **exam)
+    learner = lesson.learner("Learner 02")
+    assert 'name="start-code"' in learner.page.source
+    assert "needs a start code" in learner.send(f"{learner.site}/labs/{LAB}", {"do": "start"}).text
+
+
 def test_due_dates(world):
     """The class gets the column's due date, and a learner their own."""
     lesson = Class(world, Canvas())

@@ -109,9 +109,22 @@ function showMinutes(form) {
   form.querySelector('#total-minutes b').textContent = `${minutes} min`
 }
 
+// A lab that is ticked gets the next position, and one that gets a position is ticked.
+function connectPositions(form) {
+  const positions = all('li [type=number]', form)
+  for (const position of positions) {
+    const box = position.closest('li').querySelector('[name=lab]')
+    box.addEventListener('change', () => {
+      position.value = box.checked ? Math.max(...positions.map(({ value }) => Number(value))) + 1 : ''
+    })
+    position.addEventListener('input', () => { box.checked ||= position.value !== '' })
+  }
+}
+
 const labsForm = document.getElementById('labs')
 if (labsForm) addSelectionButtons(labsForm)
 labsForm?.addEventListener('change', () => showMinutes(labsForm))
-for (const group of all('.lab-group')) connectCourse(labsForm, group)
+for (const group of all('#labs .lab-group')) connectCourse(labsForm, group)
+for (const form of all('#bulk-rules')) connectPositions(form)
 for (const picker of all('.picker')) addNameFilter(picker)
 offerTimeZone()

@@ -51,7 +51,21 @@ struct AssignmentOpening {
             return true
         }
         try Console.printClean(lines(of: access))
+        if own.lacksStartCode, try !askForStartCode(in: own.classID) { return false }
         return try Console.confirm("Start now?")
+    }
+
+    /// Asks until the code is right, or the learner enters none.
+    private func askForStartCode(in classID: ClassID) throws -> Bool {
+        guard let person = try classes.progress.person(learner: learner) else { return false }
+        while true {
+            try Console.write("Start code: ")
+            guard let code = readLine(), !code.isEmpty else { return false }
+            let refusal = try classes.enter(
+                startCode: code, of: lab.id, in: classID, by: person.id, clock: WallTime.now())
+            guard let refusal else { return true }
+            try Console.print(refusal.message)
+        }
     }
 
     /// Call it once the attempt has started, because its time limit counts from then. Returns the rules to show.

@@ -7,6 +7,7 @@ extension Assignment {
         case latePercent = "late-percent"
         case modes = "mode"
         case maxPoints = "max-points"
+        case startCode = "start-code"
     }
 
     package static let attemptsRange = 1...100
@@ -28,6 +29,9 @@ extension Assignment {
             problems[.minutes] = "Enter 1 to \(Self.minutesRange.upperBound) minutes, or leave it empty."
         } else if minutes != nil, !isExam {
             problems[.minutes] = "A time limit requires exam conditions. Turn them on, or remove the limit."
+        }
+        if startCode != nil, !isExam {
+            problems[.startCode] = "A start code requires exam conditions."
         }
         if lab.modes.contains(where: \.counts), gradedModes(of: lab).isEmpty {
             problems[.modes] = "Choose at least one mode other than demo."

@@ -22,6 +22,8 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var isGraded = true
     /// Only work that was started under this rule counts, and the lab cannot be opened in any other way.
     package var isExam = false
+    /// What a learner must enter before an exam's clock starts. Several exams can have the same code.
+    package var startCode: JoinCode?
     package var opens: Int64?
     package var due: Int64?
     /// Nil if it closes when it is due.
@@ -88,7 +90,7 @@ package struct Assignment: Sendable, Hashable, Codable {
         return rules.filter(\.1).map(\.0)
     }
 
-    /// The rules of a preset. The dates and the maximum stay.
+    /// The rules of a preset. The dates, the maximum and an exam's start code stay.
     package func applying(_ preset: Preset, to lab: Lab, courses: [Course]) -> Assignment {
         var rules = Assignment(homework: lab, courses: courses)
         (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
@@ -101,6 +103,7 @@ package struct Assignment: Sendable, Hashable, Codable {
             rules.modes = Set(rules.gradedModes(of: lab).prefix(1) + [.demo])
             (rules.isExam, rules.maxAttempts, rules.hasHints, rules.solutions) = (true, 1, false, .withheld)
             (rules.closes, rules.minutes, rules.withholdsWrittenPoints) = (nil, 2 * lab.minutes, true)
+            rules.startCode = startCode
         }
         return rules
     }
@@ -120,6 +123,8 @@ extension Assignment {
         followsPlatform = try row.decode(forColumn: "follows_platform")
         withholdsWrittenPoints = try row.decode(forColumn: "withholds_written_points")
         course = try row.decode(forColumn: "course")
+        let code: String? = try row.decode(forColumn: "start_code")
+        startCode = code.map { JoinCode($0) }
     }
 
     var columns: KeyValuePairs<String, (any SQLConvertible)?> {
@@ -129,7 +134,7 @@ extension Assignment {
             "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
-            "course": course,
+            "course": course, "start_code": startCode?.characters,
         ]
     }
 }

@@ -17,6 +17,8 @@ package struct Enrolment: Sendable, Hashable, Codable {
     package private(set) var cutoffs: Cutoffs
     /// The mode of each of their attempts. It is only loaded if `isLimited`.
     package private(set) var startedModes: [Mode] = []
+    /// Whether they must enter a code before they can start. It is only loaded if `isLimited`.
+    package private(set) var lacksStartCode = false
     private let limit: AttemptLimit?
     private var usage: AttemptLimit.Usage = .unlimited
     /// The graded attempts beyond the limit that no instructor has accepted. Practice is never among them.
@@ -36,8 +38,10 @@ package struct Enrolment: Sendable, Hashable, Codable {
 
     package var dates: ClassDate { ClassDate(timeZone: timeZone) }
 
-    /// Whether starting an attempt uses up attempts or time. The staff are not bound by any rule.
-    package var isLimited: Bool { role == .learner && (assignment.maxAttempts != nil || assignment.minutes != nil) }
+    /// Whether starting an attempt uses up attempts or time, or needs a code. The staff are not bound by any rule.
+    package var isLimited: Bool {
+        role == .learner && (assignment.maxAttempts != nil || assignment.minutes != nil || assignment.startCode != nil)
+    }
 
     package var hasAttemptsLeft: Bool { !usage.isUsedUp }
 
@@ -64,6 +68,8 @@ package struct Enrolment: Sendable, Hashable, Codable {
         }
         startedModes = attempts.compactMap { Mode(rawValue: $0.header.mode) }
         cutoffs = cutoffs.started(at: attempts.map(\.began).min())
+        guard assignment.startCode != nil, summaries.isEmpty else { return }
+        lacksStartCode = try store.lacksStartCode(person.learner, lab: lab, in: scope)
     }
 }
 

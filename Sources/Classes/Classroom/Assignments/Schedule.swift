@@ -1,3 +1,4 @@
+package import LabFormat
 import SQLDatabase
 package import Storage
 
@@ -66,6 +67,12 @@ package struct Schedule: Sendable, Hashable {
         var added: Assignment = assignment
         added.followsPlatform = labClass.adoptsDates && assignment.due == nil
         return added
+    }
+
+    /// A lab's rules, or those that it would get if it were assigned.
+    package func rules(for lab: Lab, courses: [Course]) -> Assignment {
+        assignments[lab.id]
+            ?? applyingDefaults(to: contains(lab.id) ? Assignment() : Assignment(homework: lab, courses: courses))
     }
 
     /// A person's cutoffs for a lab. An extension never shortens the time, and does not stack with extra days.

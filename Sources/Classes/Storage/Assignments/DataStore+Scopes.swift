@@ -57,12 +57,16 @@ extension DataStore {
 
     /// Adds a new attempt to its assignment.
     ///
-    /// - Throws: `StoreError.rejected` if the learner has used up their attempts.
+    /// - Throws: `StoreError.rejected` if the learner has used up their attempts, or lacks the start code.
     static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
         guard let scope, scope.classID != nil else {
             try adoptAttempts(where: "attempt.id = ?", attempt.id, db)
             // An ended class may have released the solutions, so a later class must not adopt this work automatically.
             return try link(as: .other, where: "attempt.id = ? AND ended IS NOT NULL", attempt.id, db)
+        }
+        if try lacksStartCode(attempt.owner, lab: attempt.header.lab, in: scope, db) {
+            throw StoreError.rejected(
+                "This exam needs a start code. Open it in a browser or an interactive terminal, and enter the code.")
         }
         if let limit = scope.limit,
             limit.usage(by: try summaries(of: attempt.owner, lab: attempt.header.lab, in: scope, db)).isUsedUp

@@ -13,6 +13,9 @@ struct AssignmentPage {
     let enrolment: Enrolment
     let grade: LabGrade?
     let now: Int64
+    var refusal: StartCodeRefusal?
+
+    static let codeField = "start-code"
 
     var html: String {
         let title: String = lab.withoutValues(lab.title)
@@ -43,12 +46,23 @@ struct AssignmentPage {
             return
                 "<p class=\"buttons\"><a class=\"button main\" href=\"\(url: target.path())\">Open the lab</a>\(back)</p>"
         }
+        // The staff may replace the code while this page is open, so the form goes to the route that can ask for it.
+        let path = target.path(enrolment.assignment.startCode == nil ? "" : AssignmentRoutes.part)
         return """
             <p class="lead">\(warning)</p>
-            <form class="buttons" method="post" action="\(url: target.path())">
+            \(refusal.map { "<p class=\"notice\" role=\"alert\">\($0.message)</p>" })
+            <form class="buttons" method="post" action="\(url: path)">
+              \(if: enrolment.lacksStartCode, codeField)
               \(Markup.submit(LabAction.Kind.start, "Start", style: "main"))\(back)
             </form>
             """
+    }
+
+    private var codeField: Markup {
+        """
+        <label class="start-code">Start code <input name="\(Self.codeField)" required maxlength="20" autocomplete="off"
+          autocapitalize="characters" spellcheck="false"></label>
+        """
     }
 
     private var warning: String {
@@ -58,7 +72,7 @@ struct AssignmentPage {
             return "This assignment has closed, so new work earns no points."
         }
         guard let limit = cutoffs.timeLimit, enrolment.startedModes.isEmpty else {
-            return "Starting uses one of your attempts."
+            return enrolment.assignment.maxAttempts == nil ? "The exam is open." : "Starting uses one of your attempts."
         }
         let left: Int64 = min(limit, (cutoffs.closes ?? .max) - now)
         let late: String? = cutoffs.due.flatMap {

@@ -10,6 +10,7 @@ package struct ClassAddress: Sendable, Hashable {
     package static let route = "/classes/:class"
     package static let list = "/classes"
     package static let copyRulesPart = "copy-rules"
+    package static let bulkRulesPart = "rules"
 
     package init(_ labClass: LabClass) { id = labClass.id }
     package init(id: ClassID) { self.id = id }
@@ -24,6 +25,10 @@ package struct ClassAddress: Sendable, Hashable {
     package func person(_ person: PersonID) -> String { path("people/\(person)") }
 
     package func rules(of lab: String) -> String { path("labs/\(lab)") }
+
+    package func startCode(of lab: String, _ query: [(String, String)] = []) -> String {
+        path("start-code/\(lab)", query)
+    }
 
     package func regrade(of lab: String) -> String { path("regrade/\(lab)") }
 

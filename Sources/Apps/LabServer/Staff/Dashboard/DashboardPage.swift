@@ -63,12 +63,18 @@ struct DashboardPage {
               \(deadline)
               <div class="buttons">
                 \(live.controls)
-                \(names)
+                \(names)\(startCode)
                 \(isSecret ? nil : present)\(if: !isSecret, guide)
                 \(if: board.lab.hasQuestionResults, questions)
                 \(if: membership.role >= .instructor && !address.hidesNames, grades)
               </div></header>
             """
+    }
+
+    private var startCode: Markup? {
+        guard schedule.assignments[lab]?.startCode != nil else { return nil }
+        let path = address.classAddress.startCode(of: lab, address.hidesNames ? HiddenNames.query : [])
+        return "<a class=\"button\" href=\"\(url: path)\">Start code</a>"
     }
 
     private var editions: Markup? {

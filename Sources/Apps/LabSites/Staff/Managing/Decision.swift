@@ -14,6 +14,7 @@ struct Decision {
         let title: String
         let details: Markup
         let button: String
+        var isDangerous = true
     }
 
     private struct Unconfirmed: Error {
@@ -28,7 +29,7 @@ struct Decision {
     /// The path that the form was posted to.
     let path: String
     let tab: ClassFrame.Tab
-    /// Where Cancel leads, if `path` is not a page.
+    /// Where Cancel leads; by default to `path`.
     var back: String?
     /// The people whose grades it can affect; nil for all. See `ClassGrader.recordingChanges`.
     var people: [PersonID]?
@@ -117,7 +118,7 @@ struct Decision {
                 (Self.digestField, digest)
             ], back: back)
         confirmation.isDangerous =
-            question != nil || !warnings.isEmpty || differences.contains { $0.direction == .lowered }
+            question?.isDangerous ?? false || !warnings.isEmpty || differences.contains { $0.direction == .lowered }
         throw Unconfirmed(confirmation: confirmation)
     }
 }

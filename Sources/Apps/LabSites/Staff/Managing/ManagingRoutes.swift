@@ -50,6 +50,11 @@ struct ManagingRoutes: Sendable {
             var form = try RulesForm(ClassRequest($0))
             return try form.perform()
         }
+        add("\(base)/\(ClassAddress.bulkRulesPart)", to: router, for: .instructor) {
+            try BulkRulesPage(ClassRequest($0)).html(notice: $1)
+        } form: {
+            try BulkRulesForm(ClassRequest($0)).perform()
+        }
         add(GradeRequest.route, to: router, for: .assistant, formFor: .instructor) {
             let target = try GradeRequest(ClassRequest($0))
             return GradePage(target: target, details: try GradeDetails(target)).html(notice: $1)

@@ -12,6 +12,8 @@ struct RuleChange {
     var people: [PersonID]?
     var question: Decision.Question?
     var warnings: [String] = []
+    /// See `Decision.back`.
+    var back: String?
 
     init(_ request: ClassRequest) throws {
         self.request = request
@@ -30,7 +32,7 @@ struct RuleChange {
     {
         let exposures: [String] = try ExamExposure(request: request, old: old, new: schedule).warnings()
         let decision = Decision(
-            request: request, reason: reason, path: path, tab: tab, people: people, question: question,
+            request: request, reason: reason, path: path, tab: tab, back: back, people: people, question: question,
             warnings: warnings + exposures)
         return try decision.make {
             if schedule != old { try request.classes.save(schedule, replacing: old) }

@@ -12,7 +12,9 @@ struct ExamExposure {
 
     func warnings() throws -> [String] {
         let exams: [String] = [old, new].flatMap { $0.assignments.filter(\.value.isExam).keys }
-        return try Set(exams).sorted().flatMap(warnings(about:))
+        // Several new exams get the same advice.
+        var seen: Set<String> = []
+        return try Set(exams).sorted().flatMap(warnings(about:)).filter { seen.insert($0).inserted }
     }
 
     /// Nil if only this class can open the lab.
@@ -34,7 +36,13 @@ struct ExamExposure {
         }
         var warnings: [String] = []
         if before == nil, let access = try Self.outsideAccess(to: lab, request) {
-            warnings.append("\(access) For an exam, upload a lab of your own.")
+            warnings.append(
+                after.startCode == nil
+                    ? "\(access) For an exam, upload a lab of your own, or supervise the room and require a start code."
+                    : "People outside this class can look up the solutions, so supervise the room.")
+        }
+        if before?.startCode != nil, after.startCode == nil, isOpen(lab, in: new) {
+            warnings.append("Learners will be able to start \(title) from anywhere, without a code.")
         }
         if request.now < before?.opens ?? .min, request.now >= after.opens ?? .min {
             warnings.append("The exam \(title) will open at once.")

@@ -48,7 +48,8 @@ struct LabsPage {
             "Assignments", script: "managing.js", notice: notice,
             """
             <div class="page-head"><h1>Assignments</h1><p class="dim">\(selection)</p>
-              <p class="buttons"><a class="button" href="\(url: request.address.path("extensions"))">
+              <p class="buttons"><a class="button" href="\(url: request.address.path(ClassAddress.bulkRulesPart))">Set rules for several labs</a>
+                <a class="button" href="\(url: request.address.path("extensions"))">
                 Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
             </div>
             \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
@@ -99,16 +100,18 @@ struct LabsPage {
         let tag: Markup? =
             schedule.hides(id)
             ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
-        let preset: String = rules?.preset.title ?? "Rules"
+        let link: String = rules.map { "\($0.preset.title) rules" } ?? "Rules"
+        let code: Markup =
+            "<a class=\"tag on\" href=\"\(url: request.address.startCode(of: id))\" aria-label=\"Start code of \(title)\">Start code</a>"
         let name = LabGroup.field(ofLab: id)
         let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
         let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
         return """
             <li data-lab="\(id)" data-minutes="\(request.catalogue.labs[id]?.minutes ?? 0)"\(if: request.catalogue.labs[id]?.isPuzzle == true, " data-puzzle")>
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
-              \(if: groups.listing(id).count > 1, course)\(tag)<span class="dim">\(facts)</span>
+              \(if: groups.listing(id).count > 1, course)\(if: rules?.startCode != nil, code)\(tag)<span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
-              <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
+              <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(link) of \(title)">\(link)</a>
               <p class="about dim">\(request.catalogue.labs[id].map { ListedLab(linking: $0).description })
                 <a href="\(url: request.address.guide(to: id))" aria-label="Guide to \(title)">Guide</a></p>
             </li>

@@ -38,14 +38,12 @@ struct RulesForm {
             throw SiteError(.notFound, "This server has no such lab.")
         }
         (self.request, self.lab, change) = (request, lab, try RuleChange(request))
-        let schedule: Schedule = change.schedule
-        let initial =
-            schedule.contains(lab.id) ? Assignment() : Assignment(homework: lab, courses: request.catalogue.courses)
-        rules = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
+        rules = change.schedule.rules(for: lab, courses: request.catalogue.courses)
         (stored, outsideAccess) = (rules, try ExamExposure.outsideAccess(to: lab.id, request))
     }
 
     var path: String { request.address.rules(of: lab.id) }
+    var hasStoredCode: Bool { stored.startCode != nil }
     var isAssigned: Bool { change.schedule.contains(lab.id) }
 
     /// The class's schedule with the rules that the form shows.
@@ -76,6 +74,7 @@ struct RulesForm {
         let follows: Bool = stored.followsPlatform && RulesPage.offersPlatformDate(stored, in: change.old, lab: lab.id)
         let boxes: [(String, Bool)] = [
             ("graded", stored.isGraded), ("exam", stored.isExam), ("hints", stored.hasHints), ("platform-due", follows),
+            (Assignment.Field.startCode.rawValue, stored.startCode != nil),
         ]
         var values: [(String, String?)] = texts.map { ($0.rawValue, $1) }
         values += boxes.map { ($0, $1 ? "on" : nil) }
@@ -133,6 +132,8 @@ struct RulesForm {
         // A date that is typed in wins, unless the box has just been ticked.
         rules.followsPlatform = isWanted && (rules.due == stored.due || !stored.followsPlatform)
         if rules.followsPlatform, !stored.followsPlatform { rules.due = stored.platformDue ?? rules.due }
+        let needsCode = fields[Assignment.Field.startCode.rawValue] != nil
+        rules.startCode = needsCode ? stored.startCode ?? change.schedule.startCode(for: rules) : nil
         rules.limitModesIfFirstDue(since: stored, lab: lab, courses: request.catalogue.courses)
     }
 

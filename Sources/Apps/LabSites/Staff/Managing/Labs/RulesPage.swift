@@ -78,7 +78,7 @@ struct RulesPage {
         let isBundled: Bool = request.labs.library.folder(ofLab: lab.id)?.isBundled == true
         return """
             <p class="notice">\(isBundled ? "This lab comes with ShardLab, so anybody can look up its solutions." : access) For an exam, <a
-              href="\(url: request.address.path("labs"))">upload a lab of your own</a>.</p>
+              href="\(url: request.address.path("labs"))">upload a lab of your own</a>, or supervise the room and require a start code.</p>
             """
     }
 
@@ -140,8 +140,15 @@ struct RulesPage {
             group("Modes", id: "modes", "\(modes)\(problem(.modes))"),
             group("Hints", id: "hints", box("hints", "Allowed (may cost points)", rules.hasHints)),
             row("solutions", "Solutions and demo", "<select id=\"solutions\" name=\"solutions\">\(options)</select>"),
-            writtenPoints, group("Exam", id: "exam", exam),
+            writtenPoints, group("Exam", id: "exam", exam), startCode,
         ]
+    }
+
+    private var startCode: Markup {
+        let field = Assignment.Field.startCode
+        let link: Markup = "<a href=\"\(url: request.address.startCode(of: lab.id))\">Show the code</a>"
+        let choice = box(field.rawValue, "Required to start the exam", rules.startCode != nil)
+        return group("Start code", id: field.rawValue, "\(choice)\(if: form.hasStoredCode, link)\(problem(field))")
     }
 
     private var writtenPoints: Markup {

@@ -1,0 +1,149 @@
+import Classroom
+import Grading
+import HTTPTypes
+import Hummingbird
+import LabFormat
+import LabHosting
+import LabServer
+import LabViews
+import Storage
+import Wording
+
+/// Sets the rules of several labs at once, after a preview. An empty field leaves that rule of each lab as it is.
+struct BulkRulesForm {
+    enum Field: String {
+        case preset, opens, due, interval
+        case latePercent = "late-percent"
+        case lateDays = "late-days"
+        case startCode = "start-code"
+    }
+
+    static let daysRange = 1...365
+    static let positionsRange = 1...200
+
+    private let request: ClassRequest
+    private let preset: Assignment.Preset?
+    private let opens: Int64?
+    private let due: Int64?
+    /// The days from one position to the next.
+    private let interval: Int?
+    private let latePercent: Int?
+    private let lateDays: Int?
+    private let needsCode: Bool
+
+    static func positionField(ofLab lab: String) -> String { "position-\(lab)" }
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        preset = request.fields[Field.preset.rawValue].flatMap(Assignment.Preset.init)
+        opens = try DeadlineField.seconds(Field.opens.rawValue, in: request, subject: "The opening date")
+        due = try DeadlineField.seconds(Field.due.rawValue, in: request, subject: "The due date")
+        interval = try request.number(Field.interval.rawValue, in: Self.daysRange, subject: "The interval")
+        latePercent = try request.number(Field.latePercent.rawValue, in: 0...100, subject: "The credit for late work")
+        lateDays = try request.number(Field.lateDays.rawValue, in: Self.daysRange, subject: "The number of late days")
+        needsCode = request.fields[Field.startCode.rawValue] != nil
+        if interval != nil, opens == nil, due == nil { throw SiteError(.badRequest, "An interval needs a first date.") }
+    }
+
+    func perform() throws -> Response {
+        let labs = try tickedLabs()
+        var change = try RuleChange(request)
+        var codes: [[Int64?]: JoinCode] = [:]
+        for (lab, position) in labs {
+            var rules = changed(change.old.rules(for: lab, courses: request.catalogue.courses), of: lab, at: position)
+            if needsCode {
+                let window = [rules.opens, rules.due]
+                rules.startCode = codes[window] ?? rules.startCode ?? change.old.startCode(for: rules)
+                codes[window] = rules.startCode
+            }
+            try check(rules, of: lab)
+            change.schedule.assignments[lab.id] = rules
+        }
+        let ids = labs.map(\.lab.id)
+        try refuseExamsWithWork(among: ids, in: change)
+
+        let table = PlanTable(labs: ids, schedule: change.schedule, request: request)
+        change.question = Decision.Question(
+            title: "Save the rules of \(counted(ids.count, "lab"))?", details: table.markup, button: "Save",
+            isDangerous: false)
+        let entered = request.fields.pairs.filter { !$0.value.isEmpty }.map { ($0.name, $0.value) }
+        change.back = request.address.path(ClassAddress.bulkRulesPart, entered)
+        return try change.save(
+            reason: "Rules changed", from: request.address.path(ClassAddress.bulkRulesPart), on: .labs)
+            ?? .seeOther(request.address.path("labs"), notice: Change.rules)
+    }
+
+    /// In the order of their positions. A lab without one follows the lab above it in the form.
+    private func tickedLabs() throws -> [(lab: Lab, position: Int)] {
+        var labs: [(lab: Lab, position: Int)] = []
+        for id in request.fields.all("lab") where !labs.contains(where: { $0.lab.id == id }) {
+            guard let lab = request.catalogue.labs[id] else {
+                throw SiteError(.notFound, "This server has no such lab.")
+            }
+            let typed = try request.number(
+                Self.positionField(ofLab: id), in: Self.positionsRange, subject: "The position of \(title(of: id))")
+            labs.append((lab, typed ?? (labs.last?.position ?? 0) + 1))
+        }
+        guard !labs.isEmpty else { throw SiteError(.badRequest, "Tick at least one lab.") }
+        return labs.sorted { $0.position < $1.position }
+    }
+
+    private func changed(_ old: Assignment, of lab: Lab, at position: Int) -> Assignment {
+        let courses = request.catalogue.courses
+        let dates = request.dates
+        let days = (position - 1) * (interval ?? 0)
+        var rules = preset.map { old.applying($0, to: lab, courses: courses) } ?? old
+        if let opens { rules.opens = dates.adding(days: days, to: opens) }
+        if let due {
+            let moved = dates.adding(days: days, to: due)
+            if let closes = rules.closes, let before = rules.due { rules.closes = moved + closes - before }
+            rules.due = moved
+            rules.followsPlatform = false
+        }
+        if let latePercent { rules.latePercent = latePercent }
+        if latePercent == 0 { rules.closes = nil }
+        // Without a due date, the check reports that this closing date needs one.
+        if let lateDays { rules.closes = dates.adding(days: lateDays, to: rules.due ?? request.now) }
+        rules.limitModesIfFirstDue(since: old, lab: lab, courses: courses)
+        return rules
+    }
+
+    private func check(_ rules: Assignment, of lab: Lab) throws {
+        let problems = rules.problems(for: lab)
+        if let problem = Assignment.Field.allCases.compactMap({ problems[$0] }).first {
+            throw SiteError(.badRequest, "\(title(of: lab.id)): \(problem)")
+        }
+        let last = [rules.opens, rules.due, rules.closes].compactMap(\.self).max()
+        if let last, (try? request.dates.seconds(fieldValue: request.dates.fieldValue(last))) == nil {
+            throw SiteError(
+                .badRequest, "\(title(of: lab.id)): Its dates must not be after \(ClassDate.years.upperBound).")
+        }
+    }
+
+    /// Only work that is started under exam conditions counts in an exam, so those grades would be lost.
+    private func refuseExamsWithWork(among labs: [String], in change: RuleChange) throws {
+        let newExams = labs.filter { preset == .exam && !(change.old.assignments[$0]?.isExam ?? false) }
+        guard !newExams.isEmpty else { return }
+        let graded = try request.grader.grades(of: request.labClass).labs.filter(\.hasWork).map(\.id)
+        let titles = newExams.filter(graded.contains).map(title)
+        guard !titles.isEmpty else { return }
+        throw SiteError(
+            .conflict,
+            "Learners have graded work in \(listed(titles)), which would not count in an exam. "
+                + "Choose other labs, or give up those grades by setting the Practice preset first.")
+    }
+
+    private func title(of lab: String) -> String { "\u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}" }
+}
+
+extension ClassRequest {
+    /// Nil if the field is empty.
+    fileprivate func number(_ name: String, in range: ClosedRange<Int>, subject: String) throws -> Int? {
+        guard let text = staff.fields[name], !text.isEmpty else { return nil }
+        guard let number = Int(text), range.contains(number) else {
+            throw SiteError(
+                .badRequest, "\(subject) must be a whole number from \(range.lowerBound) to \(range.upperBound).")
+        }
+        return number
+    }
+}
