@@ -17,7 +17,7 @@ struct ReleasedCommandLineTests {
     func acceptsReleasedHelp() throws {
         let shardlab = try Shardlab()
         var checked: Set<[String]> = []
-        let versions = ["0.3.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"]
+        let versions = ["0.3.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"]
         for (command, text) in try versions.flatMap(Self.releasedHelp) {
             if checked.insert(command).inserted {
                 #expect(try shardlab(command + ["--help"]).status == 0, "\(command)")

@@ -22,7 +22,7 @@ from support.visitor import Visitor
 VERSIONS = sorted((file.parent.name for file in RELEASED.glob("*/links.json")),
                   key=lambda version: [int(part) for part in version.split(".")])
 # The releases that began with an empty store.
-FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0"}
+FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"}
 # The releases whose stores no other continued. Together they have all work.
 FINAL = {version for version, later in pairwise(VERSIONS) if later in FRESH} | {VERSIONS[-1]}
 POSTGRES_DUMP = "store.pgdump.sql.xz"
@@ -41,8 +41,9 @@ ENDED_ATTEMPTS["0.8.0"] = ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
 ENDED_ATTEMPTS["0.9.0"] = {("Learner B", "orchard/exam")}
 ENDED_ATTEMPTS["0.10.0"] = {("Learner B", "bakery/exam")}
 ENDED_ATTEMPTS["0.11.0"] = {("Learner B", "dairy/exam"), ("Learner C", "dairy/exam")}
+ENDED_ATTEMPTS["0.12.0"] = {(f"Learner {letter}", "bakery/exam") for letter in "BCD"}
 # Exams that ended without an input. They have a grade of 0, but nothing to verify.
-EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}}
+EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}, "0.12.0": {("Learner D", "bakery/exam")}}
 # The fixtures for files that only some releases recorded.
 OPTIONAL_FILES = {
     "unfinished": "unfinished.json", "mistakes": "mistakes.json", "skills": "skills.json", "downloads": "files.json"}
@@ -263,9 +264,11 @@ def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, s
         if "inputs" in entry:
             for entered in entry["inputs"]:
                 send(learner, path, entered)
-            expected[entry["learner"], entry["lab"]] = entry["points"]
-    points = {(row["learner"], row["lab"]): row["points"] for row in program.json("progress", *store)}
-    assert {key: points[key] for key in expected} == expected
+            assert entry.get("says", "") in html.unescape(learner.get(path)), entry
+            key = entry["learner"], entry["lab"]
+            expected[key] = entry["points"]
+            points = {(row["learner"], row["lab"]): row["points"] for row in program.json("progress", *store)}
+            assert points[key] == entry["points"], entry
     for key, skill in current_skills(program, store).items():
         if key in expected:
             assert (skill["level"], skill["solvedWithoutHints"]) == ("solved without hints", 1), key
