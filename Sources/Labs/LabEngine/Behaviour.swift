@@ -50,7 +50,7 @@ struct InputRules: Sendable {
 
     var shell: ShellRules { ShellRules(behaviour: behaviour) }
     /// Checks run under the newest shell rules, except that they parse a learner's file as it was parsed when saved.
-    var legacyFileChecks: ShellRules? { behaviour <= 20 ? ShellRules(behaviour: 20) : nil }
+    var legacyFileChecks: ShellRules? { behaviour <= 21 ? ShellRules(behaviour: max(behaviour, 20)) : nil }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {

@@ -10,6 +10,7 @@ EPOCH = 1_767_225_600
 LAB = """\
 ---
 title: Prometheus
+shardlab: 0.12.0
 sandbox: { shards: 0, prometheus: true }
 ---
 

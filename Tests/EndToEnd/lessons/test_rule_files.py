@@ -6,7 +6,7 @@ import re
 import pytest
 import yaml
 
-from .prometheus import EPOCH, dump, label_text, play, promtool, promtool_test, read_series
+from .prometheus import EPOCH, LAB, dump, label_text, play, promtool, promtool_test, read_series
 
 RULE_FILE = """\
 groups:
@@ -52,6 +52,9 @@ def test_a_mistake_in_a_file_has_its_line_and_column(program):
     def summary(template):
         return RULE_FILE.replace("Requests fail", f"'{template}'")
 
+    def label(template):
+        return summary(template).replace("        labels: { severity: page }", "").replace("annotations", "labels")
+
     many = "".join(f"      - {{ alert: A{number}, expr: up }}\n" for number in range(200))
     mistakes = [
         (RULE_FILE.replace("(up) >", "(up[1m]) >"), 7, 38, "range vector"),
@@ -66,10 +69,15 @@ def test_a_mistake_in_a_file_has_its_line_and_column(program):
         ("- " * 30_000, 1, 1999, "nested too deeply"),
         (summary("{{ $label.job }} is down"), 11, 24, "$label is not defined"),
         (summary("It is {{ $value }"), 11, 27, "not closed"),
-        (summary("{{ if $value }}x{{ end }}"), 11, 24, '"if" is template syntax'),
+        (summary("{{ $value * 100 }}"), 11, 31, "no arithmetic"),
+        (summary("{{ $value/100 }}"), 11, 30, "no arithmetic"),
+        (RULE_FILE.replace("Requests fail", "x {{ printf '%.2f' $value }}"), 11, 32, "needs double quotes"),
+        (summary("{{ if $value }}x"), 11, 24, "needs {{ end }}"),
+        (summary("{{ " + "(" * 20_000 + " }}"), 11, 45, "at most 20 levels"),
+        (label("{{ if $value }}x{{ end }}"), 11, 24, '"if" is template syntax'),
         (summary("{{ $value | humanise }}"), 11, 33, "humanise is not defined"),
-        (summary('{{ printf "%f %f" $value }}'), 11, 24, "takes 2 values"),
-        (summary("{{ $value" + " | humanize" * 10 + " }}"), 11, 21, "at most 10 stages"),
+        (label('{{ printf "%f %f" $value }}'), 11, 24, "takes 2 values"),
+        (label("{{ $value" + " | humanize" * 10 + " }}"), 11, 21, "at most 10 stages"),
         (RULE_FILE.replace("        for: 1m30s", "\u00a0" * 8 + "for: 1m"), 8, 1, "no-break space"),
         (RULE_FILE.replace("for: 1m30s", "for:\u00a01m"), 8, 13, "no-break space"),
         (RULE_FILE.replace("1m30s", "1m\u200b"), 8, 16, "zero-width space"),
@@ -91,6 +99,55 @@ def test_a_mistake_in_a_file_has_its_line_and_column(program):
         (words, reply) for (_, line, column, words), reply in zip(mistakes, replies, strict=True)
         if "error" not in reply or words not in reply["error"] or (reply["line"], reply.get("column")) != (line, column)
     ] == []
+
+
+ANNOTATIONS = [
+    "{{ .Labels.instance }} is down: {{ .Value | humanize }}",
+    '{{ if gt $value 1.5 }}{{ $labels.job | toUpper }}{{ else if eq .Value 0x1F -}} a {{- else }}b{{ end }}',
+    "{{ range $name, $text := $externalLabels }}{{ $name }}={{ $text }}{{ break }}{{ else }}none{{ end }}",
+    '{{ with query "up" }}{{ . | first | value | printf "%.0f\\t\\u00e9" }}{{ end }}{{/* A note. */}}',
+    '{{ $size := len (printf `%s` $.Labels.job) }}{{ $size = 1_000 }}{{ (args $size nil true).arg0 }} {{ \'x\' }}',
+    '{{ define "link" }}{{ graphLink . }}{{ end }}{{ template "link" "up" }}{{ block "b" 1e3 }}x{{ end }}',
+]
+
+
+@pytest.mark.reseeded
+def test_an_annotation_is_valid_exactly_if_promtool_says_so(program, rng, sample):
+    words = [
+        *"{}$.|-+\"'`(),=:_\\ 18eix\n", "", "", "", "{{", "}}", "{{ end }}", "{{ else }}", "{{ continue }}", " $size", " if ",
+        " | ", " := ", "/*", " -}}", " now", '{{ define "link" }}a{{ end }}']
+    templates = list(ANNOTATIONS)
+    for _ in range(sample(600, 5000)):
+        text = rng.choice(ANNOTATIONS)
+        start = rng.randrange(len(text))
+        templates.append(text[:start] + rng.choice(words) + text[start + rng.choice([0, 0, 1, 3, 8]):])
+    texts = [RULE_FILE.replace("Requests fail", json.dumps(template)) for template in templates]
+    paths = [program.folder / f"{index}.yml" for index in range(len(texts))]
+    for path, text in zip(paths, texts, strict=True):
+        path.write_text(text)
+    errors = promtool("check", "rules", *paths).stderr
+    is_valid = [f"{path}:" not in errors for path in paths]
+    assert all(is_valid[:len(ANNOTATIONS)])
+    assert len(texts) / 10 < sum(is_valid) < len(texts) * 9 / 10
+    replies = zip(templates, check_files(program, texts), is_valid, strict=True)
+    assert [(template, reply) for template, reply, valid in replies if ("error" not in reply) != valid] == []
+
+
+@pytest.mark.parametrize("key", ["", "shardlab: 0.11.0\n"])
+def test_an_older_lab_loads_a_label_unexpanded_with_a_warning(program, key):
+    (program.folder / "lab.md").write_text(LAB.replace("shardlab: 0.12.0\n", key))
+
+    def labels(template):
+        rule = {"alert": "A", "expr": "vector(1)", "labels": {"team": template}}
+        text = json.dumps({"groups": [{"name": "all", "rules": [rule]}]})
+        lines = ['wait("3m")', f'files.write("r.yml", {json.dumps(text)})', 'prometheus.testRules("r.yml").alerts[0].labels']
+        result = program.run("run", "lab.md", "--seed", 1, "--script", "-", input="\n".join(lines) + "\n")
+        return " ".join((result.stdout + result.stderr).split())
+
+    valid = labels("{{ $labels.job | toUpper }}")
+    assert "Warning: r.yml:1: The label team is not expanded" in valid
+    assert "team: '{{ $labels.job | toUpper }}'" in valid
+    assert "The function upper is not defined" in labels("{{ $labels.job | upper }}")
 
 
 def test_a_question_mark_is_valid_outside_of_braces_and_in_quotes(program):
@@ -168,7 +225,8 @@ groups:
 LABELS = [
     "severity: page", 'value: "{{ $value }}"', 'instance: "{{ $labels.instance }}"', "job: '{{ $labels.none }}'",
     """size: '{{ printf "%.0f of %s" $value $labels.job }}'""", "alertname: '{{ $value }}'",
-    'text: "a {{- $value | humanizePercentage }} b"', 'all: "{{ $labels }}"']
+    'text: "a {{- $value | humanizePercentage }} b"', 'all: "{{ $labels }}"',
+    'fields: "{{ .Labels.job }} {{ .Value | humanize }}"']
 
 
 def alerts_of(program, texts):

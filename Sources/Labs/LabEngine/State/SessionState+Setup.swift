@@ -34,6 +34,8 @@ extension SessionState {
         let hidesCase = plan.lab.hidesCases
         if plan.lab.fixesScenario { shell.scenario = ScenarioWatch(hidesFaults: hidesCase) }
         shell.hidesCause = hidesCase
+        shell.keepsUnsupportedLabels = !plan.lab.isWritten(for: [0, 12, 0])
+        checker.keepsUnsupportedLabels = shell.keepsUnsupportedLabels
         sandbox.hidesFaults = hidesCase
         sandbox.rules = rules
         do { try shellBox.value.install(plan.lab.hostFolder, on: &sandboxBox.value) } catch {

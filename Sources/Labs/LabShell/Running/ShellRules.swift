@@ -64,4 +64,8 @@ package struct ShellRules: Sendable, Hashable {
     var discardsErrors: Bool { behaviour >= 21 }
     /// Whether a rule file's templates are checked and expanded, and it can have `record`, `interval` and `time()`.
     var readsWholeRuleFiles: Bool { behaviour >= 21 }
+    /// Whether an annotation can be any valid template, and a label can have `.Value` and `.Labels`.
+    var acceptsAllAnnotations: Bool { behaviour >= 22 }
+    /// Whether a write concern can have the driver's names `journal` and `wtimeoutMS`.
+    var translatesWriteConcern: Bool { behaviour >= 22 }
 }

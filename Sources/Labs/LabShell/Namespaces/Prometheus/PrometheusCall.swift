@@ -11,7 +11,7 @@ import TrafficModel
 struct PrometheusCall {
     struct Reply {
         let value: BSONValue
-        var hints: [String] = []
+        var warnings: [String] = []
         /// What the shell shows instead of the value.
         var caption: String?
     }
@@ -28,8 +28,11 @@ struct PrometheusCall {
     let sandbox: SandboxPointer
     private let recording: Recording
     private let rules: ShellRules
+    private let keepsUnsupportedLabels: Bool
 
-    init(_ arguments: Arguments, on sandbox: SandboxPointer, following rules: ShellRules) throws(CommandError) {
+    init(_ arguments: Arguments, on sandbox: SandboxPointer, following rules: ShellRules, keepsUnsupportedLabels: Bool)
+        throws(CommandError)
+    {
         guard let recording = sandbox.copy.platform.traffic.recording?.value else {
             throw .badValue("This sandbox has no Prometheus. A lab turns it on with sandbox: { prometheus: true }.")
         }
@@ -40,6 +43,7 @@ struct PrometheusCall {
         self.sandbox = sandbox
         self.recording = recording
         self.rules = rules
+        self.keepsUnsupportedLabels = keepsUnsupportedLabels
     }
 
     func query() throws(CommandError) -> Reply {
@@ -47,7 +51,7 @@ struct PrometheusCall {
         let result = try evaluate(try expression()) { expression throws(PromQLError) in
             try QueryResult(of: expression, over: recording.series, at: time)
         }
-        return Reply(value: result.value.reply(at: time), hints: result.hints)
+        return Reply(value: result.value.reply(at: time), warnings: result.hints.map { "Hint: " + $0 })
     }
 
     func graph() throws(CommandError) -> Reply {
@@ -65,7 +69,9 @@ struct PrometheusCall {
     }
 
     func testRules() throws(CommandError) -> Reply {
-        let file = try RuleFile(try file(try arguments.string(0, "the file's name")), following: rules)
+        let file = try RuleFile(
+            try file(try arguments.string(0, "the file's name")), following: rules,
+            keepsUnsupportedLabels: keepsUnsupportedLabels)
         let options = try arguments.options(1)
         let grid = try minutes(in: options)
         guard grid.count <= PromQLLimits.steps else {
@@ -78,7 +84,9 @@ struct PrometheusCall {
         } catch {
             throw file.locate(error)
         }
-        return show(graph, names: Set(file.rules.flatMap(\.expression.names)).sorted())
+        var reply = show(graph, names: Set(file.rules.flatMap(\.expression.names)).sorted())
+        reply.warnings = file.warnings.map { "Warning: " + $0 }
+        return reply
     }
 
     private func show(_ graph: Graph, names: [String] = []) -> Reply {

@@ -82,11 +82,16 @@ private func prometheusMethod(
         let values = try call.arguments.map { try machine.bson(of: $0, at: call.span) }
         try machine.checkMarks(in: .array(values), at: call.span)
         let arguments = Arguments(method, values, parameters: parameters)
-        let outcome = Result { try body(try PrometheusCall(arguments, on: sandbox, following: machine.rules)) }
+        let outcome = Result {
+            try body(
+                try PrometheusCall(
+                    arguments, on: sandbox, following: machine.rules,
+                    keepsUnsupportedLabels: machine.state.keepsUnsupportedLabels))
+        }
         try machine.countWork(at: call.span)
         do {
             let reply = try outcome.get()
-            for hint in reply.hints { try machine.warn("Hint: " + hint) }
+            for warning in reply.warnings { try machine.warn(warning) }
             let value = machine.value(of: reply.value, plain: true)
             try machine.step(machine.size(of: value) / 4, at: call.span)
             return reply.caption.map { machine.captioned(value, $0) } ?? value

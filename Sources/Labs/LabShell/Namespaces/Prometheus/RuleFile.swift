@@ -11,19 +11,24 @@ struct RuleFile {
     private static let maxLabels: Int = 30
 
     private let source: SourceFile
-    private let isLegacy: Bool
+    private let shellRules: ShellRules
+    private var isLegacy: Bool { !shellRules.readsWholeRuleFiles }
+    /// Whether a label that cannot be expanded is loaded as it is written, instead of being refused.
+    private let keepsUnsupportedLabels: Bool
+    private(set) var warnings: [String] = []
     private(set) var rules: [PrometheusRule] = []
     /// The `expr` of each rule.
     private var expressions: [YAMLValue] = []
     /// The name and the labels of each rule, as they are written.
     private var identities: Set<[String: String]> = []
 
-    init(_ source: SourceFile, following shellRules: ShellRules) throws(CommandError) {
-        isLegacy = !shellRules.readsWholeRuleFiles
+    init(_ source: SourceFile, following shellRules: ShellRules, keepsUnsupportedLabels: Bool) throws(CommandError) {
+        self.shellRules = shellRules
+        self.keepsUnsupportedLabels = keepsUnsupportedLabels && shellRules.acceptsAllAnnotations
         guard source.text.utf8.count <= Self.maxBytes else {
             throw .inFile(source.name, line: 1, "A rule file can have at most \(Self.maxBytes >> 10) KiB.")
         }
-        self.source = isLegacy ? source : source.withoutFinalDocumentMarker
+        self.source = shellRules.readsWholeRuleFiles ? source.withoutFinalDocumentMarker : source
         WorkMeter.spend(source.text.utf8.count)
         do {
             try readGroups()
@@ -163,7 +168,7 @@ struct RuleFile {
         return (text, value)
     }
 
-    private func pairs(_ key: String, in rule: YAMLValue, areTemplates: Bool) throws(CommandError) -> [(
+    private mutating func pairs(_ key: String, in rule: YAMLValue, areTemplates: Bool) throws(CommandError) -> [(
         name: String, value: PrometheusRule.Label
     )] {
         guard let value = rule[key] else { return [] }
@@ -179,16 +184,32 @@ struct RuleFile {
                 throw invalidName(entry.key, line: entry.keyOffset, characters: "letters, digits and underscores")
             }
             guard let text = entry.value.text else { throw notText(entry.key, entry.value) }
-            guard areTemplates, text.unicodeScalars.contains("{{".unicodeScalars) else {
-                return (entry.key, .text(entry.value.isNull ? "" : text))
-            }
-            let template = try parse((text, entry.value), with: AlertTemplateParser.parse)
+            guard areTemplates, text.unicodeScalars.contains("{{".unicodeScalars),
+                let template = try template(text, of: entry, isLabel: key == "labels")
+            else { return (entry.key, .text(entry.value.isNull ? "" : text)) }
             return (
                 entry.key,
                 .template(bytes: text.utf8.count, usesValue: template.usesValue) {
                     template.expanded(labels: $0, value: $1)
                 }
             )
+        }
+    }
+
+    /// Nil if the template is valid, but is not expanded.
+    private mutating func template(_ text: String, of entry: YAMLEntry, isLabel: Bool) throws(CommandError)
+        -> AlertTemplate?
+    {
+        let tokens = try parse((text, entry.value), with: TemplateLexer.tokens)
+        try parse((text, entry.value)) { _ throws(PromQLError) in try TemplateGrammar.check(tokens) }
+        guard isLabel || !shellRules.acceptsAllAnnotations else { return nil }
+        do {
+            return try AlertTemplateParser.parse(tokens, readsFields: shellRules.acceptsAllAnnotations)
+        } catch {
+            guard keepsUnsupportedLabels else { throw source.locate(error, in: entry.value) }
+            warnings.append(
+                "\(source.name):\(entry.keyOffset): The label \(entry.key) is not expanded. \(error.message)")
+            return nil
         }
     }
 
