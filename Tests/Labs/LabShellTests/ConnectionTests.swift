@@ -58,6 +58,15 @@ import Testing
         #expect(bench.run("a.setReadPref('second')").hasPrefix("MongoInvalidArgumentError"))
     }
 
+    @Test func helpersTranslateTheDriversWriteConcern() {
+        var bench = Bench()
+        _ = bench.run("const writeConcern = { w: 'majority', journal: true, wtimeoutMS: 500 }")
+        #expect(bench.run("db.c.insertOne({}, { writeConcern }).acknowledged") == "true")
+        #expect(bench.run("cluster.writes().at(-1).writeConcern") == "{ w: 'majority', j: true, wtimeout: 500 }")
+        #expect(bench.run("db.runCommand({ insert: 'c', documents: [{}], writeConcern })").contains("journal"))
+        #expect(bench.run("db.dropDatabase(writeConcern).ok") == "1")
+    }
+
     @Test func concernsApplyToLaterCommands() {
         var bench = Bench()
         _ = bench.run("const m = db.getMongo(); m.setWriteConcern(0); m.setReadConcern('perhaps')")

@@ -8,7 +8,8 @@ import Wording
 
 extension Machine {
     /// Sends a database command. An error reply is thrown as mongosh's MongoServerError.
-    mutating func command(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
+    mutating func command(_ command: BSONDocument, on database: String, at span: SourceSpan?, isVerbatim: Bool = false)
+        throws(Interruption)
         -> BSONDocument
     {
         guard connection.node != ServerRegistry.disconnected else {
@@ -26,7 +27,7 @@ extension Machine {
         if let stage = command["pipeline"]?.array?.last?.document, stage["$out"] != nil || stage["$merge"] != nil {
             state.client.calls.begin(.writes)
         }
-        let reply = try send(command, on: database, at: span)
+        let reply = try send(command, on: database, at: span, isVerbatim: isVerbatim)
         try countWork(at: span)
         let bytes = command.bytes.count + reply.bytes.count
         if bytes > 4_096 {

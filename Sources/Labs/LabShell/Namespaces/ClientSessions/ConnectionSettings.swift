@@ -66,10 +66,7 @@ private let setters: [Method] = [
         example: "db.getMongo().setWriteConcern(\"majority\", 5000)"
     ) { machine, call in
         let first = try machine.bson(of: call[0], at: call.span)
-        var concern = BSONDocument()
-        for (name, value) in first.document ?? ["w": first] {
-            concern[["wtimeoutMS": "wtimeout", "journal": "j"][name] ?? name] = value
-        }
+        var concern = ConnectionOptions.withServerNames(first.document ?? ["w": first])
         if !call[1].isNullish { concern["wtimeout"] = try machine.bson(of: call[1], at: call.span) }
         if !call[2].isNullish { concern["j"] = .bool(isTruthy(call[2])) }
         return machine.changeOptions { $0.writeConcern = concern.isEmpty ? nil : concern }
@@ -106,5 +103,16 @@ func secondaryOk(_ name: String, of owner: String) -> Method {
         guard mode == "primary" else { return .string(warning) }
         if machine.rules.appliesSecondaryOk { try machine.setReadPreference("primaryPreferred", at: call.span) }
         return .string(warning + "\nSetting read preference from \"primary\" to \"primaryPreferred\"")
+    }
+}
+
+extension ConnectionOptions {
+    /// Renames the fields of a write concern that drivers name differently.
+    static func withServerNames(_ concern: BSONDocument) -> BSONDocument {
+        let names = ["wtimeoutMS": "wtimeout", "journal": "j"]
+        guard concern.keys.contains(where: { names[$0] != nil }) else { return concern }
+        var renamed = BSONDocument()
+        for (name, value) in concern { renamed[names[name] ?? name] = value }
+        return renamed
     }
 }

@@ -221,7 +221,7 @@ extension Machine {
         let retriesWrites = connection.options.retriesWrites
         if world.rules.cluster.changesKeysOnlyWithTransactionNumber { connection.options.retriesWrites = false }
         defer { connection.options.retriesWrites = retriesWrites }
-        return value(of: .document(try command(body, on: database, at: call.span)))
+        return value(of: .document(try command(body, on: database, at: call.span, isVerbatim: true)))
     }
 }
 

@@ -114,9 +114,15 @@ extension Machine {
     }
 
     /// Sends a command. In a race, this is where a request is paused, recorded and killed.
-    mutating func send(_ command: BSONDocument, on database: String, at span: SourceSpan?) throws(Interruption)
-        -> BSONDocument
+    ///
+    /// - Parameter isVerbatim: True for `runCommand`, whose document the driver does not translate.
+    mutating func send(_ command: BSONDocument, on database: String, at span: SourceSpan?, isVerbatim: Bool = false)
+        throws(Interruption) -> BSONDocument
     {
+        var command = command
+        if !isVerbatim, rules.translatesWriteConcern, let concern = command["writeConcern"]?.document {
+            command["writeConcern"] = .document(ConnectionOptions.withServerNames(concern))
+        }
         let bypassing = collection(writtenOutsideTransactionBy: command)
         if let bypassing, !isOnCopy, strayWrite == nil { strayWrite = StrayWrite(to: bypassing, line: nil) }
         guard let run = race, !hasCrashed, let name = command.firstKey else { return send(command, on: database) }
