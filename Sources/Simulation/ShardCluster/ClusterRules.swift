@@ -234,4 +234,6 @@ package struct ClusterRules: Sendable, Hashable {
     var initiatesWithHostname: Bool { behaviour >= 21 }
     /// Whether applyOps takes an update in the form of a diff.
     var appliesOplogDiffs: Bool { behaviour >= 21 }
+    /// Whether applyOps refuses a malformed entry. Otherwise one can replace its document, or set a field to null.
+    var validatesAppliedEntries: Bool { behaviour >= 22 }
 }

@@ -41,10 +41,15 @@ STALE_DIFFS = [
     {"stotal": {"u": {"a": 1}}}, {"sto": {"a": True, "u0": 1}}, {"stags": {"a": True, "l": 5}},
     {"stags": {"a": True, "s4": {"u": {"a": 1}}}},
 ]
+MISTYPED_UPDATES = [
+    {"diff": {"u": {"total": 5}}}, {"total": 5}, {}, {"$v": 1, "$set": {"total": 5}}, {"$v": 2}, {"$v": 3, "diff": {}},
+    *({"$v": 2, "diff": diff} for diff in [
+        {"stags": {"u0": 5}}, {"sgone": {"u0": 5}}, {"stags": {"l": 1}}, {"stags": {"a": False, "u0": 5}}, {},
+        {"i": {"paid": True}, "u": {"total": 5}}])]
 
 
 def play(machine, port):
-    """The logged updates, the updated orders, the same after a replay, and the result of the stale entries."""
+    """The logged updates, the updated orders, the same after a replay, and the results of stale and mistyped entries."""
     def find(database, collection, **query):
         return machine.succeed(port, database, find=collection, filter=query)["cursor"]["firstBatch"]
 
@@ -52,6 +57,11 @@ def play(machine, port):
         operations = [{"op": "u", "ns": f"shop.{collection}", "o": o, "o2": {"_id": id}} for id, o in entries]
         machine.succeed(port, "admin", applyOps=operations)
         return find("shop", collection)
+
+    def apply_mistake(entry):
+        machine.succeed(port, "shop", update="mistakes", updates=[{"q": {"_id": 1}, "u": ORDER, "upsert": True}])
+        valid = {"op": "u", "ns": "shop.mistakes", "o": {"$v": 2, "diff": {"u": {"status": "sent"}}}, "o2": {"_id": 1}}
+        return [entry, machine.command(port, "admin", applyOps=[valid, entry]).get("code"), find("shop", "mistakes")]
 
     machine.mongod(port, "--replSet shop")
     machine.initiate("shop", [port])
@@ -61,6 +71,9 @@ def play(machine, port):
     logged = [(entry["o2"]["_id"], entry["o"]) for entry in find("local", "oplog.rs", op="u", ns="shop.orders")]
     stale = [(id, {"$v": 2, "diff": diff}) for id, diff in enumerate([*STALE_DIFFS, {"u": {"total": 1}}])]
     results = [logged, find("shop", "orders"), apply("copy", logged + logged), apply("stale", stale)]
+    results.append([apply_mistake(entry) for entry in [
+        *({"op": "u", "ns": "shop.mistakes", "o": o, "o2": {"_id": 1}} for o in MISTYPED_UPDATES),
+        {"ns": "shop.mistakes", "o": {}}, {"op": "i", "o": {"_id": 2}}, 5]])
     # As text, the order of fields counts too.
     return [[json.dumps(row) for row in rows] for rows in results]
 

@@ -13,6 +13,11 @@ extension Cluster {
         }
         _ = try CommandArguments(request, fields: ["bypassDocumentValidation", "bypassEmptyTsReplacement"])
         guard let entries = request.target.array else { throw .typeMismatch("applyOps must be an array") }
+        for entry in entries where rules.validatesAppliedEntries {
+            guard let fields = entry.document else { throw .typeMismatch("Each entry of applyOps must be an object") }
+            guard fields["op"]?.string != nil else { throw CommandError(.noSuchKey, "An entry has no field \"op\"") }
+            guard fields["ns"]?.string != nil else { throw .illegalOperation("An entry has no field \"ns\"") }
+        }
         var results: [BSONValue] = []
         for entry in entries {
             do throws(CommandError) { try apply(entry, on: shard, for: request) } catch {
@@ -47,8 +52,17 @@ extension Cluster {
                     "cannot apply insert or update operation on a non-existent namespace \(name): \(value.serverText)")
             }
             var update = BSONValue.document(object)
-            if operation == .update, object.contains("$v") {
+            // The server takes an update without an _id as operators, never as the new document.
+            let hasOperators = !object.contains("_id") && (object["$v"] ?? 1).int64 == 1
+            if operation == .update, hasOperators, rules.validatesAppliedEntries {
+                var operators = object
+                operators["$v"] = nil
+                guard let name = operators.firstKey else { return }
+                guard name.hasPrefix("$") else { throw .failedToParse("Unknown modifier: \(name)") }
+                update = .document(operators)
+            } else if operation == .update, object.contains("$v") {
                 guard rules.appliesOplogDiffs else { throw .unavailable("An update with $v in applyOps") }
+                if rules.validatesAppliedEntries { try OplogDiff.validate(object) }
                 let old = self[shard].collections[name]?.anyDocument(withID: id)
                 let new = try OplogDiff.apply(object, to: old ?? ["_id": id])
                 // A pipeline is logged as a diff again.
