@@ -1,6 +1,7 @@
 """The variables of a Compose project: how they are read, and which of them a lab gets."""
 
 import json
+import re
 import subprocess
 import zipfile
 
@@ -40,13 +41,17 @@ PROJECTS = {
 }
 
 
+def compose_config(program):
+    return subprocess.run(
+        [require("docker-compose"), "config", "--format", "json"], cwd=program.folder, env={"HOME": str(program.folder)},
+        capture_output=True, timeout=TIMEOUT, check=False)
+
+
 @pytest.mark.parametrize(("service", "files"), PROJECTS.values(), ids=PROJECTS)
 def test_variables_and_names_agree_with_docker_compose(program, service, files):
     compose = {"name": "own", "services": {"db": {"image": "mongo", **service}}}
     write_files(program.folder, {"compose.yaml": json.dumps(compose), **files})
-    real = subprocess.run(
-        [require("docker-compose"), "config", "--format", "json"], cwd=program.folder, env={"HOME": str(program.folder)},
-        capture_output=True, timeout=TIMEOUT, check=False)
+    real = compose_config(program)
     if real.returncode != 0:
         result = program.run("shell", "--compose", "compose.yaml", input="")
         assert result.returncode == 2
@@ -60,6 +65,30 @@ def test_variables_and_names_agree_with_docker_compose(program, service, files):
     with HostShell(program, "shell", "--compose", "compose.yaml") as shell:
         assert "Warning" not in shell.greeting.text
         assert json.loads(shell.output(SHOW)) == expected | {"HOSTNAME": f"{config['name']}-db-1"}
+
+
+def warnings(program):
+    with HostShell(program, "shell", "--compose", "compose.yaml") as shell:
+        return " ".join(shell.greeting.text.split())
+
+
+def test_warns_of_the_unquoted_values_that_docker_compose_changes(program):
+    values = "0123 1.10 True 1e3 0x1F 1_000 +5 089 2025-01-01 .5 1.0 0o17 1234567.5 0.00001 12 1.5 0 -3 yes false 1:30 8.0.1 0.05 e5"
+    written = {f"V{index}": value for index, value in enumerate(values.split())}
+    variables = "".join(f"      {name}: {value}\n" for name, value in written.items()) + '      QUOTED: "0123"\n'
+    write_files(program.folder, {"compose.yaml": "services:\n  db:\n    image: mongo\n    environment:\n" + variables})
+    real = json.loads(compose_config(program).stdout)["services"]["db"]["environment"]
+    changed = [name for name, value in written.items() if real[name] != value]
+    assert re.findall(r"changes the value of `(\w+)`", warnings(program)) == changed
+
+
+@pytest.mark.parametrize(("entry", "encoding", "words"), [
+    ("V = tea", "utf-8", "refuses the space in `V =`"), ("V=$A", "utf-16", "`.env` is in UTF-16")])
+def test_warns_where_docker_compose_stops(program, entry, encoding, words):
+    write_files(program.folder, {"compose.yaml": json.dumps({"services": {"db": {"image": "mongo", "environment": [entry]}}})})
+    (program.folder / ".env").write_text("A=1\n", encoding=encoding)
+    assert compose_config(program).returncode != 0
+    assert words in warnings(program)
 
 
 def convert(program, services, files, *commands):

@@ -150,6 +150,14 @@ struct ComposeReader {
             for pair in try pairs(value) {
                 container.environment[pair.name] = pair.value
                 container.ownVariables.insert(pair.name)
+                if !value.isMapping, pair.name.hasSuffix(" ") {
+                    project.warnings.append(
+                        "Service `\(service)`: Docker Compose refuses the space in `\(pair.name)=`.")
+                }
+            }
+            for variable in value.entries where Self.isConverted(variable.value) {
+                project.warnings.append(
+                    "Service `\(service)`: Docker Compose changes the value of `\(variable.key)` unless it has quotes.")
             }
         case "env_file" where variables.followsSpecification: break
         case "env_file":
@@ -184,6 +192,17 @@ struct ComposeReader {
             container.healthCheck = (parts.first == "CMD-SHELL" ? ["sh", "-c"] : []) + parts.dropFirst()
         default: if !Self.ignoredKeys.contains(entry.key), !entry.key.hasPrefix("x-") { omit("`\(entry.key)`") }
         }
+    }
+
+    /// Whether Compose reads a value as a number, a date or a boolean, and then spells it differently: 0123 becomes 83.
+    private static func isConverted(_ value: YAMLValue) -> Bool {
+        guard case .scalar(let text, isPlain: true) = value.content, text.utf8.count < 100 else { return false }
+        if ["True", "TRUE", "False", "FALSE"].contains(text) { return true }
+        if text.wholeMatch(of: /[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([Tt ][0-9:.]+(Z|[-+][0-9:]+)?)?/) != nil { return true }
+        let number =
+            /[-+]?(0[xX][0-9a-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|([0-9][0-9_]*\.?|\.[0-9])[0-9_]*([eE][-+]?[0-9]+)?)/
+        let unchanged = /-?(0|[1-9][0-9]{0,17}|(0\.0{0,3}|[1-9][0-9]{0,5}\.0{0,8})([1-9][0-9]{0,5})?[1-9])/
+        return text.wholeMatch(of: number) != nil && text.wholeMatch(of: unchanged) == nil
     }
 
     /// Adds the variables of `env_file`, except for those that `environment` names.

@@ -69,6 +69,12 @@ package final class HostFolderReader {
         if let problem = YAMLFile.invisibleCharacter(in: text) {
             project.warnings.append("Line \(problem.line ?? 1): \(problem.message). \(problem.remedy).")
         }
+        for path in variableFiles.keys.sorted() {
+            guard let bytes = try? files.read(path, maxBytes: 2 * Self.maxFileBytes).get(), bytes.contains(0) else {
+                continue
+            }
+            project.warnings.append("`\(path)` is in UTF-16, and Docker Compose reads only UTF-8.")
+        }
         var seen: Set<String> = []
         for mount in project.services.flatMap(\.mounts) where !Self.isWrittenByServer(mount.target) {
             guard case .path(let source) = mount.source, seen.insert(source).inserted, try !addIfPresent(source) else {
