@@ -157,6 +157,20 @@ def test_replaces_only_its_own_files(program):
     assert not (program.folder / "site/recording/data/outdated.gz").exists()
 
 
+@pytest.mark.parametrize("arguments", [["shop/first:2", "--playable"], ["shop/first"]])
+def test_an_interrupted_export_leaves_nothing_to_publish(program, arguments):
+    write(program.folder)
+    site = program.folder / "site"
+    # No process can have this id.
+    (site / ".shardlab-export-99999999/recording").mkdir(parents=True)
+    with program.start("export", *arguments, "-o", site) as export:
+        while export.poll() is None and not (site / f".shardlab-export-{export.pid}").exists():
+            pass
+        export.terminate()
+    assert list(site.glob(".*")) == []
+    assert (site / "index.html").exists()
+
+
 def test_a_try_looks_as_on_a_server(browser, author, address):
     recorded = RecordingVisitor(browser, address, **PHONE)
     recorded.open("/site/")

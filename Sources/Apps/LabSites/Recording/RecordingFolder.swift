@@ -25,8 +25,10 @@ package struct RecordingFolder {
 
     /// An earlier recording stays whole until all files have been written to a temporary folder.
     package func write(_ recording: Recording) throws {
-        let staging = "\(path)/.shardlab-export-\(getpid())"
-        defer { try? FileManager.default.removeItem(atPath: staging) }
+        try StagingFolder.use(in: path) { try write(recording, through: $0) }
+    }
+
+    private func write(_ recording: Recording, through staging: String) throws {
         try write(Array(recording.index.utf8), to: "\(staging)/\(Self.index)")
         for (name, bytes) in recording.files.contents { try write(bytes, to: "\(staging)/\(Self.subfolder)/\(name)") }
         let target = "\(path)/\(Self.subfolder)"

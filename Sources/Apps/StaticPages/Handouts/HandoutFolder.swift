@@ -21,12 +21,14 @@ package struct HandoutFolder {
         if let taken = pages.first(where: { FileFacts(file($0.name), isLink: true) != nil && !isExported($0.name) }) {
             throw Self.refusal("\(file(taken.name)) was not written by shardlab export")
         }
-        let staging = file(".shardlab-export-\(getpid())")
-        let created = Self.missingFolders(to: staging)
+        let created = Self.missingFolders(to: path)
         // `rmdir` removes only empty folders, so a successful export is kept.
         defer { for folder in created { rmdir(folder) } }
-        defer { try? FileManager.default.removeItem(atPath: staging) }
-        for folder in created.reversed() where mkdir(folder, 0o777) != 0 && errno != EEXIST {
+        try StagingFolder.use(in: path) { try write(pages, through: $0) }
+    }
+
+    private func write(_ pages: [Handout.Page], through staging: String) throws {
+        for folder in Self.missingFolders(to: staging).reversed() where mkdir(folder, 0o777) != 0 && errno != EEXIST {
             throw Self.failure("create the folder \(path)", errno)
         }
         for page in pages {
