@@ -23,6 +23,23 @@ package enum Figure {
         scaled(value, by: 1_000, units: ["", "k", "M", "G", "T", "P"])
     }
 
+    /// Like `compact`, but with enough digits for an axis that covers `span`: among years, 2021 is `2021`.
+    package static func compact(_ value: Double, span: Double) -> String {
+        let isEnough = span == 0 ? value == 0 || abs(value) >= 0.1 : max(abs(value), 1) / 100 <= span / 20
+        return isEnough ? compact(value) : decimal(value, span: span)
+    }
+
+    /// At least two significant digits, and enough decimals to tell apart values that cover `span`.
+    package static func decimal(_ value: Double, span: Double) -> String {
+        let needed = span > 0 ? min(span / 20, abs(value) / 10) : abs(value) / 10
+        var step = 0.01
+        for places in 2...6 {
+            if step <= needed || value == 0 { return decimal(value, places: places) }
+            step /= 10
+        }
+        return abs(value) < span * 1e-9 ? "0" : "\(Float(value))"
+    }
+
     package static func count(_ value: Int) -> String { compact(Double(value)) }
 
     /// A megabyte is 2^20 bytes, as in MongoDB's chunk size: 134,217,728 is `128 MB`.

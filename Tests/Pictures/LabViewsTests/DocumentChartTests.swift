@@ -33,6 +33,32 @@ import Testing
         #expect(data.xTitle == "shard" && data.yTitle == "cnt")
     }
 
+    @Test(arguments: [
+        (3.0, ["2025-03-01", "2025-03-01 01:00", "2025-03-01 02:00", "2025-03-01 03:00"]),
+        (2_400.0, ["2025-03-01", "2025-04-01", "2025-05-01", "2025-06-01"]),
+        (140_160.0, ["2030-01-01", "2035-01-01", "2040-01-01"]),
+    ])
+    func datesOfDocumentsAreLabelledAsDates(hours: Double, labels: [String]) {
+        let first: Int64 = 1_740_787_200_000
+        let last = first + Int64(hours * 3_600_000)
+        let data = ChartData(
+            chart: ["points": [["x": .date(first), "y": 1], ["x": .date(last), "y": 2]]], epochMs: epoch)
+        #expect(data.horizontalAxis.ticks(steps: 4).map(data.horizontalAxis.label) == labels)
+        #expect(ChartText.table(data, on: Surface()).joined().contains("2025-03-01"))
+    }
+
+    @Test func labelsTellNeighboursApart() {
+        let levels: [BSONValue] = [["x": 2_021, "y": 1_000], ["x": 2_024, "y": 1_000.6]]
+        let data = ChartData(chart: ["points": .array(levels)], epochMs: epoch)
+        #expect(data.horizontalAxis.ticks(steps: 4).map(data.horizontalAxis.label) == ["2021", "2022", "2023", "2024"])
+        #expect(data.figure(1_000.6) == "1000.6")
+        let drawing = LineChart(data: data, surface: Surface(), height: 10).lines().joined()
+        #expect(drawing.contains("1000.4"))
+        #expect(drawing.contains("2022"))
+        let small = ChartData(chart: ["points": [["x": 1, "y": 0.0004]]], epochMs: epoch)
+        #expect(ChartText.table(small, on: Surface()).joined().contains("0.0004"))
+    }
+
     /// If one value is a string, numbers are categories too, because an axis has only one kind of scale.
     @Test func numbersMixedWithNamesBecomeLabels() {
         let chart: BSONDocument = [

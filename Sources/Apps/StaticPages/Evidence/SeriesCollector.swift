@@ -78,7 +78,12 @@ struct SeriesCollector {
     }
 
     private static func x(_ x: Double, in data: ChartData) -> SeriesFile.Point.Place {
-        if case .names = data.axis { .name(data.label(x: x)) } else { .number(x) }
+        switch data.axis {
+        case .names: .name(data.label(x: x))
+        // The file's times are seconds of virtual time.
+        case .date: .number(x - Double(VirtualDate.epochMs) / 1_000)
+        case .time, .number: .number(x)
+        }
     }
 }
 

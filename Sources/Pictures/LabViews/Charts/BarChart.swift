@@ -11,7 +11,7 @@ struct BarChart {
     func lines() -> [String] {
         let bars = self.bars
         let labelWidth = min(bars.map { TextWidth.of($0.label) }.max() ?? 0, surface.width / 3)
-        let values = bars.map { Figure.compact($0.value) }
+        let values = bars.map { Figure.compact($0.value, span: data.span.y) }
         let valueWidth = values.map(\.count).max() ?? 0
         let available = max(surface.width - labelWidth - valueWidth - 3, 4)
         let largest = max(bars.map(\.value).max() ?? 0, 0)

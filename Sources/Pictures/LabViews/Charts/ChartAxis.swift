@@ -1,3 +1,4 @@
+import QueryLanguage
 import Wording
 
 /// The horizontal axis of a chart or a scene. Times are seconds.
@@ -9,6 +10,8 @@ package struct ChartAxis: Sendable, Hashable {
         case hours
         /// `12 min`
         case minutes(since: Double)
+        /// Seconds since 1970: `2025-03-01`, `2025-03-01 14:30`.
+        case dates
         case numbers
         /// Such as numbers of shards, with no ticks between them.
         case wholeNumbers
@@ -36,9 +39,10 @@ package struct ChartAxis: Sendable, Hashable {
 
     /// Round values on the axis, at most `steps` + 1.
     package func ticks(steps: Int) -> [Double] {
+        if labels == .dates, end - start > Double(max(steps, 1)) * Self.day { return dateTicks(steps: max(steps, 1)) }
         let (origin, unit): (Double, Double?) =
             switch labels {
-            case .clock, .names, .wholeNumbers: (0, 1)
+            case .clock, .dates, .names, .wholeNumbers: (0, 1)
             case .hours: (0, 60)
             case .minutes(let since): (since, 60)
             case .numbers: (0, nil)
@@ -55,7 +59,8 @@ package struct ChartAxis: Sendable, Hashable {
         case .clock: Self.clock(value)
         case .hours: Self.timeOfDay(value)
         case .minutes(let since): Figure.decimal((value - since) / 60, places: 1) + " min"
-        case .numbers, .wholeNumbers: Figure.compact(value)
+        case .dates: Self.date(value)
+        case .numbers, .wholeNumbers: Figure.compact(value, span: end - start)
         case .names(let names): value >= 0 && value < Double(names.count) ? names[Int(value)] : ""
         }
     }
@@ -65,4 +70,34 @@ package struct ChartAxis: Sendable, Hashable {
     }
 
     package static func clock(_ time: Double) -> String { Figure.timeOfDay(seconds: Int64(min(max(time, 0), 1e15))) }
+
+    /// In UTC, without a time of day or seconds that are zero.
+    static func date(_ time: Double) -> String {
+        let parts = DateFormat.iso(Int64(min(max(time, -1e15), 1e15)) * 1_000).split { "T.".contains($0) }
+        guard parts.count > 1 else { return "?" }
+        guard parts[1] != "00:00:00" else { return String(parts[0]) }
+        return "\(parts[0]) \(parts[1].dropLast(parts[1].hasSuffix(":00") ? 3 : 0))"
+    }
+
+    private static let day: Double = 86_400
+    private static let averageMonth: Double = 30.436875 * day
+
+    /// Midnights, or over a long time the first days of months or years.
+    private func dateTicks(steps: Int) -> [Double] {
+        let least = (end - start) / Double(steps)
+        let days = [2, 7, 14].map { $0 * Self.day }.first { $0 >= least }
+        let months =
+            [1, 2, 3, 6].first { $0 * Self.averageMonth >= least }
+            ?? 12 * ChartScale(covering: 0...least / Self.averageMonth / 12, steps: 1).high.rounded(.up)
+        let step = days ?? months * Self.averageMonth
+        // Steps of years count from 2000, so that they fall on round ones.
+        let origin = 360 * Self.averageMonth
+        let first = origin + ((start - origin) / step).rounded(.down) * step
+        return (0...steps + 1).compactMap { index in
+            let time = first + Double(index) * step
+            guard days == nil else { return (time / Self.day).rounded(.down) * Self.day }
+            let middle = (time / Self.day + 15).rounded(.down) * Self.day
+            return Double(Self.date(middle).suffix(2)).map { middle - ($0 - 1) * Self.day }
+        }.filter { (start...end).contains($0) }
+    }
 }

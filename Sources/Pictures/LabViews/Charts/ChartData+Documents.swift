@@ -20,7 +20,9 @@ extension ChartData {
         self.unit = unit
     }
 
-    /// From a learner's chart `{title, type, x, y, points: [{x, y, series?}]}`; dates become virtual time.
+    /// From a learner's chart `{title, type, x, y, points: [{x, y, series?}]}`.
+    ///
+    /// Dates become virtual time, unless those of documents lie outside of its first week.
     package init(chart: BSONDocument, epochMs: Int64) {
         let points = chart["points"]?.array ?? []
         // If any x value is a string, all of them are treated as names.
@@ -28,7 +30,13 @@ extension ChartData {
         let isNamed = isStacked || points.contains { $0.document?["x"]?.string != nil }
         let names = isNamed ? Self.names(of: points) : []
         let places = Dictionary(zip(names, 0...)) { first, _ in first }
-        var isTime = false
+        var axis = Axis.number
+        let firstWeek = epochMs..<epochMs + 7 * 86_400_000
+        let hasOtherDates =
+            chart["metric"] == nil
+            && points.contains { point in
+                if case .date(let ms)? = point.document?["x"] { !firstWeek.contains(ms) } else { false }
+            }
         var lines = NamedPoints()
         for point in points {
             guard case .document(let fields) = point, let y = fields["y"]?.double, let x = fields["x"] else { continue }
@@ -36,8 +44,8 @@ extension ChartData {
             if isNamed {
                 place = Double(places[Self.name(x)] ?? 0)
             } else if case .date(let ms) = x {
-                isTime = true
-                place = (Double(ms) - Double(epochMs)) / 1_000
+                axis = hasOtherDates ? .date : .time
+                place = (Double(ms) - (hasOtherDates ? 0 : Double(epochMs))) / 1_000
             } else {
                 guard let number = x.double else { continue }
                 place = number
@@ -48,7 +56,7 @@ extension ChartData {
             title: chart["title"]?.string ?? "",
             form: isStacked ? .bar : Form(rawValue: chart["type"]?.string ?? "") ?? .line,
             xTitle: (chart["xLabel"] ?? chart["x"])?.string ?? "", yTitle: (chart["unit"] ?? chart["y"])?.string ?? "",
-            axis: isTime ? .time : names.isEmpty ? .number : .names(names), lines: lines.lines)
+            axis: names.isEmpty ? axis : .names(names), lines: lines.lines)
         self.isStacked = isStacked
         goal = chart["goal"]?.double.flatMap { ChartScale.holds($0) ? Goal($0, side: nil) : nil }
         if chart["unit"] != nil || chart["metric"] != nil { unit = String(yTitle.unicodeScalars.prefix(20)) }

@@ -1,7 +1,12 @@
 import Wording
 
 extension ChartData {
-    package func figure(_ value: Double) -> String { Self.figure(value, unit: unit) }
+    package func figure(_ value: Double) -> String {
+        unit.isEmpty && span.y > 0 && value.magnitude >= 1
+            ? Figure.compact(value, span: span.y) : Self.figure(value, unit: unit)
+    }
+
+    func decimal(_ value: Double) -> String { Figure.decimal(value, span: span.y) }
 
     /// A value with its unit: `250 ms`, `36.4 GB`, `1.2 k/s`. A unit that is a word is left to the title.
     package static func figure(_ value: Double, unit: String) -> String {

@@ -11,6 +11,8 @@ package struct ChartData: Sendable, Hashable {
     package enum Axis: Sendable, Hashable {
         /// x is virtual seconds since the start.
         case time
+        /// x is seconds since 1970.
+        case date
         case number
         /// x is an index into these names.
         case names([String])
@@ -106,6 +108,8 @@ package struct ChartData: Sendable, Hashable {
     package internal(set) var isStacked: Bool = false
     /// Series that `limited` has dropped.
     var omittedSeries = 0
+    /// The distances between the extremes of x and of y, which decide how many digits a label needs.
+    let span: Point
 
     package init(
         title: String, form: Form = .line, xTitle: String = "", yTitle: String = "", axis: Axis = .number, lines: [Line]
@@ -116,6 +120,10 @@ package struct ChartData: Sendable, Hashable {
         self.yTitle = TerminalText.cleanLine(yTitle)
         self.axis = axis
         self.lines = lines
+        let points = lines.lazy.flatMap(\.points)
+        span = Point(
+            x: (points.map(\.x).max() ?? 0) - (points.map(\.x).min() ?? 0),
+            y: (points.map(\.y).max() ?? 0) - (points.map(\.y).min() ?? 0))
     }
 
     package var isEmpty: Bool { lines.allSatisfy(\.points.isEmpty) }
@@ -137,7 +145,8 @@ package struct ChartData: Sendable, Hashable {
     package func label(x: Double) -> String {
         switch axis {
         case .time: Figure.clock(seconds: Int64(exactly: x.rounded()) ?? (x < 0 ? 0 : .max))
-        case .number: Figure.compact(x)
+        case .date: ChartAxis.date(x)
+        case .number: Figure.compact(x, span: span.x)
         case .names(let names): x >= 0 && x < Double(names.count) ? TerminalText.cleanLine(names[Int(x)]) : "?"
         }
     }
@@ -182,6 +191,7 @@ package struct ChartData: Sendable, Hashable {
         let labels: ChartAxis.Labels =
             switch axis {
             case .time: .clock
+            case .date: .dates
             case .number:
                 lines.allSatisfy { $0.points.allSatisfy { $0.x == $0.x.rounded() } } ? .wholeNumbers : .numbers
             case .names(let names): .names(names)

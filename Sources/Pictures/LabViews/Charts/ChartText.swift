@@ -36,7 +36,7 @@ package enum ChartText {
         var rows: [Double: [String]] = [:]
         for (index, line) in data.lines.enumerated() {
             for point in line.points {
-                rows[point.x, default: Array(repeating: "", count: data.lines.count)][index] = Figure.decimal(point.y)
+                rows[point.x, default: Array(repeating: "", count: data.lines.count)][index] = data.decimal(point.y)
             }
         }
         var table = TextTable([x] + names)
@@ -58,11 +58,11 @@ package enum ChartText {
                 let lowest = line.points.min(by: { $0.y < $1.y }), let highest = line.points.max(by: { $0.y < $1.y })
             else { return nil }
             let name = line.name.isEmpty ? (data.yTitle.isEmpty ? "Values" : data.yTitle) : line.name
-            if line.points.count == 1 { return "\(name): \(Figure.decimal(first.y)) at \(data.label(x: first.x))." }
+            if line.points.count == 1 { return "\(name): \(data.decimal(first.y)) at \(data.label(x: first.x))." }
             return "\(name): \(line.points.count) points from \(data.label(x: first.x)) to \(data.label(x: last.x)). "
-                + "First \(Figure.decimal(first.y)), last \(Figure.decimal(last.y)), "
-                + "lowest \(Figure.decimal(lowest.y)) at \(data.label(x: lowest.x)), "
-                + "highest \(Figure.decimal(highest.y)) at \(data.label(x: highest.x))."
+                + "First \(data.decimal(first.y)), last \(data.decimal(last.y)), "
+                + "lowest \(data.decimal(lowest.y)) at \(data.label(x: lowest.x)), "
+                + "highest \(data.decimal(highest.y)) at \(data.label(x: highest.x))."
         }
     }
 }

@@ -18,7 +18,7 @@ struct LineChart {
     func lines() -> [String] {
         let points = data.lines.flatMap(\.points)
         let y = ChartScale.values(points.map(\.y), steps: max((height + 1) / 2, 2))
-        let labels = y.ticks.map { Figure.compact($0) }
+        let labels = y.ticks.map { Figure.compact($0, span: y.high - y.low) }
         let margin = labels.map { TextWidth.of($0) }.max() ?? 0
         let columns = max(surface.width - margin - 3, 10)
         let xs = points.map(\.x)
@@ -64,7 +64,8 @@ struct LineChart {
     private func axis(_ x: ChartScale, margin: Int, columns: Int) -> [String] {
         var rule = Array(repeating: surface.glyphs == .unicode ? "─" : "-", count: columns)
         var labels = ""
-        for tick in x.ticks {
+        let dates = ChartAxis(x.low...x.high, labels: .dates)
+        for tick in data.axis == .date ? dates.ticks(steps: max(columns / 14, 2)) : x.ticks {
             let column = Int((x.share(tick) * Double(columns - 1)).rounded())
             rule[min(column, columns - 1)] = surface.glyphs == .unicode ? "┬" : "+"
             let label = data.label(x: tick)
