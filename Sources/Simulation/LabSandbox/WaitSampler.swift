@@ -3,11 +3,14 @@ package import SimKernel
 /// Receives copies of the sandbox during a wait. The sandbox itself does not pause, so sampling cannot change a result.
 package final class WaitSampler {
     private(set) var nextTime: Micros
+    /// Whether the sandbox traces its requests from this wait on.
+    let tracesRequests: Bool
     private let sample: (Sandbox) -> Micros?
 
     /// - Parameter sample: Returns the time of the next sample, or nil to stop.
-    package init(from time: Micros, sample: @escaping (Sandbox) -> Micros?) {
+    package init(from time: Micros, tracesRequests: Bool = false, sample: @escaping (Sandbox) -> Micros?) {
         nextTime = time
+        self.tracesRequests = tracesRequests
         self.sample = sample
     }
 
@@ -20,6 +23,9 @@ package final class WaitSampler {
             return all.map(\.nextTime).min()
         }
     }
+
+    /// Only turns the trace on.
+    package static var tracing: WaitSampler { WaitSampler(from: .max, tracesRequests: true) { _ in nil } }
 
     /// Takes the samples that are due up to `time`. The sandbox has handled all events up to then, and no later one.
     func sample(_ sandbox: Sandbox, through time: Micros) {

@@ -16,6 +16,7 @@ extension Sandbox {
             throw .badValue("wait takes a duration of at most 7 days.")
         }
         try checkTime(after: span)
+        if let sampler, sampler.tracesRequests { traceRequests() }
         let end = now + span
         var nextCheck = now
         while now < end, !isStopped() {

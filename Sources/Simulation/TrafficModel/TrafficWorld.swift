@@ -35,6 +35,8 @@ package struct TrafficWorld: Sendable, Subsystem {
     package internal(set) var stress = StressTestRegistry()
     /// Nil unless the sandbox has Prometheus.
     package var recording: CopyOnWrite<Recording>?
+    /// Nil unless a run is simulated again to draw its requests.
+    package var requestTrace: CopyOnWrite<RequestTrace>?
     /// Events that are not in the outbox yet.
     var notices: [TrafficNotice] = []
     var isTicking = false

@@ -13,7 +13,7 @@ package struct Spectator {
     /// Called before each wait in the learner's sandbox, with the times at which it begins and will end.
     package var sampler: ((Micros, Micros) -> WaitSampler?)?
     /// The same for waits in a `fork` that is not nested.
-    var forkSampler: ((Micros, Micros) -> WaitSampler?)?
+    package var forkSampler: ((Micros, Micros) -> WaitSampler?)?
     /// Whether `second` and `forkSecond` are reported, which makes long waits slower.
     let observesTime: Bool
     let see: (Moment, borrowing Sandbox) -> Void

@@ -1,6 +1,7 @@
 import QueryLanguage
 import ShardCluster
 import SimKernel
+import TrafficModel
 
 /// The state of connection pools: clients, runs, requests and the members' machines.
 package struct PoolRegistry: Sendable {
@@ -9,6 +10,8 @@ package struct PoolRegistry: Sendable {
     var requests: [PooledRequest] = []
     var free: [Int] = []
     var stations: [MemberStation] = []
+    /// Nil unless a run is simulated again to draw its requests.
+    var trace: CopyOnWrite<RequestTrace>?
     /// Bugs that only tests switch on.
     package var injectedBugs: Set<InjectedBug> = []
 

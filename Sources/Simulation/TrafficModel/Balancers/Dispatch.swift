@@ -121,6 +121,7 @@ extension TrafficWorld {
     /// Ends an attempt at the balancer and sends its outcome back to the client.
     @inline(__always)
     mutating func respond(_ request: Int32, _ outcome: Outcome) {
+        if isTracing { traceReply(to: request, outcome) }
         let pool = requests[request].pool
         if pool >= 0 {
             if requests[request].kind == .call { noteForEjection(request, outcome) }

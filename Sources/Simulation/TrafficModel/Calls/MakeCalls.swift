@@ -12,6 +12,7 @@ extension TrafficWorld {
             services[service].means[Int(requests[request].path)] >= 0
         else { return false }
         servers[s].blockWorker(at: now)
+        if isTracing { traceSpan(.call, of: request) }
         update(&requests[request]) { ($0.state, $0.nextCall) = (.awaitingCalls, 0) }
         continueCalls(for: request)
         return true
@@ -51,15 +52,23 @@ extension TrafficWorld {
             requests[parent].pendingCalls &+= Int16(call.settings.fanOut)
         }
         unmeteredCalls &+= call.settings.fanOut
-        for _ in 0..<call.settings.fanOut where !answerFromCache(&request) { start(call: request) }
+        for _ in 0..<call.settings.fanOut where !answerFromCache(&request, for: parent) {
+            start(call: request, for: parent)
+        }
     }
 
-    private mutating func start(call request: TrafficRequest) {
+    private mutating func start(call request: TrafficRequest, for parent: Int32) {
         let c = Int(request.client)
         clients[c].begin(at: now, started: now)
-        guard breakerAllows(c) else { return conclude(request, .breakerOpen) }
-        guard sent < Self.requestLimit, let slot = requests.take(copying: request) else {
-            return conclude(request, .exhausted)
+        let isAllowed = breakerAllows(c)
+        let slot = isAllowed && sent < Self.requestLimit ? requests.take(copying: request) : nil
+        if isTracing {
+            traceCall(request, for: parent, in: slot ?? Self.noSlot, lookup: clients[c].cache == nil ? nil : .miss)
+        }
+        guard let slot else {
+            let outcome: Outcome = isAllowed ? .exhausted : .breakerOpen
+            if isTracing { traceEnd(of: Self.noSlot, outcome) }
+            return conclude(request, outcome)
         }
         let endpoint = clients[c].drawEndpoint()
         requests[slot].path = clients[c].paths[endpoint]

@@ -10,6 +10,7 @@ extension TrafficWorld {
             endAttempt(message, .ok)
             requests[message].isDetached = true
         }
+        if isTracing { traceMessage(message, behind: services[service].messages.count) }
         requests[message].state = .published
         services[service].messages.append(message, in: &requests)
         deliverMessages(of: service)
@@ -20,6 +21,7 @@ extension TrafficWorld {
         while services[service].messages.count > 0, let s = idleServer(of: service) {
             let message = services[service].messages.removeFirst(from: &requests)
             if now &- requests[message].sentAt > servers[s].queueTimeout {
+                if isTracing { traceQueueTimeout(of: message, at: s, since: requests[message].sentAt) }
                 respond(message, .overloaded)
             } else {
                 admit(message, to: s)
@@ -48,6 +50,7 @@ extension TrafficWorld {
             clients[Int(requests[message].client)].call?.redelivered &+= 1
             requests[message].server = TrafficRequest.none
             requests[message].state = .published
+            if isTracing { traceMessage(message, behind: 0) }
             services[service].messages.prepend(message, in: &requests)
         }
         deliverMessages(of: service)

@@ -51,14 +51,17 @@ extension TrafficWorld {
         guard sent < Self.requestLimit else { return stopAll() }
         let endpoint = clients[c].drawEndpoint()
         clients[c].begin(at: now, started: now)
-        guard breakerAllows(c) else {
+        let isAllowed = breakerAllows(c)
+        guard isAllowed, let request = requests.take() else {
+            let outcome: Outcome = isAllowed ? .exhausted : .breakerOpen
+            if isTracing {
+                traceRequest(of: c, endpoint: endpoint, in: Self.noSlot)
+                traceEnd(of: Self.noSlot, outcome)
+            }
             return conclude(
-                client: c, user: user, endpoint: endpoint, intended: intended, started: now, .breakerOpen, attempts: 0)
+                client: c, user: user, endpoint: endpoint, intended: intended, started: now, outcome, attempts: 0)
         }
-        guard let request = requests.take() else {
-            return conclude(
-                client: c, user: user, endpoint: endpoint, intended: intended, started: now, .exhausted, attempts: 0)
-        }
+        if isTracing { traceRequest(of: c, endpoint: endpoint, in: request) }
         let key: Int32 = clients[c].drawKey()
         let path: Int16 = clients[c].paths[endpoint]
         update(&requests[request]) { [now] in
@@ -80,6 +83,7 @@ extension TrafficWorld {
         sent &+= 1
         clients[c].log.countAttempt()
         requests[request].sentAt = now
+        if isTracing { traceSpan(.network, of: request) }
         if !requests[request].isDetached { clients[c].link(request, in: &requests) }
         if clients[c].timerAt == nil { scheduleDeadline(c) }
         let balancer = balancer(for: c)
@@ -98,7 +102,7 @@ extension TrafficWorld {
     }
 
     mutating func reach(_ request: Int32) {
-        guard requests[request].kind == .call else { return requests.give(back: request) }
+        guard requests[request].kind == .call else { return release(request) }
         dispatch(request)
     }
 

@@ -26,7 +26,7 @@ extension TrafficWorld {
     mutating func abandonRequests(of c: Int) {
         for request in calls(of: c) {
             requests[request].kind = .orphan
-            if requests[request].state == .backingOff { requests.give(back: request) }
+            if requests[request].state == .backingOff { release(request) }
         }
         clients[c].timerAt = nil
     }

@@ -7,11 +7,12 @@ extension TrafficWorld {
         switch requests[request].kind {
         case .call: break
         case .storeRead: return answerStoreRead(request)
-        case .orphan, .check: return requests.give(back: request)
+        case .orphan, .check: return release(request)
         }
         let outcome = requests[request].outcome
         endAttempt(request, outcome)
         if let pause = pauseBeforeRetry(request, outcome) {
+            if isTracing { traceRetry(of: request, in: request, after: outcome) }
             requests[request].state = .backingOff
             requests[request].server = TrafficRequest.none
             queue.schedule(.retry(request: request, generation: requests[request].generation), at: now &+ pause)
@@ -41,11 +42,13 @@ extension TrafficWorld {
 
     private mutating func giveUp(_ request: Int32) {
         endAttempt(request, .timeout)
+        if isTracing { traceTimeout(of: request) }
         let call = requests[request]
         requests[request].kind = .orphan
         if call.server >= 0 { servers[Int(call.server)].lastFailure = now }
         if call.pool >= 0 { noteForEjection(request, .timeout) }
         if let pause = pauseBeforeRetry(request, .timeout), let again = requests.take(copying: call) {
+            if isTracing { traceRetry(of: request, in: again, after: .timeout) }
             requests[again].state = .backingOff
             requests[again].server = TrafficRequest.none
             requests[again].next = TrafficRequest.none
@@ -77,7 +80,10 @@ extension TrafficWorld {
         let attempt = Int(requests[request].attempt)
         guard let retries = clients[c].settings.retries, attempt < retries.attempts else { return nil }
         guard !clients[c].isCall || mayRetry(call: request) else { return nil }
-        guard clients[c].budget.takeToken() else { return nil }
+        guard clients[c].budget.takeToken() else {
+            if isTracing { traceSpentBudget(of: request) }
+            return nil
+        }
         let longest = Double(retries.longest)
         var pause = Double(retries.backoff)
         for _ in 1..<max(attempt, 1) { pause = min(pause * retries.factor, longest) }
@@ -88,7 +94,7 @@ extension TrafficWorld {
 
     mutating func finish(_ request: Int32, _ outcome: Outcome) {
         let call = requests[request]
-        requests.give(back: request)
+        release(request, after: outcome)
         conclude(call, outcome)
     }
 

@@ -8,6 +8,7 @@ extension TrafficWorld {
         let (kind, path) = (requests[request].kind, Int(requests[request].path))
         servers[s].countArrival(of: kind, at: now)
         if kind == .call { services[Int(servers[s].service)].tallies[path].arrived &+= 1 }
+        if isTracing { traceArrival(of: request, at: s) }
         guard servers[s].isRunning else { return reject(request, from: s, .refused) }
         requests[request].enqueued = now
         if servers[s].busy < servers[s].workers {
@@ -56,6 +57,7 @@ extension TrafficWorld {
             servers[s].failureShare > 0 && requests[request].kind != .check
             && services[service].generator.unit() < servers[s].failureShare
         update(&requests[request]) { ($0.state, $0.outcome) = (.inService, fails ? .serverError : .ok) }
+        if isTracing { traceSpan(.work, of: request) }
         let time: Micros =
             switch requests[request].kind {
             case _ where fails: Self.checkTime
@@ -128,6 +130,7 @@ extension TrafficWorld {
                 return
             }
             if now &- requests[next].enqueued > servers[s].queueTimeout, requests[next].kind != .check {
+                if isTracing { traceQueueTimeout(of: next, at: s, since: requests[next].enqueued) }
                 reject(next, from: s, .overloaded)
                 continue
             }
@@ -162,6 +165,7 @@ extension TrafficWorld {
         requests[request].state = .awaitingStore
         let store = Int(services[service].store)
         guard let read = requests.take() else { return fail(read: nil, for: request) }
+        if isTracing { traceSessionRead(read, from: store, for: request) }
         requests[read].kind = .storeRead
         requests[read].parent = request
         requests[read].parentGeneration = requests[request].generation
@@ -189,7 +193,7 @@ extension TrafficWorld {
     mutating func answerStoreRead(_ read: Int32) {
         let (parent, generation) = (requests[read].parent, requests[read].parentGeneration)
         let outcome = requests[read].outcome
-        requests.give(back: read)
+        release(read, after: outcome)
         guard requests.holds(parent, generation), requests[parent].state == .awaitingStore else { return }
         let s = Int(requests[parent].server)
         if outcome == .ok {

@@ -14,6 +14,7 @@ extension Platform {
         let isWrite = pools.requests[request].isWrite
         guard let server = pools.clients[client].select(isWrite: isWrite, instance: instance, &generator) else {
             pools.requests[request].phase = .selecting
+            traceSelection(of: request)
             pools.clients[client].selecting.append(request)
             let settings = pools.clients[client].specification.settings
             let limit: Micros = pools.requests[request].asked + settings.serverSelectionTimeout
@@ -23,6 +24,7 @@ extension Platform {
         let place = pools.clients[client].pool(of: instance, server: server)
         pools.requests[request].pool = place
         pools.requests[request].phase = .queued(since: now)
+        traceCheckOut(of: request)
         record(.checkOutStarted, client, place)
         pools.clients[client].pools[place].enqueue(request)
         let limit = pools.clients[client].specification.settings.waitQueueTimeout

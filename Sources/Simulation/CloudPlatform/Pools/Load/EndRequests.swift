@@ -2,6 +2,7 @@ import BSON
 import QueryLanguage
 import ShardCluster
 import SimKernel
+import TrafficModel
 
 /// Builds a request's command, and handles its reply or failure.
 extension Platform {
@@ -82,6 +83,7 @@ extension Platform {
     mutating func fail(_ request: Int, _ problem: PoolProblem) {
         let entry = pools.requests[request]
         let client = pools.clients[entry.client].specification
+        traceFailure(of: request, problem)
         let retries =
             entry.isWrite
             ? client.retryWrites && client.acknowledges : client.retryReads
@@ -93,6 +95,7 @@ extension Platform {
             pools.requests[request].asked = now
             pools.requests[request].operation = nil
             pools.requests[request].reply = BSONDocument()
+            pools.trace?.value.retry(request, in: request, at: now)
             return select(request)
         }
         end(request, served: nil, problem: problem)
@@ -124,6 +127,7 @@ extension Platform {
                 served: served.map { pools.runs[run].serving($0) }, problem: problem.map { pools.runs[run].note($0) },
                 isStale: isStale, staleness: problem == nil && isLogged && !entry.isWrite ? staleness(of: entry) : nil,
                 number: isLogged && entry.isWrite ? Int(entry.number) : nil))
+        traceEnd(of: request, isStale: isStale)
         pools.close(request)
         guard entry.user >= 0, case .closed(_, let think) = specification.pace else { return }
         var pause = think > 0 ? Micros.seconds(generator.exponential(mean: think.inSeconds)) : 0

@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import SimKernel
+import TrafficModel
 
 /// A run's requests, from the user to the answer.
 extension Platform {
@@ -41,6 +42,7 @@ extension Platform {
             PooledRequest(
                 run: run, user: user, isWrite: isWrite, key: key, number: number, started: now, client: client,
                 instance: instance, asked: now, isSlow: isSlow))
+        traceIssue(of: request)
         select(request)
     }
 
@@ -56,6 +58,7 @@ extension Platform {
     mutating func send(_ request: Int) {
         let client = pools.clients[pools.requests[request].client]
         pools.requests[request].phase = .sent
+        traceSpan(.network, of: request)
         pools.requests[request].wait &+= 1
         if client.specification.settings.socketTimeout > 0 {
             scheduleTimeout(of: request, at: now + client.specification.settings.socketTimeout)
@@ -140,6 +143,7 @@ extension Platform {
         pools.requests[request].station = station
         pools.requests[request].servedBy = state(of: node, cluster)
         pools.requests[request].phase = .computing
+        traceWork(of: request, at: station, cluster)
         let specification = pools.runs[pools.requests[request].run].specification
         let mean =
             (pools.requests[request].isWrite ? specification.writeWork.cpu : specification.readWork.cpu)
@@ -174,11 +178,13 @@ extension Platform {
         if pools.requests[request].isSlow { end += .seconds(specification.slowWorkSeconds) }
         guard end > now else { return settle(request, cluster: &cluster) }
         pools.requests[request].phase = .reading
+        traceSpan(.disk, of: request)
         schedule(stepOf: request, at: end)
     }
 
     private mutating func settleLater(_ request: Int) {
         pools.requests[request].phase = .waiting
+        traceSpan(.cluster, of: request)
         schedule(stepOf: request, at: now)
     }
 
@@ -187,6 +193,7 @@ extension Platform {
 
     /// The member has done its work; the reply goes back as soon as the cluster gives it.
     private mutating func settle(_ request: Int, cluster: inout Cluster) {
+        if pools.requests[request].phase != .waiting { traceSpan(.cluster, of: request) }
         leaveStation(request)
         let index = pools.requests[request].client
         let client = pools.clients[index].specification
@@ -208,6 +215,7 @@ extension Platform {
         }
         guard canCommunicate(client, server, cluster) else {
             guard !Self.isGone(server, cluster) else { return broken(request, server) }
+            traceSpan(.network, of: request)
             pools.requests[request].phase = .unheard
             return
         }
@@ -215,6 +223,7 @@ extension Platform {
             pools.requests[request].reply.bytes.count, from: cluster.region(of: server.node),
             to: client.region, for: client.name)
         pools.requests[request].phase = .returning
+        traceSpan(.network, of: request, from: max(now, pools.requests[request].ready))
         schedule(
             stepOf: request,
             at: max(now, pools.requests[request].ready) + oneWayLatency(client, server, cluster))

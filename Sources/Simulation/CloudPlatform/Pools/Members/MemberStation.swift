@@ -25,6 +25,9 @@ struct MemberStation: Sendable, Hashable {
         return processor.accept(at: now, service: .seconds(work * crowd))
     }
 
+    /// How long an operation that arrives now waits for a core.
+    func backlog(at now: Micros) -> Micros { processor.backlog(at: now) }
+
     mutating func read(_ work: Double, at now: Micros) -> Micros {
         disk.accept(at: now, service: .seconds(work))
     }

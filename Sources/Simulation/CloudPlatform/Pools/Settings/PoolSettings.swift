@@ -16,7 +16,7 @@ package struct PoolSettings: Sendable, Hashable {
     var maxIdleTime: Micros = 0
     /// How long a request waits for a connection; 0 means no timeout.
     var waitQueueTimeout: Micros = 0
-    var serverSelectionTimeout: Micros = .seconds(30)
+    var serverSelectionTimeout: Micros = defaultSelectionTimeout
     /// How long the driver waits for an answer; 0 means no timeout.
     var socketTimeout: Micros = 0
     /// The time for a whole request, retries included; 0 means no timeout. It replaces the wait queue's and the socket's.
@@ -25,6 +25,7 @@ package struct PoolSettings: Sendable, Hashable {
     /// How much a member's round-trip time may exceed that of the nearest suitable member.
     var localThreshold = ReadPreference.localThreshold
 
+    static let defaultSelectionTimeout: Micros = .seconds(30)
     /// The largest pool size here. Real drivers are limited only by memory.
     static let sizeLimit: Int64 = 1_000
     /// The interval between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
