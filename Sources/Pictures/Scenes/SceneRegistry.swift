@@ -23,6 +23,7 @@ package enum SceneRegistry {
         LoadTestScene.self,
         OplogScene.self,
         PrometheusScene.self,
+        RequestsScene.self,
     ]
 
     package static func scene(named kind: String) -> (any Scene.Type)? { all.first { $0.kind == kind } }

@@ -147,6 +147,33 @@ package final class Canvas {
         markup += isLink ? "</a>" : "</g>"
     }
 
+    /// Draws alternative pictures, of which the first is shown until a `link` is followed. `body` gets the position of
+    /// one, and the ids of all. The page does not animate their shapes.
+    func views(count: Int, _ body: (Int, [String]) -> Void) {
+        let views = (1...count).map { ids.make("view-\($0)") }
+        var shownTexts: [DrawnText]?
+        let earlierTexts = texts
+        for (index, id) in views.enumerated() where index == 0 || options.isInteractive {
+            texts = earlierTexts
+            markup += "<g id=\"\(id)\" class=\"view\"\(if: index > 0, " display=\"none\"")><g>"
+            body(index, views)
+            markup += "</g></g>"
+            shownTexts = shownTexts ?? texts
+        }
+        texts = shownTexts ?? earlierTexts
+    }
+
+    /// An area that leads to one of the `views`.
+    func link(to view: String, label: String, area: Rect, isCurrent: Bool, _ body: () -> Void) {
+        guard options.isInteractive else { return body() }
+        markup += """
+            <a class="row" href="#\(view)" aria-label="\(label)"\(if: isCurrent, " aria-current=\"true\"")>\
+            <rect fill="transparent" \(Self.geometry(of: area))/>
+            """
+        body()
+        markup += "</a>"
+    }
+
     // MARK: Shapes
 
     package func rect(_ rect: Rect, _ fill: Fill, _ ink: Ink, radius: Double = 4, key: String? = nil) {

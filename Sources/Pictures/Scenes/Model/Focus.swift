@@ -1,3 +1,5 @@
+package import TrafficModel
+
 /// The subjects that a step is about.
 package struct Focus: Sendable, Hashable {
     /// Empty if the step is about everything.
@@ -14,6 +16,9 @@ package struct Focus: Sendable, Hashable {
     package var showsOnlySymptoms = false
     /// Whether scenes leave out which query of a load is expensive.
     package var hidesPlans: Bool
+
+    /// The timeouts that the learner has set in this step.
+    package var ownTimeouts: Set<TracedLimit.Setting> = []
 
     package static let noPlans: String = "no-plans"
     package static let everything = Focus([])

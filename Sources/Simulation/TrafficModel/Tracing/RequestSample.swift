@@ -41,8 +41,11 @@ package struct RequestSample: Sendable, Hashable {
         var claim: Double { Double(count) / Double(1 + 20 * taken) }
     }
 
-    /// - Parameter isWhole: Whether all of the requests belong to the moment, however long ago they were answered.
-    package init(of traced: [TracedRequest], at now: Micros, isWhole: Bool = false) {
+    /// - Parameters:
+    ///   - sources: Empty for all.
+    ///   - isWhole: Whether all of the requests belong to the moment, however long ago they were answered.
+    package init(of traces: [RequestTrace], from sources: Set<String> = [], at now: Micros, isWhole: Bool = false) {
+        let traced = traces.flatMap(\.requests).filter { sources.isEmpty || sources.contains($0.source) }
         self.now = now
         let waiting = traced.filter { $0.answered == nil && $0.ended == nil }
         let lastAnswer = traced.lazy.compactMap(\.answered).max() ?? now

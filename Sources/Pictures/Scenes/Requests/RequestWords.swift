@@ -1,0 +1,101 @@
+import SimKernel
+import TrafficModel
+import Wording
+
+/// The words of a waterfall.
+enum RequestWords {
+    static func time(_ span: Micros) -> String {
+        (1..<100).contains(span) ? "\(span) \u{B5}s" : Figure.span(seconds: span.inSeconds)
+    }
+
+    static func text(of lookup: TracedAttempt.Lookup) -> String {
+        switch lookup {
+        case .hit: "cache hit"
+        case .miss: "cache miss"
+        case .coalesced: "cache miss, not sent"
+        }
+    }
+
+    static func text(of failure: Outcome, in attempt: TracedAttempt) -> String {
+        switch failure {
+        case .ok: "answered"
+        case .timeout: timeoutText(of: attempt)
+        case .refused: "connection refused"
+        case .reset: "connection lost"
+        case .overloaded: attempt.limits.contains(where: \.hasExpired) ? "waited too long" : "queue full"
+        case .noServer: "no server in rotation"
+        case .notFound: "path not found"
+        case .sessionLost: "session lost"
+        case .storeDown: "session store failed"
+        case .breakerOpen: "breaker open"
+        case .exhausted: "no connection left"
+        case .serverError: "server error"
+        case .dependencyFailed: "a call failed"
+        }
+    }
+
+    private static func timeoutText(of attempt: TracedAttempt) -> String {
+        if attempt.lookup == .miss, attempt.reply == .ok { return "too late to cache" }
+        switch attempt.spans.last?.kind {
+        case .connection?: return "no connection in time"
+        case .primary?: return "no primary in time"
+        case .member?: return "no member in time"
+        default: return "no answer in time"
+        }
+    }
+
+    static func label(of setting: TracedLimit.Setting, isOwn: Bool, isOfUser: Bool) -> String {
+        let length = time(setting.length)
+        if isOwn { return "your \(setting.option): \(length)" }
+        guard setting.option == "timeout" else { return "\(setting.option): \(length)" }
+        let caller = isOfUser ? "the user" : String(setting.owner.prefix { $0 != "/" })
+        return "\(caller) gives up after \(length)"
+    }
+
+    /// - Parameter targets: The services that are called during the span.
+    /// - Returns: What the request does, and labels for its bar, the longest first.
+    static func phrases(for span: TracedSpan, lasting length: Micros, targets: [String])
+        -> (activity: String, labels: [String])
+    {
+        let duration = time(length)
+        let what = activity(of: span, targets: targets)
+        let behind = span.ahead > 0 ? ", behind \(span.ahead)" : ""
+        let reason = occupancy(of: span).map { "; " + $0 } ?? ""
+        let activity = what + behind + reason
+        switch span.kind {
+        case .work, .network: return (activity, [duration])
+        case .call, .cluster: return (activity, ["\(what), \(duration)", what, duration])
+        case .pause: return (activity, ["\(what), \(duration)", "pause"])
+        default:
+            let full = "\(duration): \(what)\(behind)"
+            return (activity, [full + reason, full, behind.isEmpty ? what : duration + behind, duration])
+        }
+    }
+
+    private static func activity(of span: TracedSpan, targets: [String]) -> String {
+        switch span.kind {
+        case .worker: "in the queue"
+        case .message: "in the message queue"
+        case .connection: "waits for a connection"
+        case .core: "waits for a CPU core"
+        case .primary: "waits for a primary"
+        case .member: "waits for a suitable member"
+        case .pause: "pauses before a retry"
+        case .fetch: "waits for an identical miss"
+        case .work: "works"
+        case .disk: "uses the disk"
+        case .call: Set(targets).count == 1 ? "waits for \(targets[0])" : "waits for its calls"
+        case .cluster: "waits for other members"
+        case .network: "on the network"
+        }
+    }
+
+    private static func occupancy(of span: TracedSpan) -> String? {
+        switch span.kind {
+        case .worker where span.blocked * 2 > span.busy: "\(span.blocked) of \(span.busy) workers wait for calls"
+        case .connection where span.busy > 0: "\(span.busy) in use"
+        case .core: "\(counted(span.busy, "core")) in all"
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import CloudPlatform
+package import LabSandbox
+import SimKernel
+import TrafficModel
+import Wording
+
+/// A few requests of one moment as a waterfall. It shows nothing unless the sandbox has traced them.
+package struct RequestsScene: Scene {
+    package static let kind = "requests"
+    package static let title = "Requests"
+    package static let keywords: [String] = []
+
+    let sample: RequestSample
+    /// Whether the requests are those of the next seconds.
+    private let isForecast: Bool
+    private let ownSettings: Set<TracedLimit.Setting>
+    /// The time chart plots what the scene of the same traffic or pools would.
+    private let services: ServicesScene?
+    package let level: Level?
+
+    /// A smaller share of failures does not make the caption red.
+    private static let minFailedShare = 0.05
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.requestSources }
+    /// It is a tab beside another scene, and so is not among the scenes to choose from.
+    package static func isAvailable(in sandbox: Sandbox) -> Bool { false }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        let traces = sandbox.platform.requestTraces
+        let named = Set(Self.subjects(in: sandbox)).intersection(focus.names)
+        isForecast = traces.contains { $0.lastStart != nil }
+        sample = RequestSample(of: traces, from: named, at: sandbox.now, isWhole: isForecast)
+        ownSettings = focus.ownTimeouts
+        var measured = Focus(focus.names + [MapMeasure.success.rawValue])
+        measured.start = focus.start
+        services = sandbox.platform.traffic.clientIndices.isEmpty ? nil : ServicesScene(sandbox, focus: measured)
+        level = services == nil ? PoolsScene(sandbox, focus: .everything).level : services?.level
+    }
+
+    var rows: [RequestRow] {
+        let hasOneSource = sample.requests.allSatisfy { $0.source == sample.requests[0].source }
+        return sample.requests.map {
+            RequestRow(
+                request: $0, now: sample.now, ownSettings: ownSettings, namesSource: !hasOneSource || $0.operation.isEmpty)
+        }
+    }
+
+    package func draw(on canvas: Canvas, target: Self?) {
+        canvas.ownBounds = WaterfallDrawing.bounds(in: canvas.layout)
+        guard !sample.requests.isEmpty else { return canvas.placeholder(caption) }
+        let maxLines = WaterfallDrawing.maxLines(in: canvas.layout)
+        let rows = Waterfall.rows(of: rows, maxLines: maxLines)
+        canvas.views(count: rows.count) { opened, ids in
+            WaterfallDrawing(Waterfall(rows, opening: opened, maxLines: maxLines), on: canvas).draw(linkingTo: ids)
+        }
+    }
+
+    package var caption: String {
+        guard let row = rows.first else { return "No requests at this moment. Choose another one, or let time pass." }
+        let parts = [(sample.failed, "fail"), (sample.unanswered, "are still waiting")].filter { $0.0 > 0 }
+        let shares = parts.map { "\(TrafficWords.smallShare(Double($0.0) / Double(sample.count))) \($0.1)" }
+        let result = shares.isEmpty ? "all succeed" : listed(shares)
+        let subject =
+            if let idle = sample.idleTime {
+                "No requests for \(RequestWords.time(idle)). Of the last ones"
+            } else if isForecast {
+                "Of the next requests, if nothing changes"
+            } else {
+                "Of the requests at this moment"
+            }
+        return "\(subject), \(result).\(longestSpan(of: row))"
+    }
+
+    private func longestSpan(of row: RequestRow) -> String {
+        let bars = row.pathToCause.flatMap { row.line(of: $0).bars }.filter { $0.style == .waiting }
+        guard let bar = bars.max(by: { $0.end - $0.start < $1.end - $1.start }),
+            (bar.end - bar.start) * 3 > row.duration(of: row.request.latest)
+        else { return "" }
+        return " The first row\u{2019}s longest wait is \(RequestWords.time(bar.end - bar.start))."
+    }
+
+    package var captionIsFailure: Bool {
+        sample.failed > 0 && Double(sample.failed) >= Self.minFailedShare * Double(sample.count)
+    }
+
+    package var headlines: [Headline] { [] }
+    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) }
+
+    package func level(of measure: String) -> Level? { services?.level(of: measure) }
+
+    package func events(since earlier: Self) -> [SceneEvent] { [] }
+}
