@@ -15,16 +15,23 @@ package struct CheckPicture: Sendable {
     package let seconds: Double
     /// Such as "12 s into the sale".
     package let place: String
+    /// Whether the run has single requests to draw.
+    package let hasRequests: Bool
+    /// The scene of the step, if the run opens on its requests instead.
+    package let overview: String?
 
     private static let maxSamples = 120.0
 
     /// Nil if the simulation was stopped.
-    package init?(_ run: ShownRun, in session: Session, verdicts: [Verdict]) {
+    ///
+    /// - Parameter kind: A scene that the learner has chosen instead of the run's.
+    package init?(_ run: ShownRun, in session: Session, verdicts: [Verdict], kind: String? = nil) {
         let span = (run.end - run.start).inSeconds
         let interval = Micros.seconds((span / Self.maxSamples).rounded(.up))
         // A quantity that disagrees with the run has measured something else.
         let quantities = [verdicts[run.check - 1].quantity].compactMap(\.self).filter { $0.isMet != run.hasFailed }
-        let stage = Stage(session, quantities: quantities, revealsCase: true).showing(run, of: session)
+        let own = Stage(session, quantities: quantities, revealsCase: true)
+        let stage = own.showing(run, of: session, kind: kind)
         let frames = FrameRecorder(type(of: stage.scene), focus: stage.focus, span: span)
         let recorder = PlaybackRecorder(frames, goals: nil) { _ in false }
         let meter = WorkMeter(limit: MomentFinder.workLimit)
@@ -32,7 +39,7 @@ package struct CheckPicture: Sendable {
         var worst = WorstMoment(on: stage, missing: stage.goals.first)
         var next = run.start
         let end = session.replay(run) { begin in
-            WaitSampler(from: max(next, begin)) { sandbox in
+            WaitSampler(from: max(next, begin), tracesRequests: stage.showsRequests) { sandbox in
                 recorder.note(sandbox)
                 if best == nil || run.block.peak != nil, !meter.isExhausted,
                     let weight = meter.measure({ session.weight(of: sandbox, in: run) }),
@@ -53,6 +60,8 @@ package struct CheckPicture: Sendable {
             span - elapsed < 1
             ? "at the end of" : elapsed < 1 ? "at the start of" : "\(Figure.span(seconds: elapsed)) into"
         self.run = run
+        hasRequests = !RequestsScene.subjects(in: end).isEmpty
+        overview = run.block.scene?.name == RequestsScene.kind ? own.scene.kind : nil
         self.stage = stage.at(moment)
         playback = recorder.finish(end)
         seconds = moment.seconds

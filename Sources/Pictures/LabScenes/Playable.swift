@@ -29,6 +29,7 @@ package struct Playable: Sendable {
 
     private let before: Session
     private let source: Source
+    private let tracedMoment = TracedMoment()
     /// The numbers of the predictions that the input has settled.
     package let settled: [Int]
     /// An instant try shows its result first, and so does one whose playback the learner has been shown before.
@@ -110,11 +111,23 @@ package struct Playable: Sendable {
 
     package func run(at index: Int) -> Run? { runs.indices.contains(index) ? runs[index] : nil }
 
+    /// The sandbox at a try's moment, or else at the input's end, with the requests before it. Nil if the input let no
+    /// time pass in the learner's sandbox, or the session has moved on.
+    func traced(at moment: DecidingMoment?, in session: Session) -> DecidingMoment? {
+        guard case .input(let input, let after, _) = source, runs[0].fork == nil,
+            (session.state.now - after.value.now).inSeconds < Self.minSeconds
+        else { return nil }
+        let time = moment?.sandbox.value.now ?? after.value.now
+        return tracedMoment.moment(at: time, isEnd: time == after.value.now, of: input, in: before)
+    }
+
     /// This can cost several times as much as the input itself.
     package func playback(of run: Run, on stage: Stage) -> Playback {
         switch source {
+        case .input(let input, let after, _) where run.fork != nil || stage.showsRequests:
+            playback(of: run, in: input, after: after, recorded: nil, on: stage)
         case .input(let input, let after, let recorded):
-            playback(of: run, in: input, after: after, recorded: run.fork == nil ? recorded?.take() : nil, on: stage)
+            playback(of: run, in: input, after: after, recorded: recorded?.take(), on: stage)
         case .incident(let start, let trigger): playback(ofIncident: run, from: start, trigger: trigger, on: stage)
         }
     }
@@ -131,12 +144,13 @@ package struct Playable: Sendable {
         if let alert = before.alertTime {
             events.append((max(alert, trigger), "The alert fires at \(ChartAxis.clock(alert)).", "alert"))
         }
-        let spectator = Spectator(observesTime: true) { moment, sandbox in
+        var spectator = Spectator(observesTime: true) { moment, sandbox in
             guard moment == .second, case let now = sandbox.now.inSeconds, now >= start else { return }
             let isDue: Bool = events.first.map { now >= $0.time } ?? false
             let event = isDue ? events.removeFirst() : nil
             recorder.note(sandbox, event: event.map { SceneEvent($0.sentence, isFailure: true, name: $0.name) })
         }
+        if stage.showsRequests { spectator.sampler = { _, _ in .tracing } }
         let end = before.replayIncident(spectator: spectator) ?? before.stepStartSandbox
         var playback = recorder.finish(end)
         let symptom = before.plan.lab.steps.flatMap(\.views).first { $0.kind == .chart && $0.replacesScene }
@@ -163,24 +177,25 @@ package struct Playable: Sendable {
                 for quiz in decided { decidingTimes[quiz] = sandbox.now.inSeconds }
                 return !decided.isEmpty
             })
-        let fork: Playback? = usable == nil ? runAgain(input, for: run, after: after, with: recorder) : nil
+        let fork: Playback? =
+            usable == nil ? runAgain(input, for: run, after: after, with: recorder, traces: stage.showsRequests) : nil
         let lastGoals: [SceneGoal]? = stage.inputCount == number ? stage.goals : nil
         var playback: Playback = fork ?? recorder.finish(after.value, lastGoals: lastGoals)
         playback.decidingTimes = decidingTimes
         return playback
     }
 
-    /// Returns the finished playback if the run is a fork.
-    private func runAgain(_ input: Input, for run: Run, after: CopyOnWrite<Sandbox>, with recorder: PlaybackRecorder)
-        -> Playback?
-    {
+    /// Returns the finished playback if the run is a fork, or if it `traces` requests, which `after` lacks.
+    private func runAgain(
+        _ input: Input, for run: Run, after: CopyOnWrite<Sandbox>, with recorder: PlaybackRecorder, traces: Bool
+    ) -> Playback? {
         var forksEnded = 0
         var result: Playback?
         if run.fork == nil { recorder.note(before.startState(of: input).sandbox) }
         // What follows the run, such as further forks and the checks of a try, need not run again.
         let stop = StopRequest(parent: .current)
         let lastSecond = after.value.now.inSeconds.rounded(.down)
-        let spectator = Spectator(observesTime: true) { moment, sandbox in
+        var spectator = Spectator(observesTime: true) { moment, sandbox in
             guard !stop.isRequested else { return }
             switch moment {
             case .second: if run.fork == nil { recorder.note(sandbox) }
@@ -190,13 +205,15 @@ package struct Playable: Sendable {
                 forksEnded += 1
             }
             let now = sandbox.now.inSeconds
-            if result != nil || run.fork == nil && moment == .second && now >= lastSecond {
+            if result != nil || run.fork == nil && !traces && moment == .second && now >= lastSecond {
                 _ = stop.make()
             }
         }
+        if traces, run.fork == nil { spectator.sampler = { _, _ in .tracing } }
+        if traces, run.fork != nil { spectator.forkSampler = { _, _ in run.fork == forksEnded ? .tracing : nil } }
         var session = before
         _ = stop.watch { session.handle(input, spectator: spectator) }
-        return result
+        return traces && run.fork == nil ? recorder.finish(session.state.sandbox) : result
     }
 }
 

@@ -37,7 +37,10 @@ package struct Stage: Sendable {
         let session = session.showingLastQuery
         let view = View(of: session, in: session.state.sandbox, kind: kind, revealsCase: revealsCase)
         focus = view.focus
-        scene = view.type.init(showing: session.state.sandbox, focus: view.focus)
+        // The next requests would give away the result of a prediction.
+        let looksAhead = view.type is RequestsScene.Type && !session.hasOpenPrediction
+        let sandbox = session.state.sandbox
+        scene = view.type.init(showing: looksAhead ? sandbox.tracingNextRequests : sandbox, focus: view.focus)
         present = scene
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
         inputCount = session.journal.lines.count
@@ -48,18 +51,28 @@ package struct Stage: Sendable {
         handles = view.isStepScene ? session.handles : []
     }
 
+    package var showsRequests: Bool { scene is RequestsScene }
+
+    /// Like `at`, but the scene of requests looks back on those of the last input, which runs again for that.
+    package func at(_ moment: DecidingMoment?, after playable: Playable?, in session: Session) -> Stage {
+        at(showsRequests ? playable?.traced(at: moment, in: session) ?? moment : moment)
+    }
+
     /// The scene at a try's deciding moment. The goals stay those of its end, as in the list of tries.
     package func at(_ moment: DecidingMoment?) -> Stage {
+        guard let sandbox = moment?.sandbox.value else { return self }
         var stage = self
-        if let moment { stage.scene = type(of: scene).init(showing: moment.sandbox.value, focus: focus) }
+        stage.scene = type(of: scene).init(showing: showsRequests ? sandbox.tracingNextRequests : sandbox, focus: focus)
         return stage
     }
 
     /// Takes the scene and the parts of a check's run, and counts losses from its start.
-    func showing(_ run: ShownRun, of session: Session) -> Stage {
-        let kind = run.block.scene.flatMap { SceneRegistry.scene(named: $0.name) } ?? type(of: scene)
+    func showing(_ run: ShownRun, of session: Session, kind chosen: String?) -> Stage {
+        let kind = (chosen ?? run.block.scene?.name).flatMap(SceneRegistry.scene) ?? type(of: scene)
+        let keepsParts = kind.kind == scene.kind || kind is RequestsScene.Type
         var stage = self
-        stage.focus = Focus(run.block.parts?.map(session.plan.replaced) ?? (kind.kind == scene.kind ? focus.names : []))
+        stage.focus = Focus(run.block.parts?.map(session.plan.replaced) ?? (keepsParts ? focus.names : []))
+        if kind is RequestsScene.Type { stage.focus.ownTimeouts = session.ownTimeouts }
         stage.focus.hidesPlans = stage.focus.hidesPlans || focus.hidesPlans
         stage.focus.since = run.start.inSeconds
         stage.focus.start = run.start
@@ -116,11 +129,14 @@ extension Stage {
 
         init(of session: Session, in sandbox: Sandbox, kind: String? = nil, revealsCase: Bool = false) {
             let own = SceneChoice.scene(of: session, in: sandbox)
-            let type: any Scene.Type =
-                session.hidesScenes && !revealsCase ? HiddenScene.self : kind.flatMap(SceneRegistry.scene) ?? own
+            let isTab = kind == RequestsScene.kind && session.offersRequests
+            let chosen = kind == RequestsScene.kind && !isTab ? own : kind.flatMap(SceneRegistry.scene) ?? own
+            let isHidden = chosen is RequestsScene.Type ? session.hidesCase && !isTab : session.hidesScenes
+            let type: any Scene.Type = isHidden && !revealsCase ? HiddenScene.self : chosen
             self.type = type
-            isStepScene = type.kind == own.kind
-            focus = isStepScene ? SceneChoice.focus(of: session, in: sandbox, scene: type) : .everything
+            isStepScene = type.kind == own.kind || isTab
+            focus = isStepScene ? SceneChoice.focus(of: session, in: sandbox, scene: own) : .everything
+            if type is RequestsScene.Type { focus.ownTimeouts = session.ownTimeouts }
             focus.hidesPlans = session.step.parts.contains(Focus.noPlans)
             focus.since = session.secondsBeforeStep
             focus.reach = session.handles.map(\.reach).max() ?? 0

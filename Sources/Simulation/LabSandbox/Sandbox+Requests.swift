@@ -12,8 +12,10 @@ extension Sandbox {
         platform.traceRequests(with: trace)
     }
 
-    /// A copy that has traced the requests of the next seconds to their end, as they go if nothing is changed.
+    /// A copy that has traced the requests of the next seconds to their end, as they go if nothing is changed. A
+    /// sandbox that has a trace already stays as it is.
     package var tracingNextRequests: Sandbox {
+        guard platform.requestTraces.isEmpty else { return self }
         var copy = self
         copy.traceRequests(with: RequestTrace(until: now + Self.forecastStarts))
         let meter = WorkMeter(limit: Self.maxForecastWork)

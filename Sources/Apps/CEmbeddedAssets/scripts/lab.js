@@ -27,3 +27,7 @@ loadHandles()
 const loadCharts = () => setTimeout(() => document.querySelector('.plot-box') && import('./charts.js'))
 for (const type of ['stage:change', 'page:update']) document.addEventListener(type, loadCharts)
 loadCharts()
+
+const loadRequests = () => document.querySelector('#scene-tabs, #scene .view') && import('./requests.js')
+document.addEventListener('stage:change', loadRequests)
+loadRequests()

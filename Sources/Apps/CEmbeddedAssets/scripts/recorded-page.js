@@ -39,6 +39,11 @@ export function adapt(page, position, notice) {
   const player = page.querySelector('#player[data-source]')
   const film = player && position.views[viewName(`${player.dataset.source}&run=0`)]
   if (film) player.dataset.input = film
+  // Only one moment of the requests is recorded.
+  if (player && page.querySelector('[data-scene=requests]')) {
+    player.replaceChildren()
+    delete player.dataset.source
+  }
   if (notice) Object.assign(page.getElementById('status'), { textContent: notice, className: 'shown' })
 }
 

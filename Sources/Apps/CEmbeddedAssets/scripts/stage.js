@@ -257,6 +257,11 @@ export function resume() {
   if (player && !player.isPlaying && player.index < player.last) player.play()
 }
 
+/** Shows the time chart without playing. */
+export async function loadChart() {
+  if (await load(run, true)) showPresent()
+}
+
 export async function watchAgain() {
   if (await load(run)) player.play()
 }
@@ -283,7 +288,7 @@ async function fetchPage(address) {
 async function switchView(link) {
   wantedCheck = null
   const section = (await fetchPage(link.href))?.getElementById('sandbox')
-  if (link.closest('#chart-tabs, #check-run')) section?.querySelector('#player').removeAttribute('data-new')
+  if (link.closest('#chart-tabs, #scene-tabs, #check-run')) section?.querySelector('#player').removeAttribute('data-new')
   if (section) update(section)
   else location.assign(link.href)
 }
@@ -291,7 +296,7 @@ async function switchView(link) {
 /** Loads the scene again if it has the wrong layout for the window. */
 async function fitPresent() {
   if (fitsWindow(present.svg)) return
-  const address = new URL(shownCheck() ?? location.href, location.href)
+  const address = new URL(shownCheck() ?? stage.querySelector('#scene-tabs .on')?.href ?? location.href, location.href)
   if (stage.querySelector('#goal-link.on')) address.searchParams.set('show', 'goal')
   else if (stage.querySelector('[data-end]')) address.searchParams.set('show', 'end')
   else address.searchParams.delete('show')
@@ -333,7 +338,7 @@ if (stage && !stage.querySelector('#timeline form')) {
   updateControls()
   stage.addEventListener('click', event => {
     if (event.target.closest('#scene .part')) player?.pause()
-    const link = event.target.closest('.transport a, #goal-link, #scene-note a, #chart-tabs a, #check-run a')
+    const link = event.target.closest('.transport a, #goal-link, #scene-note a, #chart-tabs a, #scene-tabs a, #check-run a')
     if (!link) return
     event.preventDefault()
     if (link.closest('.transport')) press(link)

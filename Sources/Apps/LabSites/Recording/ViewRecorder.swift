@@ -23,12 +23,17 @@ struct ViewRecorder {
     mutating func record(_ live: LiveAttempt, into files: inout RecordedFiles) throws -> [String: String] {
         var views = try playbacks(of: live, into: &files)
         let whole = pages.page(of: live, layout: layout)
-        for query in [""] + linkedViews(in: whole.markup, of: live) {
+        var queries = [""] + linkedViews(in: whole.markup, of: live)
+        while let query = queries.first(where: { views["page?\($0)"] == nil }) {
             let fields = FormFields(query)
             let page = pages.page(of: live, layout: layout, query: fields, knownParts: sharedParts ?? "")
             views["page?\(query)"] = try files.add(page.markup)
             sharedParts = sharedParts ?? page.parts
-            if fields["check"] != nil, let playback = pages.playback(of: live, layout: layout, query: fields) {
+            guard fields["check"] != nil else { continue }
+            // The other tab of the check's run.
+            let links = linkedQueries(in: pages.page(of: live, layout: layout, query: fields).markup)
+            queries += links.filter { $0.hasPrefix("scene=") && $0.contains("check=") && !$0.contains("run=") }
+            if let playback = pages.playback(of: live, layout: layout, query: fields) {
                 views["film?\(query)&run=0"] = try files.add(playback)
             }
         }
@@ -38,10 +43,14 @@ struct ViewRecorder {
     /// The queries of a page's links to the end of a try, to charts and tabs, and after a check to its run.
     private func linkedViews(in markup: String, of live: LiveAttempt) -> [String] {
         let isChecked = live.session.journal.lines.last?.input == .check
-        let starts = ["show=end", "chart=", "tab="] + (isChecked ? ["check="] : [])
+        let starts =
+            ["show=end", "chart=", "tab=", "scene=\(RequestsScene.kind)"] + (isChecked ? ["check="] : [])
+        return Set(linkedQueries(in: markup).filter { starts.contains(where: $0.hasPrefix) }).sorted()
+    }
+
+    private func linkedQueries(in markup: String) -> [String] {
         let links = markup.components(separatedBy: "href=\"\(pages.path)&amp;").dropFirst()
-        let queries = links.map { $0.prefix { $0 != "\"" && $0 != "#" }.replacingOccurrences(of: "&amp;", with: "&") }
-        return Set(queries.filter { starts.contains(where: $0.hasPrefix) }).sorted()
+        return links.map { $0.prefix { $0 != "\"" && $0 != "#" }.replacingOccurrences(of: "&amp;", with: "&") }
     }
 
     private mutating func playbacks(of live: LiveAttempt, into files: inout RecordedFiles) throws -> [String: String] {

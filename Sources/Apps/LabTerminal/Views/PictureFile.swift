@@ -7,6 +7,7 @@ import SystemIO
 struct PictureFile {
     let session: Session
     let surface: Surface
+    var allowsRequests = false
 
     static let views = ["scene", "topology", "replication", "timeline", "explain", "chart"]
 
@@ -25,7 +26,7 @@ struct PictureFile {
 
     private func drawing(_ view: String, _ argument: String) -> Result<String, PlainError> {
         switch view {
-        case "scene": ScenePage(session: session, surface: surface).drawing(argument)
+        case "scene": ScenePage(session: session, surface: surface, allowsRequests: allowsRequests).drawing(argument)
         case "topology": ScenePage(session: session, surface: surface).drawing(ofAll: "shards")
         case "replication": ScenePage(session: session, surface: surface).drawing(ofAll: "replicas")
         case "timeline": TimelinePage(session: session, surface: surface).drawing(argument)

@@ -10,12 +10,16 @@ struct ScenePage {
     let session: Session
     let surface: Surface
     var allowsCheckRuns = false
+    var allowsRequests = false
+
+    private var offersRequests: Bool { allowsRequests && session.offersRequests }
 
     func lines(_ name: String) -> Result<[String], PlainError> {
         if name == "check" { return checkLines() }
         return stage(name).map { stage in
             let scene = stage.scene
-            let others = SceneRegistry.available(in: session.state.sandbox).map { $0.kind }.filter { $0 != scene.kind }
+            let available = SceneRegistry.available(in: session.state.sandbox).map { $0.kind }
+            let others = (available + (offersRequests ? [RequestsScene.kind] : [])).filter { $0 != scene.kind }
             var lines = lines(of: stage, title: scene.title)
             if !others.isEmpty {
                 lines += [
@@ -55,7 +59,10 @@ struct ScenePage {
 
     /// An empty name stands for the step's own scene.
     private func stage(_ name: String) -> Result<Stage, PlainError> {
-        if session.hidesScenes { return .failure(PlainError(HiddenScene.message)) }
+        if name == RequestsScene.kind, !offersRequests {
+            return .failure(PlainError("This step has no single requests to show, or withholds them for now."))
+        }
+        if session.hidesScenes, name != RequestsScene.kind { return .failure(PlainError(HiddenScene.message)) }
         guard name.isEmpty || SceneRegistry.scene(named: name) != nil else {
             let known = SceneRegistry.all.map { $0.kind }.sorted().joined(separator: ", ")
             return .failure(PlainError("Unknown scene \"\(name)\". Available scenes: \(known)."))

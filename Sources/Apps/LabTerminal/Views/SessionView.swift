@@ -26,7 +26,10 @@ package struct SessionView {
         case "text": more(argument)
         case "status": .success(StatusPage(session: session, surface: surface).lines())
         case "scene":
-            ScenePage(session: session, surface: surface, allowsCheckRuns: limits.allowsCheckRuns).lines(argument)
+            ScenePage(
+                session: session, surface: surface, allowsCheckRuns: limits.allowsCheckRuns,
+                allowsRequests: limits.allowsRequests
+            ).lines(argument)
         case "dashboard": DashboardPage(session: session, surface: surface).lines(argument)
         case "chart": ChartPage(session: session, surface: surface).lines(argument)
         case "topology": .success(TopologyPage(session: session, surface: surface).lines())
@@ -35,7 +38,8 @@ package struct SessionView {
         case "explain": ExplainPage(session: session, surface: surface).lines(argument)
         case "stages": StagesPage(session: session, surface: surface).lines(argument)
         case "file": FilePage(session: session, surface: surface, limits: limits).lines(argument)
-        case "svg": PictureFile(session: session, surface: surface).lines(argument)
+        case "svg":
+            PictureFile(session: session, surface: surface, allowsRequests: limits.allowsRequests).lines(argument)
         case "submit": .success(submitting)
         case "help": help(argument)
         default: .failure(PlainError("Unknown command \":\(word)\". Type :help for a list."))

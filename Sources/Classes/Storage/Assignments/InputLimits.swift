@@ -23,6 +23,9 @@ package struct InputLimits: Sendable, Hashable, Codable {
     /// The same goes for what a failed check saw.
     package var allowsCheckRuns: Bool { allowsIncident }
 
+    /// And for the tab of single requests, which shows the cause of a failure.
+    package var allowsRequests: Bool { allowsIncident }
+
     /// A template can show what a check would see, and its comments explain the step, so an exam withholds files too.
     package func visible(_ file: StepFile) -> StepFile {
         allowsCheckRuns ? file : file.withheld(because: "This file is available once the solutions are released.")

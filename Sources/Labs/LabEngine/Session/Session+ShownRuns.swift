@@ -49,7 +49,7 @@ extension Session {
     }
 
     /// A learner who has started on the task without making an optional prediction has skipped it.
-    private var hasOpenPrediction: Bool {
+    package var hasOpenPrediction: Bool {
         let hasStarted = state.hasOwnWrites || state.tries.start != nil
         return zip(step.quizzes, answers).contains { quiz, answer in
             quiz.predict && !isAnswered(quiz: quiz.number) && !(quiz.isOptional && answer == .open && hasStarted)

@@ -88,7 +88,8 @@ struct RequestRow {
         if attempt.isOverBudget { notes.append("retry budget spent") }
         return WaterfallLine(
             label: isNumbered ? "attempt \(attempt.number): \(place)" : place,
-            depth: ancestors(of: index).count + (isRetried ? 1 : 0), start: attempt.began - request.began, bars: bars(of: index, until: nil),
+            depth: ancestors(of: index).count + (isRetried ? 1 : 0), start: attempt.began - request.began,
+            bars: bars(of: index, until: nil),
             brackets: brackets(of: index), note: notes.joined(separator: ", "), outcome: attempt.outcome,
             outcomeText: outcomeText(of: index))
     }

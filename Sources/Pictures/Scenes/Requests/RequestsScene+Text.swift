@@ -41,7 +41,9 @@ extension RequestsScene {
         guard !surface.isPlain, !sample.requests.isEmpty else { return nil }
         let waterfall = Waterfall(rows, opening: 0, maxLines: Self.maxTextLines)
         let width = max(surface.width - 52, 12)
-        func column(_ time: Micros) -> Int { min(Int(Double(time) / Double(waterfall.extent) * Double(width)), width - 1) }
+        func column(_ time: Micros) -> Int {
+            min(Int(Double(time) / Double(waterfall.extent) * Double(width)), width - 1)
+        }
         let axis = "0 to \(RequestWords.time(waterfall.extent))"
         var table = TextTable(["request", axis, "outcome"].map { TextTable.Column($0) })
         var notes: [String] = []

@@ -41,12 +41,13 @@ package struct RequestsScene: Scene {
         let hasOneSource = sample.requests.allSatisfy { $0.source == sample.requests[0].source }
         return sample.requests.map {
             RequestRow(
-                request: $0, now: sample.now, ownSettings: ownSettings, namesSource: !hasOneSource || $0.operation.isEmpty)
+                request: $0, now: sample.now, ownSettings: ownSettings,
+                namesSource: !hasOneSource || $0.operation.isEmpty)
         }
     }
 
     package func draw(on canvas: Canvas, target: Self?) {
-        canvas.ownBounds = WaterfallDrawing.bounds(in: canvas.layout)
+        if canvas.isNarrow { canvas.ownBounds = WaterfallDrawing.narrowBounds }
         guard !sample.requests.isEmpty else { return canvas.placeholder(caption) }
         let maxLines = WaterfallDrawing.maxLines(in: canvas.layout)
         let rows = Waterfall.rows(of: rows, maxLines: maxLines)

@@ -14,7 +14,8 @@ struct WaterfallDrawing {
     private static let indent = 10.0
     private static let maxIndents = 4
 
-    static func bounds(in layout: SceneLayout) -> Rect { layout.pick(Rect(0, 0, 720, 300), narrow: Rect(0, 0, 352, 340)) }
+    static let narrowBounds = Rect(0, 0, 352, 340)
+
     static func maxLines(in layout: SceneLayout) -> Int { layout.pick(12, narrow: 9) }
 
     init(_ waterfall: Waterfall, on canvas: Canvas) {
@@ -57,13 +58,16 @@ struct WaterfallDrawing {
             switch entry {
             case .request(let position, let line):
                 let isOpened = position == waterfall.opened
-                canvas.link(to: views[position], label: "\(line.label): \(line.outcomeText)", area: box, isCurrent: isOpened) {
+                canvas.link(
+                    to: views[position], label: "\(line.label): \(line.outcomeText)", area: box, isCurrent: isOpened
+                ) {
                     draw(line, in: box, style: isOpened ? .bold : .body)
                 }
             case .detail(let line): draw(line, in: box, style: .body)
             case .bracket(let bracket): draw(bracket, in: box)
             case .omission(let text):
-                canvas.text("Not drawn: \(text)", at: box.left.moved(6 + Self.indent, 0), .small, maxWidth: box.width - 20)
+                canvas.text(
+                    "Not drawn: \(text)", at: box.left.moved(6 + Self.indent, 0), .small, maxWidth: box.width - 20)
             }
         }
         drawLegend()
@@ -75,13 +79,15 @@ struct WaterfallDrawing {
         let y = canvas.pick(box.centre.y, narrow: box.y + 8)
         let ink: Ink = line.outcome.map { $0 == .ok ? .good : .failure } ?? .warning
         let outcome = canvas.text(
-            line.markedOutcome, at: Point(box.maxX - 6, y), .bold, ink, anchor: .end, maxWidth: canvas.pick(180, narrow: 170))
+            line.markedOutcome, at: Point(box.maxX - 6, y), .bold, ink, anchor: .end,
+            maxWidth: canvas.pick(180, narrow: 170))
         let left = 6 + Self.indent(of: line)
         canvas.text(line.label, at: Point(left, y), style, maxWidth: canvas.pick(plot.x, narrow: outcome.x) - left - 6)
         let bars = line.bars.filter { $0.start < waterfall.extent }
         for bar in bars { draw(bar, in: lane) }
         for bracket in line.brackets where bracket.limit.hasExpired && bracket.end <= waterfall.extent {
-            canvas.stroke(.line(Point(x(bracket.end), lane.y - 2), Point(x(bracket.end), lane.maxY + 2)), .failure, width: 2)
+            canvas.stroke(
+                .line(Point(x(bracket.end), lane.y - 2), Point(x(bracket.end), lane.maxY + 2)), .failure, width: 2)
         }
         let end = x(bars.last?.end ?? line.start)
         if bars.isEmpty { canvas.circle(Point(end, lane.centre.y), radius: 3.5, .solid, ink) }
@@ -156,7 +162,9 @@ struct WaterfallDrawing {
             if !canvas.isNarrow {
                 canvas.stroke(.line(Point(x(time), plot.y), Point(x(time), plot.maxY + 3)), .rule, width: 0.7)
             }
-            let text = step < 100_000 ? "\(Figure.decimal(Double(time) / 1_000, places: 3)) ms" : "\(Figure.decimal(time.inSeconds)) s"
+            let text =
+                step < 100_000
+                ? "\(Figure.decimal(Double(time) / 1_000, places: 3)) ms" : "\(Figure.decimal(time.inSeconds)) s"
             canvas.textIfFree(time == 0 ? "0" : text, at: Point(x(time), plot.maxY + 11), .small, anchor: .middle)
         }
     }

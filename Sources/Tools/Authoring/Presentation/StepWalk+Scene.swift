@@ -68,6 +68,7 @@ extension StepWalk {
         let links = plan.lab.spotlights(ofStep: step.id, withIntro: step.number == 1) { plan.values.text($0) }
         guard !links.isEmpty else { return [] }
         var names: Set<String> = Set(views.flatMap { $0.stage.rendered().names } + [Stage.presentLink])
+        if views.contains(where: \.session.offersRequests) { names.insert(RequestsScene.kind) }
         // Some parts exist only while time passes, or on a copy.
         for (before, input) in inputs where !links.allSatisfy({ names.contains($0.name) }) {
             var session: Session = before

@@ -174,7 +174,8 @@ final class LabPage {
 
     private(set) lazy var stage: Stage =
         checkPicture?.stage ?? endOfShownStep?.stage(kind: nil)
-        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene).at(moment)
+        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene)
+        .at(moment, after: still == nil ? live.shown.playable : nil, in: live.shown.session)
 
     private(set) lazy var drawnScene: DrawnScene = {
         let frame = still?.frame

@@ -61,9 +61,11 @@ struct LabRoutes: Sendable {
 
     private func visit(_ request: Request, _ context: SiteContext) throws -> Visit {
         let visitor = try context.visitor
-        let address = try LabAddress(request, context)
+        var address = try LabAddress(request, context)
+        let key = try address.key(in: context)
+        if address.scene == RequestsScene.kind, !key.limits.allowsRequests { address.scene = nil }
         return Visit(
-            address: address, attempt: host.attempt(try address.key(in: context)), visitor: visitor,
+            address: address, attempt: host.attempt(key), visitor: visitor,
             driverPort: context.driverPort, sceneLayout: request.sceneLayout)
     }
 
@@ -248,7 +250,9 @@ struct LabRoutes: Sendable {
         guard let number = query.number("check") else { return nil }
         return try await visit.attempt.rerun {
             live.shownRun(within: visit.attempt.key.limits, keeping: number, block: query.number("of"))
-                .flatMap { CheckPicture($0, in: live.session, verdicts: live.currentVerdicts) }
+                .flatMap {
+                    CheckPicture($0, in: live.session, verdicts: live.currentVerdicts, kind: visit.address.scene)
+                }
         }
     }
 

@@ -45,6 +45,7 @@ package struct RecordedPages {
     ) -> Page {
         var address = address
         address.tab = query.number("tab")
+        address.scene = query["scene"]
         let page = LabPage(live: live, address: address, visitor: visitor)
         let reply = PartialReply(known: knownParts)
         page.partialReply = reply
@@ -58,16 +59,19 @@ package struct RecordedPages {
         return Page(markup: markup, parts: reply.headerValue, sceneActions: page.moment == nil ? actions : [])
     }
 
-    /// The frames of a run, or of a check's run if the query names one. Nil if there is no such run.
+    /// The frames of a run, or of a check's run if the query names one. Nil if there is no such run. Waterfalls repeat
+    /// too little to be recorded for every frame.
     package func playback(of live: LiveAttempt, layout: SceneLayout, query: FormFields) -> String? {
         if let check = checkPicture(of: live, query: query) {
+            guard !check.stage.showsRequests else { return nil }
             return PlaybackDocument(playback: check.playback, stage: check.stage, options: .ofCheck(layout)).source(
                 omitsRepeats: true)
         }
         guard query["check"] == nil, let playable = live.shown.playable(allowsSolutions: true),
             let run = playable.run(at: query.number("run") ?? 0)
         else { return nil }
-        let stage = live.stage(kind: nil)
+        let stage = live.stage(kind: query["scene"])
+        guard !stage.showsRequests else { return nil }
         let playback = playable.playback(of: run, on: stage)
         return PlaybackDocument(playback: playback, stage: stage, options: .interactive(layout)).source(
             omitsRepeats: true)
@@ -76,7 +80,7 @@ package struct RecordedPages {
     private func checkPicture(of live: LiveAttempt, query: FormFields) -> CheckPicture? {
         guard let number = query.number("check") else { return nil }
         return live.shownRun(within: address.limits(of: visitor), keeping: number, block: query.number("of"))
-            .flatMap { CheckPicture($0, in: live.session, verdicts: live.currentVerdicts) }
+            .flatMap { CheckPicture($0, in: live.session, verdicts: live.currentVerdicts, kind: query["scene"]) }
     }
 
     private func sceneActions(of part: Part, in session: Session) -> [SceneAction] {

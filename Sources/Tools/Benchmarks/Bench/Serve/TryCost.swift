@@ -1,6 +1,8 @@
+import CloudPlatform
 import Foundation
 import LabEngine
 import LabFormat
+import LabSandbox
 import Synchronization
 import SystemIO
 
@@ -15,11 +17,14 @@ struct TryCost {
         let lastTry: Int
         /// The tries of instant controls, which come before `lastTry`.
         let instantTries: [Int]
+        let hasRequests: Bool
     }
 
     private var typedSeconds: Double = 0
     private var trySeconds: Double = 0
     private var firstFrameSeconds: [Double] = []
+    /// For the last try of each step that has the tab of requests.
+    private var requestsSeconds = (moment: 0.0, playback: 0.0, steps: 0)
     private var instantTries: [(seconds: Double, name: String)] = []
 
     init(program: URL, store: BenchStore) throws {
@@ -43,6 +48,13 @@ struct TryCost {
                 if steps.contains(where: { $0.instantTries.contains(number) }) {
                     instantTries.append((cpu, "\(learner.lab), \(line)"))
                 }
+                if steps.contains(where: { $0.lastTry == number && $0.hasRequests }) {
+                    // The first playback may have been recorded during the try, so the second is measured.
+                    _ = try client.get("\(learner.path)/film")
+                    requestsSeconds.playback += try client.get("\(learner.path)/film").seconds
+                    requestsSeconds.moment += try client.get("\(learner.path)?scene=requests").seconds
+                    requestsSeconds.steps += 1
+                }
                 if steps.contains(where: { $0.firstTry == number }) {
                     firstFrameSeconds.append(answer.seconds + (try client.get("\(learner.path)/film").seconds))
                 }
@@ -59,6 +71,12 @@ struct TryCost {
                 name: "serve-try-ratio", value: trySeconds / typedSeconds, unit: "x", better: .lower, wanted: 1.2,
                 conditions:
                     "CPU time of try \(Self.triesPerStep), divided by that of its commands typed as one input; sum of \(steps)"
+            ),
+            BenchResult(
+                name: "serve-requests-ratio", value: requestsSeconds.moment / requestsSeconds.playback, unit: "x",
+                better: .lower, wanted: 1.5,
+                conditions:
+                    "time to show the requests of a try, divided by that of its playback; sum of \(requestsSeconds.steps) steps"
             ),
             .time(
                 "serve-try-frame", seconds: firstFrameSeconds[firstFrameSeconds.count * 9 / 10], wanted: 0.3,
@@ -111,7 +129,9 @@ struct TryCost {
                 }
                 let later: [Int] = (1..<triesPerStep).map { _ in play(defaults) }
                 measured.append(
-                    Measured(typed: typed, firstTry: firstTry, lastTry: later[later.count - 1], instantTries: instant))
+                    Measured(
+                        typed: typed, firstTry: firstTry, lastTry: later[later.count - 1], instantTries: instant,
+                        hasRequests: !session.state.sandbox.platform.requestSources.isEmpty))
                 play(.restart)
             }
             for input in [Input.solution(run: true), .check, .next] { play(input) }

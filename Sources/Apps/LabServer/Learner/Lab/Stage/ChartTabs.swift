@@ -21,7 +21,7 @@ struct ChartTabs {
         let drawn = sandbox.platform.chartHistory.drawn.filter { $0.time.inSeconds >= session.secondsBeforeStep }
         let recent = drawn.suffix(Self.maxTabs).map(\.title)
         let titles =
-            recent.isEmpty || page.checkPicture != nil
+            recent.isEmpty || page.checkPicture != nil || page.address.scene != nil && page.stage.showsRequests
             ? [] : ChartScene.subjects(in: sandbox).filter { recent.contains($0) }
         let inherited = session.stepStartSandbox.platform.chartHistory.drawn.last
         let isFromEarlierStep =

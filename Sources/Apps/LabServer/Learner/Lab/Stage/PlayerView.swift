@@ -46,9 +46,11 @@ struct PlayerView {
             """
         }
         let session = page.live.shown.session
-        let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)"
+        let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)\(tab)"
         // A reviewer who steps through inputs wants to see their results at once, without autoplay.
-        let isNew = playable.number == session.journal.lines.count && !page.isReadOnly && !playable.isOnlyOffered
+        let isNew =
+            playable.number == session.journal.lines.count && !page.isReadOnly && !playable.isOnlyOffered
+            && !page.stage.showsRequests
         let offer: Markup? = playable.isIncident ? #"<p class="idle">Watch the incident.</p>"# : nil
         return """
             <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")>
@@ -64,13 +66,16 @@ struct PlayerView {
             page.still.map { slider($0, run: 0) }
             ?? PlaybackChart(picture.playback, stage: page.stage).markup(at: picture.seconds)
         return """
-            <div id="player" data-input="check-\(page.live.version)" data-source="\(url: page.address.path("film", query))"
+            <div id="player" data-input="check-\(page.live.version)\(tab)" data-source="\(url: page.address.path("film", query))"
               data-moment="\(Figure.decimal(picture.seconds - picture.playback.start))">
               \(transport(run: 0, runs: []))
               <div id="timeline">\(chart)</div>
             </div>
             """
     }
+
+    /// The tab of requests has frames of its own.
+    private var tab: String { page.stage.showsRequests ? "-requests" : "" }
 
     private var query: [(String, String)] { page.checkPicture?.run.query ?? [] }
 

@@ -29,8 +29,9 @@ struct StageView {
 
     func markup() -> Markup {
         let tabs = ChartTabs(page: page, session: session)
+        let isScene = page.checkPicture != nil || page.address.scene != nil && page.stage.showsRequests
         var content =
-            page.checkPicture != nil ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
+            isScene ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
         let brokenRule = BrokenRule(page)
         if let brokenRule {
             content.caption = brokenRule.caption
@@ -38,7 +39,7 @@ struct StageView {
         }
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
-        let name = session.step.dashboard == nil || page.checkPicture != nil ? "Scene" : "Dashboard"
+        let name = session.step.dashboard == nil || isScene ? "Scene" : "Dashboard"
         let frame = page.still?.frame
         let seconds = frame?.time ?? page.checkPicture?.seconds ?? page.moment?.seconds ?? session.state.now.inSeconds
         return """
@@ -48,7 +49,7 @@ struct StageView {
                 <span id="clock" translate="no">\(Figure.timeOfDay(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run?.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: content.isFailure ? "failure" : "")>\(content.caption)</p>
-                <div id="stage-tools">\(FileView.all(on: page))\(page.part(content.tools))\(page.part(content.table))</div>
+                <div id="stage-tools">\(SceneTabs(page: page).markup())\(FileView.all(on: page))\(page.part(content.tools))\(page.part(content.table))</div>
               </div>
               \(tabs.markup(sceneName: name))
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="\(name)">\(page.part(content.picture))</div>
@@ -146,7 +147,8 @@ struct StageView {
 
     /// The scene menu. Nil if a lab's step sets the scene, or no other scene is available.
     private var chooser: Markup? {
-        guard session.step.scene == nil || page.address.isSandbox, page.earlierStep == nil else { return nil }
+        guard session.step.scene == nil || page.address.isSandbox, page.earlierStep == nil, !page.stage.showsRequests
+        else { return nil }
         let current = page.stage.scene.kind
         let scenes = SceneRegistry.available(in: session.state.sandbox)
         guard scenes.contains(where: { $0.kind != current }) else { return nil }
