@@ -42,7 +42,7 @@ struct RequestsSceneTests {
 
     private static let coldCache = """
         traffic.service("web", { workers: 50, time: "100ms" })
-        traffic.service("prices", { workers: 2, time: "200ms", distribution: "constant", queueTimeout: "450ms" })
+        traffic.service("prices", { workers: 2, time: "200ms", distribution: "fixed", queueTimeout: "450ms" })
         traffic.call("web/prices", { timeout: "500ms" })
         traffic.cache("web/prices", { size: 100 })
         traffic.start("checkout", { to: "web", rate: 30, keys: { count: 1000, skew: 0.8 } })
@@ -139,8 +139,8 @@ struct RequestsSceneTests {
     @Test func spansFromAMicrosecondToAnHourAreReadable() throws {
         let scene = try scene(
             after: """
-                traffic.service("fast", { time: "0.001ms", distribution: "constant" })
-                traffic.service("slow", { workers: 1000, time: "1h", distribution: "constant" })
+                traffic.service("fast", { time: "0.001ms", distribution: "fixed" })
+                traffic.service("slow", { workers: 1000, time: "1h", distribution: "fixed" })
                 traffic.start("slow-users", { to: "slow", users: 2, thinkTime: 0, timeout: null })
                 wait("3598s")
                 traffic.start("fast-users", { to: "fast", rate: 2 })

@@ -1,4 +1,4 @@
-package import SimKernel
+import SimKernel
 package import TrafficModel
 
 /// The traces of single requests, from traffic and from pools.

@@ -61,6 +61,17 @@ RACE = " ".join(
     """.split()
 )
 
+COLD_CACHE = " ".join(
+    """
+    traffic.service("web", { workers: 50, time: "300ms", distribution: "lognormal", variation: 0.3 });
+    traffic.service("prices", { workers: 2, time: "200ms", distribution: "fixed", queueTimeout: "450ms" });
+    traffic.call("web/prices", { timeout: "500ms" });
+    traffic.cache("web/prices", { size: 100 });
+    traffic.start("checkout", { to: "web", rate: 14, keys: { count: 1000, skew: 0.8 } });
+    wait("20s")
+    """.split()
+)
+
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
     # After a second, the scene replaces the solution's chart.
@@ -80,6 +91,7 @@ SCENES = {
         query="start=services",
     ),
     "pools": Moment("mongodb/connection-pools", 1, playback=0.4),
+    "requests": Moment(None, command=COLD_CACHE, query="scene=requests"),
     "oplog": Moment("operations/maintenance", 3, command=":restart"),
     "ring": Moment("elastic/rebalancing", 1),
     "scalers": Moment("elastic/resource-scaling", 2, command=":try up=70 down=40"),
