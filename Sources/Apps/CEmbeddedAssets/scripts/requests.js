@@ -32,7 +32,7 @@ function followCard() {
   const current = document.querySelector('#text [aria-current="step"]')
   const opens = Boolean(current?.querySelector(LINK))
   // The card of a try stays current while there is nothing to show yet.
-  if (current === card && opens === isOpenedByCard || opens && !stage.querySelector('#scene-tabs')) return
+  if ((current === card && opens === isOpenedByCard) || (opens && !stage.querySelector('#scene-tabs'))) return
   const closes = current && card && (isOpenedByCard || current.querySelector('[data-spotlight]'))
   card = current
   isOpenedByCard = opens
