@@ -52,8 +52,11 @@ final class MomentFinder {
     func moment(given verdicts: [Verdict], in tried: Session) -> DecidingMoment? {
         if let named { return named }
         guard let failed = verdicts.first(where: { !$0.holds }), failed.part == .check else { return nil }
-        let missed = failed.quantity.flatMap { $0.isMet ? nil : SceneGoal($0) }
-        var worst = WorstMoment(on: Stage(tried, quantities: []), missing: missed)
+        let missed = failed.quantity.flatMap { $0.isMet ? nil : $0 }
+        // A try may begin with a warm-up that is worse than what the task has measured.
+        let excess = missed.flatMap { quantity in quantity.value.map { abs($0 - quantity.limit) } }
+        var worst = WorstMoment(
+            on: Stage(tried, quantities: []), missing: missed.map(SceneGoal.init), maxExcess: excess ?? .infinity)
         for sample in samples { worst.note(sample.value) }
         worst.note(tried.state.sandbox)
         return worst.moment

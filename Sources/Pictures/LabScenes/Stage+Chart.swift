@@ -12,7 +12,7 @@ extension Stage {
         data.marks += playback.frames.compactMap { frame in
             frame.event.map { ChartData.Mark(time: frame.time, text: $0.name, detail: $0.sentence) }
         }
-        let commands = actions.flatMap(\.marks)
+        let commands = isCheck ? [] : actions.flatMap(\.marks)
         let earlier = commands.prefix { $0.time < playback.start - 1 }
         data.marks += earlier.suffix(Self.maxEarlierCommands).map { mark in
             let detail = "At \(ChartAxis.clock(mark.time)): \(mark.detail)"
@@ -44,12 +44,15 @@ extension Stage {
         // Without a goal, nothing else would show when the scene was red.
         if goal == nil {
             let failures = samples.map { $0.level.isFailing ? $0.level.failure : nil }
+            var named: Set<String> = []
             data.marks = samples.indices.compactMap { index in
                 guard let failure = failures[index], index == 0 || failures[index - 1] != failure else { return nil }
                 let end = failures[index...].firstIndex { $0 != failure } ?? samples.count - 1
                 // The first sample is the state that the previous input has left.
                 guard index > 0 || end > 1 else { return nil }
-                return ChartData.Mark(time: samples[index].time, text: failure, kind: .alert, end: samples[end].time)
+                let name = named.insert(failure).inserted ? failure : ""
+                return ChartData.Mark(
+                    time: samples[index].time, text: name, kind: .alert, end: samples[end].time, detail: failure)
             }
         }
         return data

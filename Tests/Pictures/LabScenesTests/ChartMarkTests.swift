@@ -100,5 +100,7 @@ import Testing
         let chart = picture.stage.chart(of: picture.playback)
         #expect(chart.data.title == "Success")
         #expect(chart.data.goal == .init(90, side: .atLeast))
+        let lowest = try #require(chart.data.lines[0].points.map(\.y).min())
+        #expect(try #require(picture.stage.scene.level(of: "success")).value <= lowest)
     }
 }

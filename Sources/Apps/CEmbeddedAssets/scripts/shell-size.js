@@ -12,7 +12,7 @@ const LEAST_CONTENT = 140
 // What a scene with handles leaves for the rest of the stage, a full table and a short reply.
 const BESIDE_HANDLES = 300
 // A playback's large chart, whose plot has 100 px.
-const LARGE_CHART = 126
+const LARGE_CHART = 136
 // A line of a reply that a card would have to wrap.
 const LONG_LINE = /.{72}/
 // The list of a learner's inputs, on the pages for staff.

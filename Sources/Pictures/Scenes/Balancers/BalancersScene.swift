@@ -95,6 +95,7 @@ package struct BalancersScene: Scene {
         var level = Level(
             client.figureName, client.waitMs ?? 0, unit: "ms",
             isFailing: traffic.clients.contains(where: \.isFailing), measure: client.figure)
+        level.isOver = !client.isRunning
         level.alertBound = traffic.alerts.first { $0.metric == "traffic_" + client.figure }?.bound
         return level
     }

@@ -74,6 +74,8 @@ extension Scene {
     package var captionIsFailure: Bool { false }
     package var showsHistory: Bool { false }
 
+    package var showsFailure: Bool { captionIsFailure || level?.isFailing ?? false }
+
     package func level(of measure: String) -> Level? { nil }
 
     package func reusing(_ earlier: any Scene) -> Self { self }

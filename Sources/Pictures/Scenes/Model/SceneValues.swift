@@ -42,6 +42,8 @@ package struct Level: Sendable, Hashable {
     package var unit: String
     /// A chart without a goal has a band wherever this is true.
     package var isFailing: Bool
+    /// Whether the load that it measures has ended.
+    package var isOver = false
     /// The name of that band.
     package var failure: String = "failing"
     /// The limit of a goal with the same measure is drawn as a dashed line.

@@ -37,6 +37,7 @@ extension Graph {
         let parts = lines.map { $0.name.split { "{}".contains($0) }.flatMap { $0.split(separator: ", ") } }
         let shared = parts.reduce(Set(parts.first ?? [])) { $0.intersection($1) }
         return zip(lines, parts).map { line, parts in
+            guard !parts.isEmpty else { return "value" }
             let own = parts.filter { !shared.contains($0) }
             return own.isEmpty || shared.isEmpty ? line.name : own.joined(separator: ", ")
         }

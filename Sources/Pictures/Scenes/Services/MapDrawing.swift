@@ -24,7 +24,9 @@ struct MapDrawing {
         if scene.keyPanel != nil { bounds.height -= KeyPanel.height(on: canvas) }
         let options = canvas.options
         let present = options.present as? ServicesScene ?? scene
-        let steppers = options.isInteractive && options.allowsResizing ? present.steppers : []
+        // A fork with another size must show its own. A check's run previews the learner's.
+        let usable = present.steppers.filter { !options.hasMenus || scene.steppers.contains($0) }
+        let steppers = options.isInteractive && options.allowsResizing ? usable : []
         let layout = MapLayout(graph, in: bounds, hasSteppers: !steppers.isEmpty, on: canvas)
         self.layout = layout
         boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene, steppers: steppers), $0.box) }

@@ -19,7 +19,7 @@ enum MapMeasure: String, CaseIterable {
             case .success: ("Success", clients.compactMap(\.errorRate).max().map { 1 - $0 }, "%")
             case .hits: ("Hit rate", caches.compactMap(\.hitRate).min(), "%")
             case .stale: ("Stale answers", caches.compactMap(\.staleRate).max(), "%")
-            case .load: (Self.loadTitle(calls), calls.map(\.lastSecondAttempts).max(), "req/s")
+            case .load: (Self.loadTitle(calls), calls.map(\.attemptRate).max(), "req/s")
             case .attempts: ("Attempts per call", calls.map(\.amplification).max(), "")
             case .waiting: ("Waiting requests", Double(services.reduce(0) { $0 + $1.queued }), "")
             case .age: ("Oldest in a queue", services.map(\.oldestSeconds).max(), "s")

@@ -15,7 +15,6 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         package let isAsync: Bool
         /// Attempts per second that were really sent, including retries.
         package let attemptRate: Double
-        package let lastSecondAttempts: Double
         /// Attempts per request; 1 without retries.
         package let amplification: Double
         /// The share of the requests that failed after their retries; nil if none ended.
@@ -151,7 +150,6 @@ extension TrafficWorld {
             services: services(behind: client.target).map { services[$0].settings.name },
             isRunning: client.isRunning, isAsync: client.call?.settings.mode == .async,
             attemptRate: Double(flow.attempts) / seconds,
-            lastSecondAttempts: Double(client.log.recent(since: end - second, now: now).attempts),
             amplification: 1 + Double(recent.retries) / Double(max(recent.issued, recent.answered + recent.failed, 1)),
             errorRate: recent.success.map { 1 - $0 },
             attemptErrorRate: Double(failedAttempts) / Double(max(recent.attempts, 1)),

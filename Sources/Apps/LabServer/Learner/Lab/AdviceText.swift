@@ -15,7 +15,7 @@ struct AdviceText {
         guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint, !rest.plainText.allSatisfy(\.isWhitespace)
         else { return page.prose.inline(advice) }
         return """
-            \(page.prose.inline(first))
+            \(page.prose.inline(first)) \
             <details class="more"\(if: hasFailedAgain, " open")><summary>More</summary>\(page.prose.inline(rest))</details>
             """
     }

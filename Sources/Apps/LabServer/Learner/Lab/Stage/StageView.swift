@@ -36,6 +36,9 @@ struct StageView {
         if let brokenRule {
             content.caption = brokenRule.caption
             content.isFailure = true
+        } else if let problem = unseenProblem {
+            content.caption = problem
+            content.isFailure = true
         }
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
@@ -57,6 +60,16 @@ struct StageView {
               <div class="stage-controls">\(page.part(player))<p id="scene-note">\(note)</p><div class="waits">\(waitButtons.map(page.part))</div></div>
             </section>
             """
+    }
+
+    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene.
+    private var unseenProblem: String? {
+        guard page.live.exchanges.last?.isCheck ?? false, !page.isOnCopy, page.earlierStep == nil, page.goal == nil,
+            page.checkPicture == nil, page.still == nil, session.step.showsScene, !page.stage.scene.showsFailure,
+            let task = page.shownVerdicts.tasks.first(where: { !$0.holds }), let quantity = task.quantity,
+            quantity.value != nil, !quantity.isMet
+        else { return nil }
+        return task.problem
     }
 
     private func checkBanner(marking parts: [String]) -> Markup {
