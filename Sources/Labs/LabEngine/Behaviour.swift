@@ -47,6 +47,10 @@ struct InputRules: Sendable {
     var interpretsChanges: Bool { behaviour >= 20 }
     /// Whether an error in a function exercise also discards the run of the previous code.
     var errorDiscardsLastRun: Bool { behaviour >= 20 }
+    /// Whether a weak write concern counts although an earlier step or a shown command has used it too.
+    var countsRepeatedRisks: Bool { behaviour >= 22 }
+    /// Whether `:next` is refused if the next step would start with a broken constraint.
+    var refusesDeadEnds: Bool { behaviour >= 22 }
 
     var shell: ShellRules { ShellRules(behaviour: behaviour) }
     /// Checks run under the newest shell rules, except that they parse a learner's file as it was parsed when saved.

@@ -1,3 +1,5 @@
+package import LabFormat
+
 /// A version of shardlab, and the behaviour under which it records work.
 package struct Release: Sendable, Hashable {
     package let version: String
@@ -36,4 +38,14 @@ package struct Release: Sendable, Hashable {
 
     /// Follows a message that asks for another release.
     package static let versionHint = "Run \"shardlab version\" to see which one you have."
+}
+
+extension Lab {
+    /// Nil unless the lab was written for a later release than this program.
+    package var newerReleaseWarning: String? {
+        let current = Release.version.split(separator: ".").compactMap { Int($0) }
+        guard let release, current.lexicographicallyPrecedes(release) else { return nil }
+        let version = release.map(String.init).joined(separator: ".")
+        return "\(id) was written for shardlab \(version), and \(Release.version) may grade it differently"
+    }
 }

@@ -110,6 +110,8 @@ package struct Sandbox: Sendable {
         return cluster.violations + cluster.chunkViolations + platform.violations
     }
 
+    package mutating func useStrictRisks() { cluster.useStrictRisks() }
+
     package var riskCauses: [RiskCause] { platform.riskCauses(in: cluster) }
     /// The part of `riskCauses` that is cheap enough to list after every input.
     package var outageCauses: [RiskCause] { platform.outageCauses(in: cluster) }

@@ -236,4 +236,8 @@ package struct ClusterRules: Sendable, Hashable {
     var appliesOplogDiffs: Bool { behaviour >= 21 }
     /// Whether applyOps refuses a malformed entry. Otherwise one can replace its document, or set a field to null.
     var validatesAppliedEntries: Bool { behaviour >= 22 }
+    /// Whether `$out` and `$merge` count as writes in `cluster.writes()` and in risks.
+    var logsPipelineWrites: Bool { behaviour >= 22 }
+    /// Whether a lab's documents belong to the deployment that now has the address of their own.
+    var followsReplacedServers: Bool { behaviour >= 22 }
 }

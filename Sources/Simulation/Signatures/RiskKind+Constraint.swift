@@ -1,12 +1,19 @@
 extension RiskKind {
     /// The title of the constraint in a step that rejects this risk.
-    package var constraintTitle: String {
+    ///
+    /// - Parameter isStrict: False in a lab with the narrower conditions of 0.12.0.
+    package func constraintTitle(isStrict: Bool) -> String {
         switch self {
+        case .weakWriteConcern where !isStrict: "No write uses w: 0 or w: 1"
+        case .noFailover where !isStrict: "No set that still has three members newly depends on one host"
+        case .balancerOff where !isStrict: "Balancing is not off while data is unbalanced"
+        case .diagnosticsOn where !isStrict: "The profiler does not record every operation of a running load"
         case .singleCopy: "The data never depends on one member"
         case .weakWriteConcern: "Writes wait for a majority"
         case .forcedReconfig: "No reconfiguration is forced"
         case .outage: "No long outage while a load writes"
-        case .noFailover: "Each replica set survives the loss of a host"
+        case .noFailover: "Sets of three or more members stay configured for failover"
+        case .memberDown: "No member is left down"
         case .lockedOut: "Somebody can still create users"
         case .openAccess: "Access is not open to the whole internet"
         case .emptyKeyField: "The documents have the shard key's fields"

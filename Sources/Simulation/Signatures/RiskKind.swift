@@ -5,6 +5,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
     case forcedReconfig = "forced-reconfig"
     case outage
     case noFailover = "no-failover"
+    case memberDown = "member-down"
     case lockedOut = "locked-out"
     case openAccess = "open-access"
     case emptyKeyField = "empty-key-field"
@@ -25,6 +26,12 @@ package enum RiskKind: String, Sendable, CaseIterable {
     package static let basic: Set<RiskKind> = [
         .singleCopy, .weakWriteConcern, .lockedOut, .openAccess, .emptyKeyField, .balancerOff, .scatterGather,
         .noHeadroom, .reshardUnderLoad, .retryAmplification, .fragileHealthCheck,
+    ]
+
+    /// The kinds that are no trade-off, and that a lab rejects by default.
+    package static let harms: [RiskKind] = [
+        .singleCopy, .forcedReconfig, .outage, .noFailover, .memberDown, .lockedOut, .openAccess, .emptyKeyField,
+        .droppedIndex, .balancerOff, .diagnosticsOn,
     ]
 
     package static let maxBusyPercent: Int = 85
@@ -57,7 +64,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "tutorial/perform-maintenance-on-replica-set-members/")
         case .weakWriteConcern:
             Definition(
-                condition: "`w: 0` or `w: 1` is the default, or is used by a running load or a single write †",
+                condition: "a `w` below the majority is the default, or is used by a running load or a single write †",
                 advice: "A failover can lose such writes without an error. Use w: \"majority\" for data that matters.",
                 source: Self.manual + "core/replica-set-rollbacks/")
         case .forcedReconfig:
@@ -74,9 +81,15 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "core/replica-set-elections/")
         case .noFailover:
             Definition(
-                condition: "a set of three or more members would stop acknowledging majority writes if one host failed",
+                condition:
+                    "a set that has or had three members would stop acknowledging majority writes if one host failed",
                 advice: "Keep three voters with data running on separate hosts, and at least two of them electable.",
                 source: Self.manual + "core/replica-set-architectures/")
+        case .memberDown:
+            Definition(
+                condition: "a member of a set of two or more is down, and does not come back by itself",
+                advice: "The set has one copy fewer, and another failure may stop it. Start the member again.",
+                source: Self.manual + "tutorial/perform-maintenance-on-replica-set-members/")
         case .lockedOut:
             Definition(
                 condition: "a set needs logins and has users, but none can create users",
@@ -108,7 +121,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "core/indexes/drop-index/")
         case .balancerOff:
             Definition(
-                condition: "balancing is off, and a collection is not balanced",
+                condition: "balancing is off",
                 advice:
                     "Its data stays where it is. Turn balancing back on, with a window if migrations slow you down.",
                 source: Self.manual + "tutorial/manage-sharded-cluster-balancer/")
@@ -161,7 +174,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: "https://learn.microsoft.com/azure/azure-monitor/autoscale/autoscale-best-practices")
         case .diagnosticsOn:
             Definition(
-                condition: "the profiler is at level 2, or `slowms` below \(Self.minSlowMs), while a load runs",
+                condition: "the profiler is at level 2, or `slowms` below \(Self.minSlowMs)",
                 advice: "Recording every operation slows a real server down, and buries the slow ones. "
                     + "Restore the setting when you are done.",
                 source: Self.manual + "tutorial/manage-the-database-profiler/")

@@ -26,8 +26,6 @@ package enum LabTemplate {
         description: \(placeholders[0]) that says what the learner does and learns.
         difficulty: beginner
         sandbox: { shards: 2 }
-        scenario: fixed
-        documents: fixed
         scene: shards
         database: shop
         variables:

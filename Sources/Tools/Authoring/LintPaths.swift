@@ -113,7 +113,17 @@ package enum LintPaths {
         let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics, isSelected: isSelected)
         let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.origin))
         let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
-        return (found + sound.flatMap(obstacles) + sound.flatMap(HandleLint.diagnostics)).sorted()
+        let later = sound.flatMap { obstacles(of: $0) + HandleLint.diagnostics(of: $0) + newerRelease(of: $0) }
+        return (found + later).sorted()
+    }
+
+    private static func newerRelease(of lab: Lab) -> [Diagnostic] {
+        guard let warning = lab.newerReleaseWarning, let position = lab.releasePosition else { return [] }
+        return [
+            Diagnostic(
+                path: lab.path, line: position.line, column: position.column, message: warning,
+                remedy: "Update shardlab", rule: "value", severity: .warning)
+        ]
     }
 
     /// Problems that keep a well-formed lab from running.

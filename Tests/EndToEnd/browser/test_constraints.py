@@ -96,7 +96,7 @@ def test_a_broken_constraint_opens_with_the_way_back(learner, assert_accessible,
     assert not row.locator("ul").is_visible()
     row.locator("summary").click()
     assert row.locator(".title").all_inner_texts() == [
-        "At most two indexes", "The lab's documents are kept", "Writes wait for a majority"]
+        "At most two indexes", "The lab's documents are kept", "No write uses w: 0 or w: 1"]
 
     person.type(DELETE)
     person.type(INDEX)

@@ -29,6 +29,7 @@ SAMPLES = [
         database: shop
         scenario: fixed
         documents: fixed
+        rejects: [harm]
         data: [DATA]
         prerequisites: [scale-out/overview]
         rules: [Add shards early.]
@@ -87,7 +88,8 @@ SAMPLES = [
         { points: 0, accepts: { single-copy: A, weak-write-concern: B, locked-out: C, open-access: D,
           empty-key-field: E, balancer-off: F, scatter-gather: G, no-headroom: H, reshard-under-load: I,
           retry-amplification: J, fragile-health-check: K, no-failover: L, forced-reconfig: M, dropped-index: N,
-          rising-key: O, diagnostics-on: P, no-timeout: Q, no-health-check: R, scaler-at-limit: S, outage: T } }
+          rising-key: O, diagnostics-on: P, no-timeout: Q, no-health-check: R, scaler-at-limit: S, outage: T,
+          member-down: U } }
         """,
     ),
     ("quiz", "{ ask: Which, predict: true, text: A, when: load.running, after: wait(1), result: A, explain: So }"),

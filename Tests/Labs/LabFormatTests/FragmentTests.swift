@@ -4,7 +4,7 @@ import Testing
 
 /// The blanks, the notes and the solution all come from the same lines.
 struct FragmentTests {
-    private func fragment(_ text: String) -> (fragment: Fragment, notes: [MutantNote]) {
+    private func fragment(_ text: String) -> (fragment: Fragment, notes: [CommandNote]) {
         let source = LabSource(path: "x.md", bytes: Array(text.utf8))
         let excerpt = Excerpt(text: text, offset: 0, line: 1)
         return FragmentReader.read(excerpt, blanks: true, notes: true, findings: Findings(source: source))
@@ -37,7 +37,7 @@ struct FragmentTests {
 
     @Test func extractsNotes() {
         let (fragment, notes) = fragment(Self.text)
-        #expect(notes == [MutantNote(reason: "any number", line: 1)])
+        #expect(notes == [CommandNote(kind: .exemption, line: 1)])
         #expect(!fragment.filled.contains("mutant"))
     }
 

@@ -153,6 +153,7 @@ package struct LabRun {
         var notices = texts.files.filter { $0.problem != nil }.map {
             "Cannot read \($0.path), so the copy that is stored with your progress is used."
         }
+        if let warning = texts.parsedLab.lab?.newerReleaseWarning { notices.append(warning + ".") }
         if identity.practiceSeed != seed {
             notices.append("This seed belongs to a graded attempt, so practice uses different values.")
         }

@@ -9,23 +9,25 @@ import Wording
 /// While a constraint is broken, the step's checks and goals earn nothing.
 extension Session {
     private static let maxListedLosses: Int = 3
+    private static let maxUndoAttempts: Int = 5
 
     /// The verdicts on `documents: fixed` and on the risks that the step rejects.
     ///
     /// - Parameter explainsRisks: A risk may last only until the learner's next command, so its advice can wait.
     func builtInVerdicts(explainsRisks: Bool = true) -> [Verdict] {
         let risks = step.rejectsRisks ? rejectedRisks : []
-        return step.builtInConstraints.compactMap { constraint in
+        var verdicts: [Verdict] = step.builtInConstraints.compactMap { constraint in
             var reasons: [Reason] = []
             switch constraint {
             case .documents:
                 reasons = self.reasons(for: documentLosses)
                 guard !reasons.isEmpty || step.listsConstraints else { return nil }
-            case .risk(let kind):
+            case .risk(let kind, _, _):
                 // A risk's figures could reveal the case.
                 reasons = risks.filter { $0.id == kind.rawValue }.map {
                     Reason(message: ProseLiteral.quoted(plan.lab.hidesCases ? kind.definition.advice : $0.message))
                 }
+                guard !reasons.isEmpty || !constraint.isHarm else { return nil }
             }
             var verdict = Verdict(.constraint, constraint.title, reasons.isEmpty ? .holds : .fails, points: 0, of: 0)
             verdict.id = constraint.id
@@ -33,6 +35,12 @@ extension Session {
             if constraint == .documents || explainsRisks { verdict.reasons = reasons }
             return verdict
         }
+        let harms = step.builtInConstraints.filter(\.isHarm).map(\.id)
+        if step.listsConstraints, !harms.isEmpty, !verdicts.contains(where: { harms.contains($0.id) }) {
+            verdicts.append(Verdict(.constraint, BuiltInConstraint.harmTitle, .holds, points: 0, of: 0))
+            verdicts[verdicts.count - 1].id = BuiltInConstraint.harmID
+        }
+        return verdicts
     }
 
     /// The lab's documents that the step protects, and that are gone or changed.
@@ -61,6 +69,34 @@ extension Session {
         return Refusal(
             "\(plan.values.plain(sentence(for: loss))) Later steps need the lab's documents.",
             remedy: .restoreConstraint(inputs: inputsToUndo(for: BuiltInConstraint.documents.id)))
+    }
+
+    /// Nothing in the next step could undo what has broken one of its constraints here.
+    ///
+    /// - Parameter next: This session after it has entered the next step.
+    func refusalOfDeadEnd(_ next: Session) -> Refusal? {
+        guard rules.refusesDeadEnds, !records[current].continuesFromReference, let broken = next.firstBrokenCheck else {
+            return nil
+        }
+        func canContinue(from state: SessionState) -> Bool {
+            var session = self
+            session.state = state
+            return (try? session.enter(current + 1)) != nil && session.firstBrokenCheck == nil
+        }
+        // Each attempt runs the next step's setup.
+        var attempts = 0
+        let inputs = undoHistory.distance { state in
+            attempts += 1
+            return attempts <= Self.maxUndoAttempts && canContinue(from: state)
+        }
+        guard inputs != nil || canContinue(from: stepStart) else { return nil }
+        return Refusal(
+            "Step \(stepNumber + 1) would start with a broken constraint: \(plan.values.plain(broken.title)).",
+            remedy: .restoreConstraint(inputs: inputs))
+    }
+
+    private var firstBrokenCheck: CheckPlan? {
+        step.checks.first { $0.isConstraint && !verdict($0, explains: false).holds }
     }
 
     /// How many inputs to undo until a broken constraint holds; nil unless it is watched after every input.
@@ -96,12 +132,17 @@ extension StepPlan {
     var protectsDocuments: Bool { builtInConstraints.contains(.documents) }
     var rejectsRisks: Bool { builtInConstraints.contains { $0 != .documents } }
 
-    /// Like the scenario, the documents are protected in the whole lab, so alone they are mentioned only after a loss.
-    var listsConstraints: Bool { rejectsRisks || checks.contains(where: \.isConstraint) }
+    /// Like the scenario, the documents and the cluster are protected in the whole lab, so alone they are mentioned only
+    /// after damage.
+    var listsConstraints: Bool {
+        builtInConstraints.contains { $0 != .documents && !$0.isHarm } || checks.contains(where: \.isConstraint)
+    }
 
     /// The titles of the constraints that the step lists, as Markdown.
     package var constraintTitles: [String] {
-        listsConstraints ? checks.filter(\.isConstraint).map(\.title) + builtInConstraints.map(\.title) : []
+        guard listsConstraints else { return [] }
+        let harm = builtInConstraints.contains(where: \.isHarm) ? [BuiltInConstraint.harmTitle] : []
+        return checks.filter(\.isConstraint).map(\.title) + builtInConstraints.filter { !$0.isHarm }.map(\.title) + harm
     }
 
     /// The checks that say what to achieve.

@@ -38,7 +38,7 @@ extension LabDigest {
         }
     }
 
-    static func add(_ step: Step, to digest: inout DigestBuilder) {
+    static func add(_ step: Step, of lab: Lab, to digest: inout DigestBuilder) {
         digest.add("step", String(step.points))
         digest.add("step modes", step.modes.map(\.rawValue))
         add(step.setup, step.data, to: &digest)
@@ -46,7 +46,8 @@ extension LabDigest {
         if let help = step.help { digest.add("help", help.rawValue) }
         if !step.allowed.isEmpty { digest.add("allow", step.allowed.map(\.name)) }
         if !step.fixed.isEmpty { digest.add("fixed", step.fixed.map(\.name)) }
-        if !step.rejectedRisks.isEmpty { digest.add("rejects", step.rejectedRisks.map(\.rawValue)) }
+        let rejected = step.rejectedRisks + lab.inheritedRisks(of: step)
+        if !rejected.isEmpty { digest.add("rejects", RiskKind.allCases.filter(rejected.contains).map(\.rawValue)) }
         for node in step.nodes { add(node, to: &digest) }
         for solution in step.solutions {
             add(solution.cases, to: &digest)

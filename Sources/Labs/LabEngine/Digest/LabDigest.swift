@@ -17,8 +17,10 @@ package enum LabDigest {
         if lab.numberStyle != .point { digest.add("decimal separator", String(lab.numberStyle.decimalSeparator)) }
         if lab.fixesScenario { digest.add("fixed scenario") }
         if lab.fixesDocuments { digest.add("fixed documents") }
+        if lab.hasSafeDefaults { digest.add("safe defaults") }
+        if lab.hasStrictRisks { digest.add("strict risks") }
         digest.add("modes", lab.modes.map(\.rawValue))
-        for parameter in lab.sandbox {
+        for parameter in lab.effectiveSandbox {
             switch parameter.value {
             case .text(let text): digest.add("sandbox", parameter.key, text)
             case .list(let texts): digest.add("sandbox list", [parameter.key] + texts)
@@ -32,7 +34,7 @@ package enum LabDigest {
         for variable in lab.variables { add(variable, to: &digest) }
         if !lab.cases.isEmpty { digest.add(lab.isPuzzle ? "puzzle cases" : "cases", lab.cases.map(\.id)) }
         add(lab.setup, lab.data, to: &digest)
-        for step in lab.steps.prefix(count) { add(step, to: &digest) }
+        for step in lab.steps.prefix(count) { add(step, of: lab, to: &digest) }
         if lab.gradesAllWrites, lab.steps.prefix(count).flatMap(\.exercises).contains(where: { $0.test == nil }) {
             digest.add("grades all writes")
         }
@@ -50,7 +52,7 @@ package enum LabDigest {
     private static func steps(_ lab: Lab) -> [String] {
         lab.steps.map { step in
             var digest = DigestBuilder("step")
-            add(step, to: &digest)
+            add(step, of: lab, to: &digest)
             return digest.hash
         }
     }

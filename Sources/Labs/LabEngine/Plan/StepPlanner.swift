@@ -16,6 +16,7 @@ struct StepPlanner {
     private let dashboard: Dashboard?
     private let files: [FileBlock]
     private let builtInConstraints: [BuiltInConstraint]
+    private let fillsCodeBlocks: Bool
     /// A check that uses one of these names does not show its values.
     private let secrets: Set<String>
     /// The step in each of the lab's cases. What a learner sees is derived from all of them, so it does not reveal one.
@@ -39,6 +40,7 @@ struct StepPlanner {
         dashboard = lab.dashboard(of: step)
         files = lab.files(of: step)
         builtInConstraints = lab.builtInConstraints(of: step)
+        fillsCodeBlocks = lab.hasSafeDefaults
         secrets = lab.secretNames.union(lab.namesOfCases)
         let whole: Step = lab.steps.first { $0.line == step.line } ?? step
         variants = lab.hidesCases ? lab.cases.map { whole.narrowed(to: $0.id) } : [step]
@@ -102,8 +104,8 @@ struct StepPlanner {
 
     private mutating func planned(_ node: LabNode) throws(SessionError) -> PlannedNode {
         switch node {
-        case .prose(let prose): .prose(prose)
-        case .code(let block): .code(block)
+        case .prose(let prose): .prose(fillsCodeBlocks ? words.pinned(prose, secrets: secrets) : prose)
+        case .code(let block): .code(fillsCodeBlocks ? words.filled(block, secrets: secrets) : block)
         case .controls(let block): block.isForm ? .form(form(block)) : .controls(block)
         case .exercise(let block):
             .exercise(ExercisePlan(block, number: step.exercises.count { $0.line <= block.line }, words: words))

@@ -80,7 +80,7 @@ struct AdviceTest {
     /// Warns of each field that a condition did not find. Since fields can be optional, `settle` keeps only the warnings
     /// for those that it found in no situation.
     func missingFields(solvedAt end: Session) -> [ProofResult] {
-        var pending = step.checks.map { $0.isExempt(from: .advice) ? [] : $0.fieldsOfConditions }
+        var pending = step.checks.map(\.fieldsOfConditions)
         guard !pending.allSatisfy(\.isEmpty) else { return [] }
         var results = [proof.result(.advice, "the fields in conditions", line: step.line, failure: nil)]
         let solved = Situation(name: "solution", line: step.line) { $0 = end }
@@ -107,6 +107,7 @@ struct AdviceTest {
     {
         var result = proof.result(.advice, check.title, line: part.line, failure: nil)
         result.unreachedAdvice = part
+        result.noteLine = check.noteLine(for: .advice)
         result.warning =
             "This condition reads `\(field)`, which its object does not have. "
             + (nearest(field, in: others).map { "Did you mean `\($0)`? " } ?? "")

@@ -4,18 +4,21 @@ import LabFormat
 struct FreeAdvice: Sendable, Hashable {
     let title: String
     let line: Int
+    let noteLine: Int?
     let text: String
     /// The text without figures and the values of variables, which differ between learners.
     let pattern: String
 
     static func all(in verdicts: [Verdict], of session: Session) -> [FreeAdvice] {
         zip(session.step.checks, verdicts).compactMap { check, verdict in
-            guard !verdict.holds, !check.isExempt(from: .leak), session.scenarioWarning == nil else { return nil }
+            guard !verdict.holds, session.scenarioWarning == nil else { return nil }
             let text = verdict.reasons.compactMap(\.message).map(ProseLiteral.unquoted).joined(separator: " ")
             let values = Set(session.plan.variables.map(\.value))
             let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" }
                 .filter { !$0.contains(where: \.isNumber) && !values.contains(String($0)) }
-            return FreeAdvice(title: check.title, line: check.line, text: text, pattern: words.joined(separator: " "))
+            return FreeAdvice(
+                title: check.title, line: check.line, noteLine: check.noteLine(for: .leak), text: text,
+                pattern: words.joined(separator: " "))
         }
     }
 
@@ -33,6 +36,7 @@ struct FreeAdvice: Sendable, Hashable {
                 leak.kind = .leak
                 leak.subject = advice.title
                 leak.line = advice.line
+                leak.noteLine = advice.noteLine
                 leak.failure = nil
                 leak.warning =
                     "The advice reveals the case. It is \"\(advice.text)\" here, but \"\(other.advice.text)\" in "

@@ -107,7 +107,9 @@ struct LabRun {
         case .solutions: return Array(solve(entries).prefix(1))
         case .mutants:
             if options.isStrict {
-                results.append(proof.shownCommandsOnly())
+                results += [proof.shownCommandsOnly()] + proof.missingWrongAnswer()
+                // Another case may be the one that needs a comment.
+                if options.caseID == nil { results += proof.notes() }
                 for end in sample(proof) {
                     results += AdviceTest(proof: proof).missingFields(solvedAt: end)
                     results += proof.damagedSolutions(solvedAt: end)

@@ -98,6 +98,7 @@ package struct LabTest: Sendable {
             results[index].failure = nil
         }
         if options.isStrict, source.lab.hidesCases { results += FreeAdvice.leaks(in: results) }
+        results = ProofResult.applyingNotes(to: results)
         let transfers = results.indices.filter { results[$0].isTransferable }
         if transfers.count > 1, transfers.count * 10 > results.count(where: { $0.kind == .otherSeed }) {
             results[transfers[0]].warning =

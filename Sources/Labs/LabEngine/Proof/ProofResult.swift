@@ -68,6 +68,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case damage
         /// After a wrong answer, the stage shows why Check fails.
         case evidence
+        /// A comment such as `// mutant ok:` silences a finding.
+        case note
 
         /// The name used in reports.
         package var name: String {
@@ -104,6 +106,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .documents: "documents"
             case .damage: "damage"
             case .evidence: "evidence"
+            case .note: "comment"
             }
         }
     }
@@ -112,6 +115,12 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     struct Mutation: Sendable, Hashable {
         let line: Int
         let index: Int
+    }
+
+    /// The tasks that a wrong answer has failed, if the stage shows no evidence for any of them.
+    struct Unexplained: Sendable, Hashable {
+        let tasks: [String]
+        let noteLine: Int?
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -147,8 +156,9 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     var unreachedAdvice: AdvicePart?
     var mutation: Mutation?
     var freeAdvice: [FreeAdvice] = []
-    /// The tasks that a wrong answer has failed, if the stage shows no evidence for any of them.
-    var unexplainedTasks: [String] = []
+    var unexplained: Unexplained?
+    /// The line of the author's comment that silences this finding.
+    var noteLine: Int?
     /// Whether the solution that an `otherSeed` test played has passed.
     package internal(set) var isTransferable: Bool = false
 

@@ -6,18 +6,24 @@ import ShellSyntax
 struct RouteCommand: Sendable, Hashable {
     let text: String
     let lines: ClosedRange<Int>
-    /// The reason in its `// mutant ok:` comment, which exempts the command from mutation tests.
-    let note: String?
+    let notes: [CommandNote]
     /// The expected output of the command's block.
     let output: ExpectedOutput?
 
     var isWait: Bool { text.hasPrefix("wait(") }
-    /// Whether it adds a listener and has a `// mutant ok:` note, which also allows the listener to fail.
-    var isNotedListener: Bool { note != nil && text.hasPrefix("events.on(") }
+    /// A note on a listener allows it to fail.
+    var isListener: Bool { text.hasPrefix("events.on(") }
 
-    /// Whether the lab says that the command fails, by `// mutant ok: it fails` or by an `output` that names the error.
+    /// The words of its `// fails:` comment.
+    var expectedError: String? {
+        for case .fails(let words) in notes.map(\.kind) { return words }
+        return nil
+    }
+
+    /// Whether the lab says that the command fails, by a comment or by an `output` that names the error.
     func mayFail(with error: String) -> Bool {
-        if note?.hasPrefix("it fails") == true { return true }
+        if let expectedError { return error.contains(expectedError) }
+        if notes.contains(where: { $0.kind == .mayFail }) { return true }
         let name = error.prefix { $0 != ":" && $0 != "[" }
         return !name.isEmpty && output?.text.contains(name) == true
     }
@@ -40,7 +46,7 @@ extension StepProof {
         return commands(solution.fragment, solution.notes, nil)
     }
 
-    private func commands(_ fragment: Fragment, _ notes: [MutantNote], _ output: OutputBlock?) -> [RouteCommand] {
+    private func commands(_ fragment: Fragment, _ notes: [CommandNote], _ output: OutputBlock?) -> [RouteCommand] {
         let words = Substitution(entry.plan.variables)
         let text = words.shell(fragment.filled)
         let expected = output.map { ExpectedOutput(text: words.text($0.text), line: $0.line) }
@@ -52,7 +58,7 @@ extension StepProof {
             let lines = first...max(first, last)
             return RouteCommand(
                 text: source.slice(SourceSpan(start: range.lowerBound, end: range.upperBound)), lines: lines,
-                note: notes.first { lines.contains($0.line) }?.reason, output: expected)
+                notes: notes.filter { lines.contains($0.line) }, output: expected)
         }
     }
 }

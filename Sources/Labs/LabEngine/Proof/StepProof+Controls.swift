@@ -67,9 +67,10 @@ extension StepProof {
             if reference.passes { sample = later }
         }
         sample.fill(isWide: !isFirstSeed)
-        let findings: [ProofResult] = sample.sliders.compactMap { gap(in: sample, along: $0) } + flips(in: sample)
+        let findings: [ProofResult] = sample.sliders.flatMap { gaps(in: sample, along: $0) } + flips(in: sample)
         let passed: ProofResult = result(.controls, "a sample of the settings", line: block.line, failure: nil)
-        return warnings + (isFirstSeed ? extremes(in: sample) : []) + (findings.isEmpty ? [passed] : findings)
+        let hasPassed = findings.allSatisfy { $0.noteLine != nil }
+        return warnings + (isFirstSeed ? extremes(in: sample) : []) + findings + (hasPassed ? [passed] : [])
     }
 
     /// With the other controls at their `solution`, each end of a slider must fail the step or have a cost.
@@ -92,8 +93,9 @@ extension StepProof {
         return results
     }
 
-    /// The first value of a slider that fails between two that pass.
-    private func gap(in sample: ControlSample, along slider: Int) -> ProofResult? {
+    /// The values of a slider that fail between two that pass, up to the first that no comment allows.
+    private func gaps(in sample: ControlSample, along slider: Int) -> [ProofResult] {
+        var results: [ProofResult] = []
         let control: Control = sample.block.controls[slider]
         for point in sample.points {
             guard let check = reported(of: sample[point]?.failing) else { continue }
@@ -105,10 +107,10 @@ extension StepProof {
             let values: [String] = [point[slider], below, above].map { control.options[$0].value }
             let failure: String =
                 "The check \"\(check.title)\" fails with \(control.name) at \(values[0]), although \(values[1]) and \(values[2]) pass. Judge the worst of several timings, or move the limit away from these results. \(Self.exception)"
-            return scenarioResult(
-                .controls, sample.settings(at: point).input.line(), line: check.line, failure: failure)
+            results.append(finding(about: sample.settings(at: point), in: check, failure: failure))
+            if check.noteLine(for: .controls) == nil { break }
         }
-        return nil
+        return results
     }
 
     /// For each check, the first try whose verdict it changes when the run is a little longer.
@@ -121,17 +123,23 @@ extension StepProof {
             let (first, then): (String, String) = outcome.passes ? ("passes", "fails") : ("fails", "passes")
             let failure: String =
                 "The check \"\(check.title)\" \(first) after this try, but \(then) after a further `\(TryOutcome.longer)`. Measure over a longer time, or move the limit away from this result. \(Self.exception)"
-            results.append(
-                scenarioResult(.controls, sample.settings(at: point).input.line(), line: check.line, failure: failure))
+            results.append(finding(about: sample.settings(at: point), in: check, failure: failure))
         }
         return results
     }
 
     private static let exception: String = "If it is intended, add `// controls ok: reason` to the check."
 
-    /// The first of some checks that is not exempt.
+    private func finding(about settings: TrySettings, in check: CheckPlan, failure: String) -> ProofResult {
+        var found = scenarioResult(.controls, settings.input.line(), line: check.line, failure: failure)
+        found.noteLine = check.noteLine(for: .controls)
+        return found
+    }
+
+    /// The first of some checks, preferably one that is not exempt.
     private func reported(of indices: [Int]?) -> CheckPlan? {
-        (indices ?? []).map { step.checks[$0] }.first { !$0.isExempt(from: .controls) }
+        let checks = (indices ?? []).map { step.checks[$0] }
+        return checks.first { $0.noteLine(for: .controls) == nil } ?? checks.first
     }
 }
 

@@ -10,15 +10,16 @@ extension StepProof {
     /// Longer than the interval of the TTL monitor.
     private static let idleWait: Input = .command(#"wait("2m")"#)
 
-    /// Neither the shown commands with the default try, nor the passing of time may break `documents: fixed`.
+    /// Neither the shown commands with the default try, nor the passing of time may break a default constraint.
     func keptDocuments() -> [ProofResult] {
-        guard step.protectsDocuments, !entry.state.documents.collections.isEmpty else { return [] }
+        let protectsDocuments = step.protectsDocuments && !entry.state.documents.collections.isEmpty
+        guard protectsDocuments || step.builtInConstraints.contains(where: \.isHarm) else { return [] }
         let runs = [("the shown commands", shownInputs), ("waiting", [Self.idleWait])]
         return runs.filter { !$0.1.isEmpty }.map { subject, inputs in
             var session = entry
             session.playEach(step.quizzes.filter(\.predict).map(Move.answer))
             for input in inputs { _ = session.perform(input) }
-            return result(.documents, subject, line: step.line, failure: session.documentFailure)
+            return result(.documents, subject, line: step.line, failure: session.damageFailure)
         }
     }
 
@@ -76,7 +77,7 @@ extension StepProof {
         guard effects.allSatisfy({ $0.failureText == nil }), goesUnnoticed(in: session, solvedAt: end) else {
             return []
         }
-        let remedy = "Add a `check constraint` that all members of \(set.name) are up."
+        let remedy = "Add `rejects: [member-down]` to the step."
         return [warning(about: "leaving \(member.host) down", remedy: remedy)]
     }
 
@@ -95,8 +96,13 @@ extension StepProof {
 }
 
 extension Session {
-    /// For authors: what has broken `documents: fixed`, and how to allow it.
-    var documentFailure: String? {
+    /// For authors: which default constraint is broken, and how to lift it.
+    var damageFailure: String? {
+        let harms = step.builtInConstraints.filter(\.isHarm).map(\.id)
+        if !harms.isEmpty, let risk = rejectedRisks.first(where: { harms.contains($0.id) }) {
+            return
+                "It harms the cluster: \(risk.message) If that is intended, add `accepts: { \(risk.id): REASON }` to the step."
+        }
         let entries = documentLosses.map(\.entry)
         guard !entries.isEmpty else { return nil }
         return

@@ -6,7 +6,7 @@ import ShellSyntax
 extension StepProof {
     /// Warns of each field that a check has missed. `AdviceTest.settle` drops those that any case has found.
     func missingFields(in log: FieldLog) -> [ProofResult] {
-        step.checks.filter { !$0.isExempt(from: .field) }.flatMap { check in
+        step.checks.flatMap { check in
             let missing = log.fields(of: check.script).missing.sorted { $0.key.id < $1.key.id }
             return missing.map { warning(of: $0.key, remedy: $0.value, in: check) }
         }
@@ -24,6 +24,7 @@ extension StepProof {
         let offset = lines.firstIndex { $0.contains("." + field.name) }.map { $0 + 1 } ?? 0
         var result = result(.field, check.title, line: check.line + offset, failure: nil)
         let owner = field.method.map { "the result of `\($0)`" } ?? "its object"
+        result.noteLine = check.noteLine(for: .field)
         result.unreachedAdvice = AdvicePart(line: check.line, field: field.id)
         result.warning =
             "This check reads `\(field.path)\(field.name)`, which \(owner) does not have. \(remedy) "

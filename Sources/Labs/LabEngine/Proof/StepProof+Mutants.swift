@@ -6,14 +6,14 @@ extension StepProof {
     /// Removes each command of the step's solutions in turn. `failsLaterStep` says whether later steps fail from a
     /// state.
     ///
-    /// Read-only commands, shown ones without a blank, and those with a `// mutant ok: reason` comment are exempt.
+    /// Read-only commands, shown ones without a blank, waits, and those that should fail are exempt.
     func commandMutants(failsLaterStep: (Session) -> Bool) -> [ProofResult] {
         let shown = step.commands.filter(\.blanks.isEmpty)
         return step.solutions.flatMap { route -> [ProofResult] in
             let commands = commands(of: route)
             let changes = changes(by: commands, of: route)
             let removable = commands.indices.filter {
-                commands[$0].note == nil && changes[$0] != nil
+                commands[$0].notes.allSatisfy { $0.kind == .exemption } && changes[$0] != nil
                     && !shown.contains(where: CommandSpelling(commands[$0].text).matches)
             }
             return removable.map { index in
@@ -22,12 +22,15 @@ extension StepProof {
                 moves.remove(at: places[index])
                 var rest = commands
                 rest.remove(at: index)
-                let (failure, end) = play(moves, rest)
-                let isDetected = failure != nil || commands[index].output != nil || failsLaterStep(end)
+                let (failure, errors, end) = play(moves, rest)
+                let isDetected =
+                    failure != nil || missingError(of: rest, among: errors) != nil || commands[index].output != nil
+                    || failsLaterStep(end)
                 let line = commands[index].lines.lowerBound
                 var found: ProofResult = result(
                     .mutant, Self.shortened(commands[index].text), line: line,
                     failure: isDetected ? nil : "Nothing fails without this command. Remove it.")
+                found.noteLine = commands[index].notes.first?.line
                 found.mutation = ProofResult.Mutation(line: line, index: index)
                 if !isDetected, let check = check(closestTo: commands[index].text) {
                     found.line = check.line
@@ -112,7 +115,7 @@ extension StepProof {
                     found.reachedAdvice = [part]
                 } else {
                     found.unreachedAdvice = part
-                    found.advice = ["\(check.title): no wrong answer tests the condition \(text)"]
+                    found.advice = ["\(check.title): no wrong answer fails only because of \(text)"]
                 }
                 return found
             }

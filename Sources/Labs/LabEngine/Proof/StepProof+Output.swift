@@ -33,6 +33,12 @@ struct BlockRun {
         return nil
     }
 
+    var errors: [MoveFailure] {
+        effects.enumerated().flatMap { place, effects in
+            effects.compactMap(\.failureText).map { MoveFailure(command: place, text: $0) }
+        }
+    }
+
     var passes: Bool { unexpectedError == nil && hasExpectedOutput }
 }
 
@@ -71,6 +77,10 @@ extension StepProof {
                 results.append(
                     newResult(.command, Self.shortened(command.text), line: command.lines.lowerBound, failure: failure))
             }
+            if !isSolution, run.unexpectedError == nil, let missing = missingError(of: run.commands, among: run.errors)
+            {
+                results.append(missing)
+            }
             guard let expected = run.expected else { return results }
             let failure =
                 run.hasExpectedOutput
@@ -101,6 +111,6 @@ extension StepProof {
     /// A command's error, and how to allow it.
     static func withRemedy(_ error: String) -> String {
         error + (error.last.map(".?!".contains) == true ? "" : ".")
-            + " If learners should see this error, add `// mutant ok: it fails` after the command."
+            + " If learners should see this error, add `// fails: NAME` after the command, with its name or with some of its words in quotes."
     }
 }

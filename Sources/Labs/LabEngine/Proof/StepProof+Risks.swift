@@ -4,7 +4,7 @@ extension StepProof {
         guard solution.passed else { return [] }
         return end.risksOfStep.filter { $0.accepted == nil }.map { risk in
             let text = "\(risk.message) Change the solution, or add `accepts: { \(risk.id): REASON }` to the step."
-            return result(.risk, "\(risk.id) in \(solution.subject)", line: solution.line, failure: text).asWarning
+            return result(.risk, "\(risk.id) of \(risk.subject)", line: solution.line, failure: text).asWarning
         }
     }
 }

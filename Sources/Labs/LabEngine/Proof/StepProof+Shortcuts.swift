@@ -28,13 +28,15 @@ extension StepProof {
                 gains.merge(found) { first, _ in first }
             }
             let survivors: [ProofResult] = step.checks.enumerated().compactMap { index, check in
-                guard let inputs = gains[index], !check.isExempt(from: .shortcut) else { return nil }
+                guard let inputs = gains[index] else { return nil }
                 let failure: String =
                     "The check \"\(check.title)\" earns points after \(Self.text(inputs)). \(remedy(for: shortcut))"
-                return scenarioResult(.shortcut, shortcut.name, line: check.line, failure: failure)
+                var found = scenarioResult(.shortcut, shortcut.name, line: check.line, failure: failure)
+                found.noteLine = check.noteLine(for: .shortcut)
+                return found
             }
             results += survivors
-            if applies, survivors.isEmpty {
+            if applies, survivors.allSatisfy({ $0.noteLine != nil }) {
                 results.append(result(.shortcut, shortcut.name, line: step.line, failure: nil))
             }
         }

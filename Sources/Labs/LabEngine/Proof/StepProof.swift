@@ -23,7 +23,8 @@ struct StepProof {
     /// - Parameter isForAuthor: Whether failing checks run again to show their constants, which may be secret.
     func solution(_ route: Route?, isForAuthor: Bool = false) -> (result: ProofResult, end: Session) {
         let commands = route.map(commands) ?? []
-        let (failure, end) = play(step.moves(route), commands, isForAuthor: isForAuthor)
+        let (failure, errors, end) = play(step.moves(route), commands, isForAuthor: isForAuthor)
+        if failure == nil, let missing = missingError(of: commands, among: errors) { return (missing, end) }
         let name =
             route.map { $0.isOwn ? "the step's own commands" : $0.name.isEmpty ? "unnamed" : $0.name } ?? "the answers"
         let line = failure?.line ?? route?.line ?? step.line
@@ -34,16 +35,17 @@ struct StepProof {
     /// Plays moves that should solve the step, and reports why and where they fail. `commands` are the commands among
     /// the moves.
     func play(_ moves: [Move], _ commands: [RouteCommand], isForAuthor: Bool = false) -> (
-        failure: (line: Int?, text: String)?, end: Session
+        failure: (line: Int?, text: String)?, errors: [MoveFailure], end: Session
     ) {
         var session = entry
-        let errors = session.playEach(moves).filter { !isExpected($0, commands) }
+        let allErrors = session.playEach(moves)
+        let errors = allErrors.filter { !isExpected($0, commands) }
         if let change = session.scenarioChanges.first {
             let text =
                 "It changes the scenario: \(change.text). If learners may do that, add `allow: [\(change.entry)]` to the step."
-            return ((nil, text), session)
+            return ((nil, text), allErrors, session)
         }
-        if let text = session.documentFailure { return ((nil, text), session) }
+        if let text = session.damageFailure { return ((nil, text), allErrors, session) }
         let verdicts = session.verdictsOfCheck()
         let line = errors.first?.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
         guard session.hasPassed(step: step.number) else {
@@ -52,16 +54,18 @@ struct StepProof {
             let text =
                 "These tasks fail: "
                 + zip(missing, failures).map { "\"\($0.title)\" (\($1.text))" }.joined(separator: "; ")
-            return ((line ?? failures.first?.line, text + (firstError(errors, commands) ?? "")), session)
+            return ((line ?? failures.first?.line, text + (firstError(errors, commands) ?? "")), allErrors, session)
         }
-        guard let line, let error = errors.first else { return (nil, session) }
-        return ((line, "The command on line \(line) fails: \(Self.withRemedy(error.text))"), session)
+        guard let line, let error = errors.first else { return (nil, allErrors, session) }
+        return ((line, "The command on line \(line) fails: \(Self.withRemedy(error.text))"), allErrors, session)
     }
 
     func isExpected(_ failure: MoveFailure, _ commands: [RouteCommand]) -> Bool {
         guard let place = failure.command, commands.indices.contains(place) else { return false }
         // A listener runs, and so fails, during a later wait.
-        if commands[place].isWait, commands[..<place].contains(where: \.isNotedListener) { return true }
+        if commands[place].isWait, commands[..<place].contains(where: { $0.isListener && !$0.notes.isEmpty }) {
+            return true
+        }
         return commands[place].mayFail(with: failure.text)
     }
 
@@ -115,13 +119,14 @@ struct StepProof {
             let texts = (route.isFileText ? errors.map(\.text) : []) + verdicts.flatMap(self.advice(in:))
             failure = missingWords(of: route, in: texts) ?? session.templateFailure
         }
+        if failure == nil, let missing = missingError(of: commands(of: route), among: errors) { return missing }
         var result = result(.wrong, route.name, line: route.line, failure: failure)
         let advice = verdicts.flatMap(\.reasons).compactMap(\.message).first { $0.contains(FilledText.placeholder) }
         result.warning =
             advice.map { "A {{= ...}} in this advice has no value: \(ProseLiteral.unquoted($0))" }
             ?? verdicts.compactMap(skippedCondition).first ?? undeclaredError(among: errors, of: route)
-        if !changesScenario, !route.isFileText, session.lacksEvidence(for: allVerdicts) {
-            result.unexplainedTasks = failing
+        if !changesScenario, !route.isFileText, let check = session.checkWithoutEvidence(in: allVerdicts) {
+            result.unexplained = ProofResult.Unexplained(tasks: failing, noteLine: check.noteLine(for: .evidence))
         }
         return result
     }
@@ -204,13 +209,6 @@ struct StepProof {
 
     static func list(_ titles: [String]) -> String {
         titles.isEmpty ? "no check" : titles.map { "\"\($0)\"" }.joined(separator: ", ")
-    }
-}
-
-extension CheckPlan {
-    /// Whether the check has a comment such as `// shortcut ok: reason`.
-    func isExempt(from kind: ProofResult.Kind) -> Bool {
-        script.notes.contains { $0.text.contains("\(kind.name) ok:") }
     }
 }
 

@@ -2,6 +2,7 @@ import LabFormat
 import LabSandbox
 import LabShell
 import ShellSyntax
+import SimKernel
 import Wording
 
 extension Session {
@@ -53,7 +54,13 @@ extension Session {
         if fillsExplanations || step.rejectsRisks {
             noteForReview(spelling, since: before, mayHaveWritten: mayHaveWritten)
         }
-        attributeOutages(since: before, isLabCommand: isTry || shown?.blanks.isEmpty ?? false)
+        let isLabCommand = isTry || shown?.blanks.isEmpty ?? false
+        attributeOutages(since: before, isLabCommand: isLabCommand)
+        if case let count = weakWrites(since: before), count > 0,
+            isLabCommand || calls.labWrites != earlier.labWrites || isShownAsWritten(text)
+        {
+            state.historyBox.value.labWeakWrites += count
+        }
         keepReply(effects, to: shown, spelledAs: spelling)
         return effects + broken(since: before)
             + settlePredictions(after: spelling, isShown: shown != nil, hasChanged: isUndoable)

@@ -25,7 +25,7 @@ extension Session {
     var risksOfStep: [ReviewedRisk] { risks(among: RiskKind.allCases) }
 
     var rejectedRisks: [ReviewedRisk] {
-        risks(among: RiskKind.allCases.filter { step.builtInConstraints.contains(.risk($0)) })
+        risks(among: step.builtInConstraints.compactMap { RiskKind(rawValue: $0.id) })
     }
 
     private func risks(among wanted: [RiskKind]) -> [ReviewedRisk] {
@@ -33,7 +33,7 @@ extension Session {
         let labCauses = state.historyBox.value.shownRiskCauses.union(stepStart.sandbox.riskCauses.map(\.id))
         let causes = state.sandbox.riskCauses.filter { cause in
             guard wanted.contains(cause.id.kind) else { return false }
-            if accepted[cause.id.kind] != nil { return true }
+            if accepted[cause.id.kind] != nil || cause.id.kind == .weakWriteConcern && hasOwnWeakWrite { return true }
             return cause.id.kind == .noHeadroom ? hasMeasuredOwnChange : !labCauses.contains { $0.covers(cause.id) }
         }
         var kinds = Set<RiskKind>()
@@ -41,6 +41,14 @@ extension Session {
             ReviewedRisk(id: $0.kind.rawValue, subject: $0.subject, message: $0.message, accepted: accepted[$0.kind])
         }
         return risks.filter { $0.accepted == nil } + risks.filter { $0.accepted != nil }
+    }
+
+    private var hasOwnWeakWrite: Bool {
+        rules.countsRepeatedRisks && weakWrites(since: stepStart) > state.historyBox.value.labWeakWrites
+    }
+
+    func weakWrites(since earlier: SessionState) -> Int {
+        state.sandbox.cluster.riskHistory.weakWriteCount - earlier.sandbox.cluster.riskHistory.weakWriteCount
     }
 
     /// An overload that the learner has only looked at is the lab's, and may be the subject of the next step. Right after

@@ -48,7 +48,10 @@ extension Session {
         }
         if let refusal = refusalToLeaveChangedScenario { return effects + [.refused(refusal)] }
         do {
-            try enter(current + 1)
+            var next = self
+            try next.enter(current + 1)
+            if let refusal = refusalOfDeadEnd(next) { return effects + [.refused(refusal)] }
+            self = next
             return effects + [.entered(step: current + 1)]
         } catch {
             return effects + [explanation(ofFailedSetup: error)]

@@ -76,6 +76,12 @@ struct CheckEvaluator {
         let chosen = CheckRun.choose(
             from: assertion.advice, of: check.script, shell: shellBox.value, sandbox: sandboxBox.value,
             start: startBox.value, knowsCause: knowsCause, prelude: prelude, expressions: expressions(in:))
+        // Advice without a condition describes a false assertion, and an outage says nothing about that.
+        let isConditional = assertion.advice.contains { $0.line == chosen.line && $0.condition != nil }
+        if check.holdsFromStart, !check.isSecret, !isConditional, let error = outcome.serverError {
+            let message = "The database did not answer this check. " + ProseLiteral.quoted(error)
+            return Reason(assertion: outcome.source, message: message)
+        }
         let text = chosen.text.map { filled($0, known: chosen.values) }
         let advice = text?.markdown
         var reason =

@@ -37,6 +37,7 @@ extension SessionState {
         shell.keepsUnsupportedLabels = !plan.lab.isWritten(for: [0, 12, 0])
         checker.keepsUnsupportedLabels = shell.keepsUnsupportedLabels
         sandbox.hidesFaults = hidesCase
+        if plan.lab.hasStrictRisks { sandbox.useStrictRisks() }
         sandbox.rules = rules
         do { try shellBox.value.install(plan.lab.hostFolder, on: &sandboxBox.value) } catch {
             throw .sandbox(lab: plan.lab.id, message: error.text)
@@ -54,6 +55,7 @@ extension SessionState {
         ranLines = []
         hasOwnWrites = false
         historyBox.value.shownRiskCauses = []
+        historyBox.value.labWeakWrites = 0
         historyBox.value.lastOwnChange = nil
         historyBox.value.isLastChangeOwn = false
         tries = TryHistory()
@@ -192,7 +194,7 @@ extension Lab {
     /// The front matter's sandbox, with numbers and booleans converted from text.
     var sandboxDocument: BSONDocument {
         BSONDocument(
-            sandbox.map { parameter in
+            effectiveSandbox.map { parameter in
                 switch parameter.value {
                 case .text(let text):
                     (parameter.key, Int64(text).map(BSONValue.int64) ?? Bool(text).map(BSONValue.bool) ?? .string(text))

@@ -61,6 +61,8 @@ package struct SessionState: Sendable {
         var hasOwnWrites = false
         /// What the step's shown commands brought in, which its review leaves out.
         var shownRiskCauses: Set<RiskCause.ID> = []
+        /// How many writes with a weak concern the lab's own commands have made in this step.
+        var labWeakWrites: Int = 0
         /// When the step's last command began that the learner chose, and that may have changed the sandbox.
         var lastOwnChange: Micros?
         /// Whether the step's last change, other than to documents, was the learner's and not the lab's.

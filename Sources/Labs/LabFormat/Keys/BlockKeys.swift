@@ -57,7 +57,7 @@ extension KeySet {
             YAMLKey(
                 "fixed", .list(.text), "What else learners may not change, such as `traffic.configure(api).timeout`."),
             YAMLKey("accepts", .mapping(risks), "The risks that a solution may have, each with a reason for learners."),
-            YAMLKey("rejects", .list(.cases(of: RiskKind.self)), "The risks that cost the step's checks their points."),
+            .rejects("The risks that cost the step's checks their points."),
             YAMLKey("help", .cases(of: StepHelp.self), "`words` lists the methods that the first solution uses."),
             YAMLKey("scene", .registered(.scene), "The scene to show; by default the lab's."),
             YAMLKey("parts", .list(.text), "The subjects that the scene shows, such as services or replica sets."),

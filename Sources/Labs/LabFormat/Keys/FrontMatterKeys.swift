@@ -1,3 +1,5 @@
+import Signatures
+
 extension KeySet {
     package static let lab = KeySet(
         "the front matter",
@@ -5,7 +7,8 @@ extension KeySet {
             .title("The lab's name."),
             YAMLKey(
                 "shardlab", .pattern(Lab.releasePattern),
-                "The release for which the lab was written, such as 0.12.0. It selects rules for testing and grading."),
+                "The release for which the lab was written, such as 0.13.0. It selects defaults, and rules for testing and grading."
+            ),
             YAMLKey("kind", .cases(of: LabKind.self), "`puzzle`: one step, whose cases need different decisions."),
             YAMLKey("difficulty", .cases(of: Difficulty.self), "How much a learner should know; by default beginner."),
             YAMLKey("minutes", .count(0...10_000), "How long a learner needs: the sum of the steps' minutes."),
@@ -17,10 +20,12 @@ extension KeySet {
             YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
             YAMLKey(
                 "scenario", .cases(of: ScenarioRule.self),
-                "`fixed`: checks earn nothing while a learner has changed the lab's load, faults, work or prices."),
+                "Unless it is `open`, checks earn nothing while a learner has changed the lab's load, faults, work or prices."
+            ),
             YAMLKey(
                 "documents", .cases(of: ScenarioRule.self),
-                "`fixed`: checks earn nothing while a learner has lost or changed the lab's documents."),
+                "Unless it is `open`, checks earn nothing while a learner has lost or changed the lab's documents."),
+            .rejects("Further risks that cost the points in every step that does not accept them."),
             .data("Files that are loaded into collections before the lab's setup."),
             YAMLKey(
                 "variables", .dictionary(.mapping(variable), names: "^[A-Za-z_][A-Za-z0-9_]*$"),
@@ -126,6 +131,10 @@ extension KeySet {
 }
 
 extension YAMLKey {
+    static func rejects(_ summary: String) -> YAMLKey {
+        YAMLKey("rejects", .list(.choice(RiskKind.allCases.map(\.rawValue) + [BuiltInConstraint.harmID])), summary)
+    }
+
     static let capability = YAMLKey("capability", .text, "The capability of the product that this is about.")
     static let source = YAMLKey("source", .prose, "Where the subject comes from.")
     fileprivate static let description = YAMLKey(

@@ -1,4 +1,5 @@
 package import ShellSyntax
+package import Signatures
 
 /// A parsed lab: front matter, introduction and steps.
 package struct Lab: Sendable, Hashable {
@@ -18,6 +19,7 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var author: String?
     /// The parts of the version in the front matter's `shardlab`.
     package internal(set) var release: [Int]?
+    package internal(set) var releasePosition: SourcePosition?
     package internal(set) var testFile: TestFile?
     /// The default scene, for steps that name none.
     package internal(set) var scene: LabReference?
@@ -37,6 +39,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var fixesScenario = false
     /// Whether a learner earns nothing while they have lost or changed the lab's documents.
     package internal(set) var fixesDocuments: Bool = false
+    /// The risks that every graded step rejects, unless it accepts them.
+    package internal(set) var rejectedRisks: [RiskKind] = []
     package internal(set) var variables: [VariableDeclaration] = []
     package internal(set) var cases: [LabCase] = []
     /// Whether the lab is one step whose cases need different decisions.
@@ -96,7 +100,7 @@ enum LabKind: String, CaseIterable {
 
 /// The values of the front matter's `scenario` and `documents`.
 enum ScenarioRule: String, CaseIterable {
-    case fixed
+    case fixed, open
 }
 
 /// A term that the lab explains.

@@ -2,7 +2,7 @@
 package struct ShellBlock: Sendable, Hashable {
     /// For a block with a script, its offsets refer to that file.
     package internal(set) var fragment: Fragment
-    package let notes: [MutantNote]
+    package let notes: [CommandNote]
     /// What the block prints, if an `output` block follows it.
     package var output: OutputBlock?
     /// The line of the opening fence.
@@ -16,9 +16,20 @@ package struct ShellBlock: Sendable, Hashable {
     package internal(set) var cases: [LabReference] = []
 }
 
-/// An author's `// mutant ok: reason`: why leaving a command out or changing it may go unnoticed. Learners never see it.
-package struct MutantNote: Sendable, Hashable {
-    package let reason: String
+/// What an author says about a command, for `shardlab test`. Learners never see it.
+package struct CommandNote: Sendable, Hashable {
+    package enum Kind: Sendable, Hashable {
+        /// `// mutant ok: reason`: leaving the command out may go unnoticed.
+        case exemption
+        /// The same for a wait, which needs no comment.
+        case wait
+        /// `// mutant ok: it fails`
+        case mayFail
+        /// `// fails: NamespaceNotFound`
+        case fails(String)
+    }
+
+    package let kind: Kind
     /// The line in the file.
     package let line: Int
 }
@@ -28,7 +39,7 @@ package struct SolutionBlock: Sendable, Hashable {
     /// Nil if the block has no title.
     package let name: String?
     package let fragment: Fragment
-    package let notes: [MutantNote]
+    package let notes: [CommandNote]
     package let line: Int
     /// The cases that it belongs to; empty for all.
     package internal(set) var cases: [LabReference] = []
@@ -45,7 +56,7 @@ package struct WrongBlock: Sendable, Hashable {
     /// Words that their advice must contain.
     package let says: [String]
     package let fragment: Fragment
-    package let notes: [MutantNote]
+    package let notes: [CommandNote]
     package let line: Int
     /// The cases that it belongs to; empty for all.
     package internal(set) var cases: [LabReference] = []

@@ -6,14 +6,14 @@ struct FragmentReader {
     private var offsets: [Int] = []
     private var literal: [UInt8] = []
     private var literalOffset = 0
-    private var notes: [MutantNote] = []
+    private var notes: [CommandNote] = []
 
     /// Parses a block's content; the notes are removed from the fragment and returned.
     ///
-    /// With `blanks` false, blanks are reported; `notes` enables `// mutant ok:`. `indent` is that of a block in a list.
+    /// With `blanks` false, blanks are reported; `notes` enables `// mutant ok:` and `// fails:`. `indent` is that of a block in a list.
     static func read(
         _ content: Excerpt, blanks: Bool, notes: Bool, indent: Int = 0, findings: Findings
-    ) -> (fragment: Fragment, notes: [MutantNote]) {
+    ) -> (fragment: Fragment, notes: [CommandNote]) {
         var reader = FragmentReader(source: findings.source, findings: findings)
         let end = content.offset + content.text.utf8.count
         var at = content.offset
@@ -65,17 +65,23 @@ struct FragmentReader {
             command = (rest.first == ":" ? rest.dropFirst() : command).drop { $0 == " " }
         }
         guard ["wait(", "waitUntil(", "sleep "].contains(where: command.hasPrefix) else { return }
-        notes.append(MutantNote(reason: "longer is as good", line: source.lineNumber(at: line.lowerBound)))
+        notes.append(CommandNote(kind: .wait, line: source.lineNumber(at: line.lowerBound)))
     }
 
     /// Removes the note at the end of a line; returns the new end of the line.
     private mutating func takeNote(_ line: Range<Int>) -> Int {
+        noteWait(line)
+        // Other comments that begin like this are for learners.
+        if source.contains(" fails: ", in: line),
+            let match = source.text(line).firstMatch(of: #/ (?://|\#) fails: (?:(\w+)|"([^"]+)") *$/#)
+        {
+            let error = String(match.1 ?? match.2 ?? "")
+            notes.append(CommandNote(kind: .fails(error), line: source.lineNumber(at: line.lowerBound)))
+            return end(of: line, before: line.upperBound - match.0.utf8.count)
+        }
         guard source.contains(" mutant ok:", in: line),
             let mark = Self.noteMarks.first(where: { source.bytes[line].firstRange(of: $0) != nil })
-        else {
-            noteWait(line)
-            return line.upperBound
-        }
+        else { return line.upperBound }
         var start = line.upperBound - mark.count
         while start >= line.lowerBound, !source.bytes[start..<(start + mark.count)].elementsEqual(mark) { start -= 1 }
         guard start >= line.lowerBound else { return line.upperBound }
@@ -85,9 +91,15 @@ struct FragmentReader {
                 .emptyText, at: start, "This note gives no reason",
                 "Say why the command can be removed unnoticed: `// mutant ok: reason`")
         }
-        notes.append(MutantNote(reason: reason, line: source.lineNumber(at: start)))
-        while start > line.lowerBound, source.bytes[start - 1] == Byte.space { start -= 1 }
-        return start
+        let kind: CommandNote.Kind = reason.lowercased().hasPrefix("it fails") ? .mayFail : .exemption
+        notes.append(CommandNote(kind: kind, line: source.lineNumber(at: start)))
+        return end(of: line, before: start)
+    }
+
+    private func end(of line: Range<Int>, before note: Int) -> Int {
+        var end = note
+        while end > line.lowerBound, source.bytes[end - 1] == Byte.space { end -= 1 }
+        return end
     }
 
     private mutating func read(_ line: Range<Int>, blanks: Bool) {

@@ -1,4 +1,5 @@
 import DataFiles
+import Signatures
 import Wording
 
 /// Reads a document into a lab.
@@ -52,6 +53,7 @@ struct LabReader {
         }
         lab.modes = fields.modes
         lab.release = fields.text("shardlab").flatMap(release)
+        lab.releasePosition = fields.entry("shardlab").map { document.findings.position(of: $0.value.offset) }
         lab.description = fields.line("description")
         lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
@@ -62,8 +64,11 @@ struct LabReader {
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
-        lab.fixesScenario = fields.choice("scenario", of: ScenarioRule.self) == .fixed
-        lab.fixesDocuments = fields.choice("documents", of: ScenarioRule.self) == .fixed
+        let defaultRule: ScenarioRule = lab.hasSafeDefaults ? .fixed : .open
+        lab.fixesScenario = (fields.choice("scenario", of: ScenarioRule.self) ?? defaultRule) == .fixed
+        lab.fixesDocuments = (fields.choice("documents", of: ScenarioRule.self) ?? defaultRule) == .fixed
+        let rejected = fields.rejectedRisks(accepted: []) + (lab.hasSafeDefaults ? RiskKind.harms : [])
+        lab.rejectedRisks = RiskKind.allCases.filter(rejected.contains)
         lab.data = DataReader.read(fields)
         lab.variables = VariableReader.read(fields)
         if let entry = fields.entry("variables") {

@@ -41,26 +41,7 @@ extension Step {
         if let reasons = fields.entry("accepts").flatMap({ fields.record($0.value, of: "accepts") }) {
             for kind in RiskKind.allCases { acceptedRisks[kind] = reasons.text(kind.rawValue)?.text }
         }
-        readRejectedRisks(fields)
-    }
-
-    private mutating func readRejectedRisks(_ fields: Fields) {
-        let ids = RiskKind.allCases.map(\.rawValue)
-        var rejected: Set<RiskKind> = []
-        for id in fields.texts("rejects") ?? [] {
-            guard let kind = RiskKind(rawValue: id.text) else {
-                fields.findings.report(
-                    .value, at: id.offset, "Unknown risk `\(id.text)`",
-                    didYouMean(id.text, in: ids) ?? "Use \(listed(ids, "or"))")
-                continue
-            }
-            if acceptedRisks[kind] != nil {
-                fields.findings.report(
-                    .value, at: id.offset, "This step both accepts and rejects `\(id.text)`", "Remove one of them")
-            }
-            rejected.insert(kind)
-        }
-        rejectedRisks = RiskKind.allCases.filter(rejected.contains)
+        rejectedRisks = fields.rejectedRisks(accepted: Set(acceptedRisks.keys))
     }
 
     private static func wait(in fields: Fields) -> String? {
@@ -74,5 +55,31 @@ extension Step {
             .value, at: span.offset, "`\(span.text)` is not a valid time to wait",
             "Use a number from 1 to 999 and `s`, `m` or `h`, as in `10s`")
         return nil
+    }
+}
+
+extension Fields {
+    /// The risks in `rejects`, in their usual order.
+    func rejectedRisks(accepted: Set<RiskKind>) -> [RiskKind] {
+        let ids = RiskKind.allCases.map(\.rawValue) + [BuiltInConstraint.harmID]
+        var rejected: Set<RiskKind> = []
+        for id in texts("rejects") ?? [] {
+            if id.text == BuiltInConstraint.harmID {
+                rejected.formUnion(RiskKind.harms.filter { !accepted.contains($0) })
+                continue
+            }
+            guard let kind = RiskKind(rawValue: id.text) else {
+                findings.report(
+                    .value, at: id.offset, "Unknown risk `\(id.text)`",
+                    didYouMean(id.text, in: ids) ?? "Use \(listed(ids, "or"))")
+                continue
+            }
+            if accepted.contains(kind) {
+                findings.report(
+                    .value, at: id.offset, "This step both accepts and rejects `\(id.text)`", "Remove one of them")
+            }
+            rejected.insert(kind)
+        }
+        return RiskKind.allCases.filter(rejected.contains)
     }
 }

@@ -35,7 +35,12 @@ extension Substitution {
         return (lead, Array(blocks.dropFirst()))
     }
 
-    /// The text of a `pin` with the variables in its code blocks replaced, except for the secret ones.
+    package func filled(_ block: CodeBlock, secrets: Set<String>) -> CodeBlock {
+        let shown = Substitution(values.filter { !secrets.contains($0.key) })
+        return CodeBlock(language: block.language, text: shown.file(block.text), line: block.line)
+    }
+
+    /// A text with the variables in its code blocks replaced, except for the secret ones.
     package func pinned(_ prose: Prose, secrets: Set<String>) -> Prose {
         let shown = Substitution(values.filter { !secrets.contains($0.key) })
         var pinned = Prose(markdown: shown.fillingCodeBlocks(in: prose.text), line: prose.line)
@@ -44,7 +49,6 @@ extension Substitution {
         return pinned
     }
 
-    /// The code in a question or a pin is about the learner's own case, unlike that in other prose.
     private func fillingCodeBlocks(in markdown: String) -> String {
         guard markdown.containsBytes(of: "${") else { return markdown }
         var bytes = Array(markdown.utf8)

@@ -125,7 +125,6 @@ package struct ConvertedTutorial {
         let title = tutorial.title.replacing("${", with: "\\${").quoted
         var keys = "---\n" + (tutorial.labKeys ?? "title: \(title)")
         if !keys.contains("\nshardlab:") { keys += "\nshardlab: \(Release.version)" }
-        if !keys.contains("\ndocuments:") { keys += "\ndocuments: fixed" }
         if let sandbox { keys += "\nsandbox:" + sandbox }
         // Checks start in the lab's database, whatever its commands have switched to.
         if !keys.contains("\ndatabase:"), let name = firstDatabase(of: tutorial, hasHosts: sandbox != nil) {

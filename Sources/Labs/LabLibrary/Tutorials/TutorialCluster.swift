@@ -162,7 +162,7 @@ struct TutorialCluster {
             ("hosts", hosts), ("compose", composeFiles), ("files", otherFiles), ("localhost", aliases.sorted()),
         ]
         return lists.filter { !$1.isEmpty }.map { "\n  \($0): [\($1.map(\.quoted).joined(separator: ", "))]" }.joined()
-            + "\n  realisticProcesses: true\n  settle: 15s"
+            + "\n  settle: 15s"
     }
 
     /// Whether a fence shows a file that a command uses.

@@ -14,6 +14,8 @@ package struct AssertionOutcome: Sendable, Hashable {
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
     package var hasError = false
+    /// The error of a server or of the connection to it, if that is why it has no value.
+    package var serverError: String?
 }
 
 /// What one run of a check found.
@@ -91,6 +93,8 @@ struct CheckMachine {
     var constants: [(name: String, unit: String?)] = []
     /// Constants that could not be evaluated, and why.
     var failed: [String: String] = [:]
+    /// The reasons in `failed` that are errors of a server.
+    var serverErrors: Set<String> = []
     private var missing = MissingValues()
     /// Why an action failed. Later lines are not evaluated, because the sandbox is not in the state they expect.
     private var actionFailure: String?
@@ -157,6 +161,7 @@ struct CheckMachine {
             } catch {
                 let reason = try Explanation.reason(error, in: &machine)
                 for name in names { failed[name] = reason }
+                if error.isOfServer { serverErrors.insert(reason) }
                 missing.declare(names, from: declarator.value, isMissing: true)
             }
         }
@@ -178,6 +183,7 @@ struct CheckMachine {
         let used = assertion.expression.namesUsed
         for (name, reason) in failed.sorted(by: { $0.key < $1.key }) where used.contains(name) {
             outcome.findings = ["\(name): \(reason)"]
+            if serverErrors.contains(reason) { outcome.serverError = reason }
             return outcome
         }
         let outerScope = machine.scope
@@ -193,8 +199,15 @@ struct CheckMachine {
             machine.scope = outerScope
             machine.depth = outerDepth
             outcome.findings = [try Explanation.reason(error, in: &machine)]
+            if error.isOfServer { outcome.serverError = outcome.findings[0] }
         }
         return outcome
+    }
+}
+
+extension Interruption {
+    fileprivate var isOfServer: Bool {
+        if case .error(let error) = self { error.name.hasPrefix("Mongo") } else { false }
     }
 }
 

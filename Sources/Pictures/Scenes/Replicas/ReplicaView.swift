@@ -96,7 +96,10 @@ struct ReplicaView: Equatable {
     func letter(_ index: Int) -> String {
         let name = group.members[index].name
         let suffix = name.dropFirst(group.name.count + 1).prefix { $0 != ":" && $0 != "." }
-        return name.hasPrefix(group.name + "-") && (1...2).contains(suffix.count) ? String(suffix) : String(index + 1)
+        if name.hasPrefix(group.name + "-"), (1...2).contains(suffix.count) { return String(suffix) }
+        let ids = group.members.compactMap(\.id)
+        let hasShortIDs = ids.count == group.members.count && ids.allSatisfy { $0 < 99 }
+        return String(1 + (hasShortIDs ? ids[index] : index))
     }
 
     /// The names that put a member and its log in the spotlight.

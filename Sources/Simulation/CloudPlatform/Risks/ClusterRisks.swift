@@ -26,9 +26,11 @@ extension Cluster {
     private var stoppedBalancing: [RiskCause] {
         func cause(_ key: String, _ entries: [CollectionEntry], _ text: String) -> RiskCause {
             RiskCause(.balancerOff, key: key) {
-                entries.filter { !isBalanced($0) }.map {
+                let unbalanced = entries.filter { !isBalanced($0) }.map {
                     ($0.namespace.text, "\($0.namespace) is not balanced, and \(text).")
                 }
+                guard unbalanced.isEmpty, riskHistory.isStrict else { return unbalanced }
+                return [(key, key == "balancer" ? "The balancer is stopped." : "The balancing of \(key) is disabled.")]
             }
         }
         let entries = catalog.collections.map { $0.1 }

@@ -41,7 +41,7 @@ extension Platform {
     private func diagnostics(in cluster: Cluster) -> [RiskCause] {
         cluster.verboseHosts(minSlowMs: RiskKind.minSlowMs).map { host, setting in
             RiskCause(.diagnosticsOn, key: host + setting) {
-                loads.running ? [(host, "\(host) still has \(setting).")] : []
+                loads.running || cluster.riskHistory.isStrict ? [(host, "\(host) still has \(setting).")] : []
             }
         }
     }

@@ -8,18 +8,16 @@ extension Cluster {
     var replicationRiskCauses: [RiskCause] {
         // These include the sets that a learner has initiated, but not added to a cluster.
         let sets = shards.filter { $0.state != .removed }
-        var failovers = sets.compactMap { missingFailover(of: .shard($0.id), named: $0.name) }
-        if servers.isInUse, let cause = missingFailover(of: .config, named: configServers.name) {
-            failovers.append(cause)
-        }
+        var named: [(set: SetRef, name: String)] = sets.map { (.shard($0.id), $0.name) }
+        if servers.isInUse { named.append((.config, configServers.name)) }
+        let failovers = named.compactMap(missingFailover) + named.flatMap(membersLeftDown)
         return reducedSets + weakDefault + weakWrite + sets.compactMap(forcedReconfiguration) + failovers
     }
 
-    /// The `w` of a concern that does not wait for a secondary; nil for others, and for `w: 1` if there is none.
+    /// The `w` of a concern that waits for too few members; nil for others.
     func weakAcknowledgement(of concern: WriteConcern?) -> Int? {
-        guard case .nodes(let count)? = concern?.acknowledgement, count <= 1 else { return nil }
-        let isReplicated = presentShards.contains { $0.replicaSet.members.count(where: \.isDataBearing) > 1 }
-        return count == 0 || isReplicated ? count : nil
+        guard case .nodes(let count)? = concern?.acknowledgement, count < minSafeAcknowledgements else { return nil }
+        return count
     }
 
     private var reducedSets: [RiskCause] {
@@ -56,18 +54,31 @@ extension Cluster {
     private func missingFailover(of reference: SetRef, named name: String) -> RiskCause? {
         let set = self[reference]
         let members = set.members.filter(\.isConfigured)
-        guard members.count >= 3 else { return nil }
+        var size = members.count
+        if riskHistory.isStrict, case .shard(let shard) = reference {
+            size = max(size, riskHistory.maxVoters[shard] ?? 0)
+        }
+        guard size >= 3 else { return nil }
         if let host = set.essentialHost(among: members) {
             return RiskCause(.noFailover, key: name) {
                 [(name, "If \(host) failed, \(name) could not acknowledge majority writes.")]
             }
         }
+        guard !riskHistory.isStrict else { return nil }
         let down = set.members.indices.filter { isLeftDown($0, of: reference) }.map { set.members[$0].host }
         guard !down.isEmpty, set.essentialHost(among: members.filter { !down.contains($0.host) }) != nil else {
             return nil
         }
         return RiskCause(.noFailover, key: "\(name) down", severity: Double(down.count)) {
             [(name, "With \(listed(down)) still down, \(name) cannot survive another failure.")]
+        }
+    }
+
+    private func membersLeftDown(of reference: SetRef, named name: String) -> [RiskCause] {
+        let members = self[reference].members
+        guard riskHistory.isStrict, members.count(where: \.isConfigured) > 1 else { return [] }
+        return members.indices.filter { isLeftDown($0, of: reference) }.map {
+            RiskCause(.memberDown, subject: members[$0].host, "\(members[$0].host) of \(name) is still down.")
         }
     }
 

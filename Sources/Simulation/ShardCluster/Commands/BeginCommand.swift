@@ -44,7 +44,7 @@ extension Cluster {
                 if let session = request.session { sessionCache.use(session.id, at: now) }
             }
             if generic.contains(.concern) { try requireNotInFuture(request.readConcern) }
-            if definition.isWrite || generic.contains(.concern) { riskHistory.note(request) }
+            if definition.isWrite || generic.contains(.concern) { noteRisks(of: request) }
             applyConcernDefaults(to: &request)
             if let number = request.writeNumber { logConcern(of: request, number: number) }
             if definition.isWrite, !isWritable(request.node) { throw .notWritablePrimary("not primary") }

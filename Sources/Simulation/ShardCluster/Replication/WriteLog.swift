@@ -119,15 +119,29 @@ extension WriteLog.Entry {
 extension Cluster {
     /// Adds a command to the log if it is a client's write, and returns its number.
     mutating func logWrite(_ request: CommandRequest) -> Int? {
-        guard request.client != .trusted,
-            request.traits.contains(.changesDocuments) || request.name == "commitTransaction"
-        else { return nil }
+        guard request.client != .trusted, isWrite(request) else { return nil }
         let visibility = request.client == .shell ? writeLog.shellVisibility : .visible
         guard visibility != .unrecorded else { return nil }
+        let output = Self.output(of: request)
+        let target = output?.document?["coll"] ?? output ?? request.target
         return writeLog.append(
             WriteLog.Entry(
-                time: now, command: request.name, database: request.database, collection: request.target.string,
+                time: now, command: request.name, database: output?.document?["db"]?.string ?? request.database,
+                collection: target.string,
                 down: disturbedSets == 0 ? [] : downMembers, isHidden: visibility == .checksOnly))
+    }
+
+    func isWrite(_ request: borrowing CommandRequest) -> Bool {
+        if request.traits.contains(.changesDocuments) || request.name == "commitTransaction" { return true }
+        return rules.logsPipelineWrites && Self.output(of: request) != nil
+    }
+
+    /// The collection of a final `$out` or `$merge`: a name, or `{ db, coll }`.
+    private static func output(of request: borrowing CommandRequest) -> BSONValue? {
+        guard request.name == "aggregate", request.document["explain"] == nil,
+            let stage = request.document["pipeline"]?.array?.last?.document
+        else { return nil }
+        return stage["$out"] ?? stage["$merge"]?.document?["into"] ?? stage["$merge"]
     }
 
     /// Call it once the cluster's default has been applied to the request.

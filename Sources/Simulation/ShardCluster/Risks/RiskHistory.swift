@@ -22,24 +22,25 @@ package struct RiskHistory: Sendable {
     package private(set) var keyChanges: [KeyChange] = []
     /// When each set was last reconfigured with `force` although it had a primary.
     package internal(set) var forcedReconfigurations: [ShardID: Micros] = [:]
-    /// The last write or commit that asked for `w: 0` or `w: 1`.
+    /// False in a lab that keeps the narrower conditions of 0.12.0.
+    package fileprivate(set) var isStrict: Bool = false
+    /// The last write or commit that asked for too few acknowledgements.
     package private(set) var weakWrite: (command: String, concern: WriteConcern)?
+    package private(set) var weakWriteCount: Int = 0
     /// The number of commands that inserted, updated or deleted documents.
     package private(set) var documentWrites: Int = 0
     /// When the last `IndexBuild` was due to end.
     package internal(set) var lastIndexBuild: Micros?
-    private var maxVoters: [ShardID: Int] = [:]
+    /// The most voters with data that each reconfigured set has had.
+    package private(set) var maxVoters: [ShardID: Int] = [:]
 
     private static let maxKeyChanges: Int = 16
 
-    /// Call this before the default concerns are applied.
-    mutating func note(_ request: borrowing CommandRequest) {
-        let changesDocuments = request.traits.contains(.changesDocuments)
-        if changesDocuments { documentWrites += 1 }
-        guard case .nodes(...1)? = request.writeConcern.acknowledgement,
-            changesDocuments || request.name == "commitTransaction"
-        else { return }
+    fileprivate mutating func note(_ request: borrowing CommandRequest, isWeak: Bool) {
+        if request.traits.contains(.changesDocuments) { documentWrites += 1 }
+        guard isWeak else { return }
         weakWrite = (request.name, request.writeConcern)
+        weakWriteCount += 1
     }
 
     mutating func noteReconfiguration(of shard: ShardID, from before: Int, to after: Int, at now: Micros) {
@@ -59,6 +60,30 @@ package struct RiskHistory: Sendable {
 
     mutating func noteEndOfResharding(at now: Micros) {
         if let running = keyChanges.lastIndex(where: { $0.end == nil }) { keyChanges[running].end = now }
+    }
+}
+
+extension Cluster {
+    package mutating func useStrictRisks() { riskHistory.isStrict = true }
+
+    /// Call this before the default concerns are applied.
+    mutating func noteRisks(of request: borrowing CommandRequest) {
+        var isWeak = false
+        if case .nodes(let count)? = request.writeConcern.acknowledgement, isWrite(request) {
+            isWeak = count < minSafeAcknowledgements || count == 1 && !riskHistory.isStrict
+        }
+        riskHistory.note(request, isWeak: isWeak)
+    }
+
+    /// The lowest `w` that is no risk. Among sets of several sizes, it is the majority of the smallest.
+    package var minSafeAcknowledgements: Int {
+        guard riskHistory.isStrict else {
+            return shards.contains { $0.isPresent && $0.replicaSet.members.count(where: \.isDataBearing) > 1 } ? 2 : 1
+        }
+        let majorities = shards.filter { $0.state != .removed }.map { shard in
+            min(shard.replicaSet.majority, shard.replicaSet.members.count { $0.isDataBearing && $0.votes > 0 })
+        }
+        return majorities.filter { $0 > 1 }.min() ?? 1
     }
 }
 

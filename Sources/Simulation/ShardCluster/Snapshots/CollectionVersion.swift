@@ -104,14 +104,32 @@ extension Cluster {
         }
     }
 
-    /// Where a collection is now: its replica set may have become a shard, or been built again under the same name.
+    /// Where a collection is now: its replica set may have become a shard, or been built again under the same name or
+    /// at the same address.
     package func current(_ place: CollectionPlace) -> CollectionPlace {
         guard let set = place.set, shards.indices.contains(set.slot), !self[set].isPresent else {
             return CollectionPlace(set: nil, namespace: place.namespace)
         }
+        if let other = replacement(of: set) {
+            return CollectionPlace(set: self[other].isPresent ? nil : other, namespace: place.namespace)
+        }
         if self[set].state == .unattached { return place }
         let successor = shards.last { $0.state == .unattached && $0.name == self[set].name }
         return CollectionPlace(set: successor?.id, namespace: place.namespace)
+    }
+
+    /// The deployment that clients now find at a set's addresses, once none of the set's own servers has an address.
+    private func replacement(of set: ShardID) -> ShardID? {
+        guard rules.followsReplacedServers else { return nil }
+        func deployment(of process: ServerProcess) -> ShardID? {
+            if case .member(.shard(let shard), _) = process.place { shard } else { process.storage }
+        }
+        let latest = Dictionary(servers.processes.map { ($0.name, $0) }) { $0.pid > $1.pid ? $0 : $1 }
+        guard !latest.values.contains(where: { deployment(of: $0) == set }) else { return nil }
+        let addresses =
+            self[set].replicaSet.members.map(\.host)
+            + servers.processes.filter { deployment(of: $0) == set }.map(\.name)
+        return addresses.lazy.compactMap { latest[$0].flatMap(deployment) }.first
     }
 
     /// - Parameter isCommitted: Whether to leave out the writes that no majority has.

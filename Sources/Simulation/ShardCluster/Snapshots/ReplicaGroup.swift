@@ -85,6 +85,8 @@ package struct ReplicaMember: Sendable, Equatable {
     }
 
     package var name: String
+    /// Its `_id` in the configuration of a replica set, which does not change when another member is removed.
+    package var id: Int?
     package var role = Role.secondary
     package var state = State.running
     package var term = 1

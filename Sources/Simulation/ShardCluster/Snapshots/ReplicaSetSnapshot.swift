@@ -77,6 +77,7 @@ extension Cluster {
         let own = set.members[index]
         let node = { NodeID.member(.shard(shard), $0) }
         var member = ReplicaMember(name: memberName(own.host, in: set))
+        member.id = own.id
         member.role =
             own.isPrimary
             ? .primary : own.isArbiter ? .arbiter : own.election.candidacy == nil ? .secondary : .candidate

@@ -72,7 +72,7 @@ struct TestFinding {
         case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .otherSeed, .allRemedies, .claim,
             .exercise, .command, .documents, .damage, .field:
             return call
-        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice: return nil
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note: return nil
         }
     }
 }

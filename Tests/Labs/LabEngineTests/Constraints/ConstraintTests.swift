@@ -174,5 +174,8 @@ struct ConstraintTests {
         #expect(findings.contains { $0.hasPrefix(finding) }, "\(findings)")
     }
 
-    @Test func aProtectedLabHasNoFindings() throws { #expect(try ConstraintLab().findings(isStrict: true) == []) }
+    @Test func aProtectedLabLacksOnlyAWrongAnswer() throws {
+        let findings = try ConstraintLab().findings(isStrict: true)
+        #expect(findings.map { $0.prefix { $0 != "." } } == ["wrong answer (none): This step has no wrong answer"])
+    }
 }

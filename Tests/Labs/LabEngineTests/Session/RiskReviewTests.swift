@@ -158,6 +158,6 @@ struct RiskReviewTests {
         let report = LabTest(LabEdition(lab: lab, enhancements: []), options: LabTest.Options()).run()
         #expect(report.passed)
         let warned = Set(report.results.filter { $0.warning != nil }.map(\.subject))
-        #expect(warned == (isAccepted ? [] : ["weak-write-concern in unnamed"]))
+        #expect(warned == (isAccepted ? [] : ["weak-write-concern of default"]))
     }
 }

@@ -57,6 +57,11 @@ extension RiskExperiment {
             finding: "shard-01: With shard-01-c.shardlab.test:27018 still down",
             harm: failover),
         RiskExperiment(
+            kind: .memberDown, sandbox: SandboxConfiguration(shards: 1), setup: set,
+            reckless: "faults.kill('shard-01-c')", nearMiss: "faults.kill('shard-01-c', '10s')",
+            finding: "shard-01-c.shardlab.test:27018: shard-01-c.shardlab.test:27018 of shard-01 is still down",
+            harm: failover),
+        RiskExperiment(
             kind: .forcedReconfig, sandbox: SandboxConfiguration(shards: 1, replicas: 5),
             setup: """
                 db = connect("shard-01-d.shardlab.test:27018/test")

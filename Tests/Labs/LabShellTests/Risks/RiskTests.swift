@@ -29,6 +29,7 @@ struct RiskTests {
     @Test("A risk holds where it does harm, and not for a near miss", arguments: RiskExperiment.all)
     func experiment(_ experiment: RiskExperiment) throws {
         var reckless = try bench(experiment.sandbox, after: experiment.setup)
+        if experiment.kind == .memberDown { reckless.sandbox.useStrictRisks() }
         var careful = reckless
         _ = try output(of: experiment.reckless, on: &reckless)
         _ = try output(of: experiment.nearMiss, on: &careful)

@@ -33,7 +33,7 @@ enum StepModes: LabRule {
 enum HostProcesses: LabRule {
     static func check(_ linted: LintedLab) {
         guard let hosts = linted.lab.hostsParameter,
-            !linted.lab.sandbox.contains(where: { $0.key == "realisticProcesses" })
+            !linted.lab.effectiveSandbox.contains(where: { $0.key == "realisticProcesses" })
         else { return }
         linted.findings.report(
             .hostProcesses, at: hosts.position,

@@ -18,7 +18,7 @@ struct VariableUses {
         let source = linted.source
         let lab = linted.lab
         plain(source.frontMatterRange)
-        nodes(lab.intro)
+        nodes(lab.intro, fillsCode: false)
         for block in lab.setup { hidden { $0.setup(block) } }
         for step in lab.steps { read(step) }
         for text in linted.texts where text.kind != .value {
@@ -48,7 +48,7 @@ struct VariableUses {
     }
 
     private mutating func read(_ step: Step) {
-        nodes(step.nodes)
+        nodes(step.nodes, fillsCode: linted.lab.hasSafeDefaults)
         let texts = step.parts + step.revealed + [step.caption].compactMap(\.self)
         for line in Set(texts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.given { plain(linted.source.line(block.line)) }
@@ -106,7 +106,7 @@ struct VariableUses {
         linted = lab
     }
 
-    private mutating func nodes(_ nodes: [LabNode]) {
+    private mutating func nodes(_ nodes: [LabNode], fillsCode: Bool) {
         for node in nodes {
             switch node {
             case .shell(let block):
@@ -140,23 +140,36 @@ struct VariableUses {
                 // Its code blocks may also have names that belong to their own language.
                 used.formUnion(VariableSyntax.occurrences(in: Array(text.markdown.utf8)).map(\.name))
             case .view(let block): self.block(block.line)
-            case .code(let block): reportVariables(in: block)
-            // The code of `given` is read with the step's set-up, and prose with the lab's texts.
+            case .code(let block): code(linted.source.block(at: block.line), isFilled: fillsCode)
+            // The rest of the prose is read with the lab's texts.
+            case .prose(let prose) where prose.markdown.containsBytes(of: "${"):
+                let start = linted.source.line(prose.line).lowerBound
+                for range in ProseSource.codeBlocks(in: prose.text) {
+                    code(
+                        (start + range.lowerBound..<start + range.upperBound).clamped(to: linted.source.bytes.indices),
+                        isFilled: fillsCode)
+                }
+            // The code of `given` is read with the step's set-up.
             case .given, .prose: break
             }
         }
     }
 
     /// Other names belong to the block's own language.
-    private func reportVariables(in block: CodeBlock) {
-        guard block.text.containsBytes(of: "${") else { return }
-        let range = linted.source.block(at: block.line)
+    private mutating func code(_ range: Range<Int>, isFilled: Bool) {
+        guard linted.source.contains("${", in: range) else { return }
         for occurrence in VariableSyntax.occurrences(in: Array(linted.source.bytes[range]))
         where declared.contains(occurrence.name) {
+            let offset = range.lowerBound + occurrence.range.lowerBound
+            if isFilled {
+                use(occurrence.name, at: offset)
+                continue
+            }
+            let place = linted.lab.hasSafeDefaults ? "Move it into a step" : "Set `shardlab: 0.13.0`"
             linted.findings.report(
-                .variableInCode, at: range.lowerBound + occurrence.range.lowerBound,
+                .variableInCode, at: offset,
                 "Variables are not replaced in this block, so learners see `${\(occurrence.name)}`",
-                "Use a `shell` block or inline code. If it is not meant as the lab's variable, rename one of them")
+                "\(place), or use inline code. If it is not meant as the lab's variable, rename one of them")
         }
     }
 

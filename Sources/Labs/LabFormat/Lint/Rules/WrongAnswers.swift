@@ -5,10 +5,11 @@ import Wording
 enum WrongAnswers: LabRule {
     static func check(_ linted: LintedLab) {
         for step in linted.lab.steps {
-            let titles = step.checks.map(\.title) + linted.lab.builtInConstraints(of: step).map(\.id)
+            let named = Set(step.wrongs.flatMap(\.fails).map(\.name))
+            let constraints = linted.lab.builtInConstraints(of: step).filter { !$0.isHarm || named.contains($0.id) }
+            let titles = step.checks.map(\.title) + constraints.map(\.id)
             for wrong in step.wrongs { check(wrong, titles, linted.findings) }
-            let broken = Set(step.wrongs.flatMap { $0.fails.map(\.name) })
-            for check in step.checks where check.holdsFromStart && !broken.contains(check.title) {
+            for check in step.checks where check.holdsFromStart && !named.contains(check.title) {
                 let kind = check.isConstraint ? "constraint" : "`check keep`"
                 linted.findings.report(
                     .keepUnproven, atLine: check.line, "No wrong answer breaks this \(kind)",

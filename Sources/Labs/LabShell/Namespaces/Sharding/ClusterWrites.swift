@@ -8,7 +8,8 @@ let writesMethod = Method(
     example: "cluster.writes()",
     fields: [
         "ts": "When it was sent. A driver's retry is a write of its own.",
-        "command": "insert, update, delete, findAndModify, bulkWrite or commitTransaction.",
+        "command":
+            "insert, update, delete, findAndModify, bulkWrite, commitTransaction, or aggregate with $out or $merge.",
         "namespace": "Null for bulkWrite and commitTransaction.",
         "writeConcern":
             "w, j and wtimeout, with the defaults applied. Null in a transaction, or if it was refused first.",

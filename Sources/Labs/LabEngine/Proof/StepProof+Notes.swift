@@ -1,0 +1,74 @@
+import LabFormat
+import ShellSyntax
+
+/// Tests the comments with which an author expects an error, or silences a finding.
+extension StepProof {
+    private static let silencedKinds: [ProofResult.Kind] = [.advice, .controls, .evidence, .field, .leak, .shortcut]
+
+    /// The first command with `// fails:` that has no error. `errors` are those of playing the commands.
+    func missingError(of commands: [RouteCommand], among errors: [MoveFailure]) -> ProofResult? {
+        for (place, command) in commands.enumerated() {
+            guard let expected = command.expectedError else { continue }
+            // A listener fails during a later wait.
+            let own = errors.filter { command.isListener ? ($0.command ?? -1) > place : $0.command == place }
+            guard !own.contains(where: { command.mayFail(with: $0.text) }) else { continue }
+            let outcome = own.first.map { "fails with: \($0.text)" } ?? "succeeds."
+            return safeResult(
+                .command, Self.shortened(command.text), line: command.lines.lowerBound,
+                failure: "It should fail with \(expected), but \(outcome)")
+        }
+        return nil
+    }
+
+    /// A warning for each comment, of which `ProofResult.applyingNotes` keeps those that have silenced nothing.
+    func notes() -> [ProofResult] {
+        var lines: [(kind: ProofResult.Kind, line: Int)] = step.checks.flatMap { check in
+            Self.silencedKinds.compactMap { kind in check.noteLine(for: kind).map { (kind, $0) } }
+        }
+        let routes = step.solutions.filter { !$0.isOwn } + step.wrongs
+        for command in shownCommands + routes.flatMap(commands) where !command.isListener {
+            lines += command.notes.filter { $0.kind == .exemption }.map { (.mutant, $0.line) }
+        }
+        let advice = "This comment silences nothing with these seeds. Remove it."
+        return notesWithoutReason
+            + lines.map { kind, line in
+                var found = result(.note, "\(kind.name) ok", line: line, failure: advice).asWarning
+                found.noteLine = line
+                return found
+            }
+    }
+
+    private var notesWithoutReason: [ProofResult] {
+        step.checks.flatMap { check in
+            check.script.notes.filter { $0.text.trimmed.hasSuffix(" ok:") }.map { note in
+                let line = check.line + check.script.source.line(of: note.span.start)
+                return safeResult(.note, check.title, line: line, failure: "This comment gives no reason. Add one.")
+            }
+        }
+    }
+
+    /// The result of a test that 0.13.0 added, which is only a warning for a lab that was written before.
+    private func safeResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String) -> ProofResult {
+        let found = result(kind, subject, line: line, failure: failure)
+        return entry.plan.lab.hasSafeDefaults ? found : found.asWarning
+    }
+}
+
+extension CheckPlan {
+    /// The line in the lab's file of a comment such as `// shortcut ok: reason`.
+    func noteLine(for kind: ProofResult.Kind) -> Int? {
+        script.notes.first { $0.text.contains("\(kind.name) ok:") }.map { line + script.source.line(of: $0.span.start) }
+    }
+}
+
+extension ProofResult {
+    /// Removes the findings that a comment silences, and the warnings about the comments that do so.
+    static func applyingNotes(to results: [ProofResult]) -> [ProofResult] {
+        let findings = results.filter { $0.kind != .note && (!$0.passed || $0.warning != nil) }
+        var settled = Set(findings.compactMap(\.noteLine))
+        return results.filter { result in
+            guard let line = result.noteLine else { return true }
+            return result.kind == .note && settled.insert(line).inserted
+        }
+    }
+}
