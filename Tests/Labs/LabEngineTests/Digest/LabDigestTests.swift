@@ -31,12 +31,12 @@ struct LabDigestTests {
         arguments: [
             ("== 1", "== 2"), ("points=8", "points=7"), ("shards: 2", "shards: 3"),
             ("database: shop", "database: store"), ("int: [10, 40]", "int: [10, 50]"), ("{{challenge: fast", "{{fast"),
-            ("not slow", "not slow"), ("print(\"c\")", "print(\"d\")"), ("shop.properties", "my.properties"),
+            ("print(\"c\")", "print(\"d\")"), ("shop.properties", "my.properties"),
         ])
     func logic(old: String, new: String) throws {
         let changed = Self.text.replacing(old, with: new).replacing(
             "points: 10", with: new == "points=7" ? "points: 9" : "points: 10")
-        #expect((try hashes(Self.text).logic == hashes(changed).logic) == (old == new))
+        #expect(try hashes(Self.text).logic != hashes(changed).logic)
     }
 
     @Test("Hints, comments and white space in a check do not change the logic hash")
