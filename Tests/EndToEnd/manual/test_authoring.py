@@ -72,9 +72,25 @@ def test_the_whole_lab_passes_the_strict_tests(program):
     assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
 
 
+def test_the_lab_of_the_readme_is_short_and_passes_the_strict_tests(program):
+    lab = example("../README.md", "title: Spread the orders")
+    assert len(lab.splitlines()) <= 22
+    save(program, lab)
+    assert program.output("lint") == ""
+    assert re.fullmatch(r"mine/a: \d+ tests passed with 3 seeds.\n", program.output("test", "mine/a", "--strict", "--seeds", 3))
+
+
+def test_a_lab_of_a_newer_release_gets_a_warning(program):
+    save(program, example("../README.md", "title: Spread the orders").replace("shardlab: 0.", "shardlab: 99."))
+    for command in (["lint"], ["run", "mine/a"]):
+        result = program.run(*command)
+        assert result.returncode == 0
+        assert "may grade it differently" in " ".join((result.stdout + result.stderr).split())
+
+
 @pytest.mark.parametrize("step", STEPS, ids=lambda step: step.splitlines()[0])
 def test_each_step_of_the_reference_passes_the_strict_tests(program, step):
-    save(program, "---\ntitle: Example\nshardlab: 0.9.0\nscenario: fixed\n---\n\n" + step)
+    save(program, "---\ntitle: Example\nshardlab: 0.13.0\n---\n\n" + step)
     assert program.output("lint") == ""
     assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
 
