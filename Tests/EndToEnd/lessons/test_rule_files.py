@@ -140,7 +140,9 @@ def test_an_older_lab_loads_a_label_unexpanded_with_a_warning(program, key):
     def labels(template):
         rule = {"alert": "A", "expr": "vector(1)", "labels": {"team": template}}
         text = json.dumps({"groups": [{"name": "all", "rules": [rule]}]})
-        lines = ['wait("3m")', f'files.write("r.yml", {json.dumps(text)})', 'prometheus.testRules("r.yml").alerts[0].labels']
+        lines = [
+            'traffic.service("web", { time: "1ms" }); wait("3m")', f'files.write("r.yml", {json.dumps(text)})',
+            'prometheus.testRules("r.yml").alerts[0].labels']
         result = program.run("run", "lab.md", "--seed", 1, "--script", "-", input="\n".join(lines) + "\n")
         return " ".join((result.stdout + result.stderr).split())
 
