@@ -83,6 +83,10 @@ struct RequestsSceneTests {
             shop + "; traffic.call('web/db', { timeout: null }); traffic.slow('db-1', 10000); wait('8s')",
             ["no answer yet", "so far"]
         ),
+        (
+            shop + "; traffic.configure('web', { queue: 5 }); traffic.slow('web-1', 100000); wait('8s')",
+            ["queue full", "no worker free for"]
+        ),
         (pool + "; wait('4s')", ["waitQueueTimeoutMS: 500 ms", "no connection in time", "waits for a connection"]),
         (
             """

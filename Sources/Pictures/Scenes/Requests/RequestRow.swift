@@ -11,7 +11,7 @@ struct RequestRow {
     /// False if all rows have the same source, and differ in their operation.
     let namesSource: Bool
 
-    /// Work that goes on after the answer is drawn up to this multiple of the latency.
+    /// Work that goes on after the answer is drawn up to this multiple of the latency, or twice that if it ends.
     private static let maxOverrun: Int64 = 4
 
     var attempts: [TracedAttempt] { request.attempts }
@@ -26,7 +26,7 @@ struct RequestRow {
     var extent: Micros {
         let whole = (request.ended ?? now) - request.began
         let latency = request.latency(at: now)
-        return latency > 0 ? min(whole, latency * Self.maxOverrun) : whole
+        return latency > 0 ? min(whole, latency * (request.ended == nil ? 1 : 2) * Self.maxOverrun) : whole
     }
 
     /// The client's attempts, each up to the start of the next.
@@ -36,10 +36,18 @@ struct RequestRow {
         if request.outcome == .ok { line.outcomeText = successText(of: request.latest, since: request.began) }
         guard isRetried else { return line }
         let earlier = calls(of: nil).dropLast()
-        line.label = "\(title), \(counted(earlier.count + 1, "attempt"))"
+        let hasOneServer = earlier.allSatisfy { attempts[$0].server == attempts[request.latest].server }
+        line.label = "\(hasOneServer ? line.label : title), \(counted(earlier.count + 1, "attempt"))"
+        line.depth = 0
         line.start = 0
         line.bars = earlier.flatMap { bars(of: $0, until: attempts[$0].answered) } + line.bars
         line.brackets = earlier.flatMap(brackets(of:)) + line.brackets
+        return line
+    }
+
+    var openLine: WaterfallLine {
+        var line = summary
+        if line.note.isEmpty, attempts[request.latest].isOverBudget { line.note = "not retried (budget)" }
         return line
     }
 
@@ -84,8 +92,9 @@ struct RequestRow {
         let attempt = attempts[index]
         let isNumbered = attempt.number > 1 || attempt.parent == nil
         let place = attempt.server ?? attempt.target
-        var notes = attempt.lookup.map { [RequestWords.text(of: $0)] } ?? []
-        if attempt.isOverBudget { notes.append("retry budget spent") }
+        var notes: [String] = []
+        if let stall = attempt.stalledFor { notes.append("no worker free for \(RequestWords.time(stall))") }
+        if let lookup = attempt.lookup, lookup != .hit { notes.append(RequestWords.text(of: lookup)) }
         return WaterfallLine(
             label: isNumbered ? "attempt \(attempt.number): \(place)" : place,
             depth: ancestors(of: index).count + (isRetried ? 1 : 0), start: attempt.began - request.began,
@@ -109,6 +118,7 @@ struct RequestRow {
                 var bar = WaterfallLine.Bar(
                     style: style, start: start - request.began, end: end - request.began, activity: words.activity)
                 bar.labels = words.labels
+                bar.isPause = span.kind == .pause
                 bars.append(bar)
             }
             // Work that is split has its duration on the longer part.

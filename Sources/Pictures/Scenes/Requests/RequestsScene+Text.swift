@@ -21,7 +21,7 @@ extension RequestsScene {
     }
 
     private func spans(of row: RequestRow) -> [[String]] {
-        let lines = (row.request.latest == 0 ? [row.summary] : []) + row.details.map(row.line)
+        let lines = (row.request.latest == 0 ? [row.openLine] : []) + row.details.map(row.line)
         return lines.flatMap { line in
             func cells(from start: Micros, to end: Micros, _ what: String) -> [String] {
                 [line.label, RequestWords.time(start), RequestWords.time(end - start), what]
@@ -62,6 +62,10 @@ extension RequestsScene {
             }
         }
         let legend = waterfall.styles.map { "\($0.character) \($0.name)" }.joined(separator: "  ")
-        return table.lines(on: surface) + ["", legend] + notes.map { TerminalText.cleanLine($0) }
+        let first = rows[0]
+        let waits = first.pathToCause.flatMap { first.line(of: $0).bars }.filter { $0.style == .waiting }
+        notes = waits.compactMap(\.labels.first).map { "\(BarStyle.waiting.character) \($0)" } + notes
+        let heading = notes.isEmpty ? [] : ["", "The first request"]
+        return table.lines(on: surface) + ["", legend] + heading + notes.map { TerminalText.cleanLine($0) }
     }
 }

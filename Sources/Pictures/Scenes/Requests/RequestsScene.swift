@@ -57,7 +57,11 @@ package struct RequestsScene: Scene {
     }
 
     package var caption: String {
-        guard let row = rows.first else { return "No requests at this moment. Choose another one, or let time pass." }
+        guard let row = rows.first else {
+            return isForecast
+                ? "No request begins in the next seconds."
+                : "No requests at this moment. Choose another one, or let time pass."
+        }
         let parts = [(sample.failed, "fail"), (sample.unanswered, "are still waiting")].filter { $0.0 > 0 }
         let shares = parts.map { "\(TrafficWords.smallShare(Double($0.0) / Double(sample.count))) \($0.1)" }
         let result = shares.isEmpty ? "all succeed" : listed(shares)

@@ -22,7 +22,7 @@ struct Waterfall {
 
     private static let maxBrackets = 3
     /// Other rows are cut off at this multiple of the open one, which would otherwise be too small to read.
-    private static let maxStretch: Int64 = 3
+    private static let maxStretch = 1.5
 
     let opened: Int
     let entries: [Entry]
@@ -33,10 +33,10 @@ struct Waterfall {
         let open = Self.entries(of: rows[opened], at: opened, maxLines: maxLines - rows.count + 1)
         self.opened = opened
         entries = rows.indices.flatMap { $0 == opened ? open : [.request($0, rows[$0].closedLine)] }
-        var own = rows[opened].extent
-        for case .bracket(let bracket) in open { own = max(own, min(bracket.end, own * Self.maxStretch)) }
-        let longest = rows.map(\.extent).max() ?? 0
-        extent = max(own > 0 ? max(own, min(longest, own * Self.maxStretch)) : longest, 1)
+        let own = rows[opened].extent
+        var longest = rows.map(\.extent).max() ?? 0
+        for case .bracket(let bracket) in open { longest = max(longest, bracket.end) }
+        extent = max(own > 0 ? min(longest, Micros(Double(own) * Self.maxStretch)) : longest, 1)
     }
 
     /// The rows that fit beside the details of the first. They stay the same when another one is opened.
@@ -54,7 +54,7 @@ struct Waterfall {
     private static func entries(of row: RequestRow, at position: Int, maxLines: Int) -> [Entry] {
         let (order, ranked) = (row.details, row.detailsByImportance)
         let lines = Dictionary(uniqueKeysWithValues: ranked.prefix(maxLines).map { ($0, row.line(of: $0)) })
-        let summary = row.summary
+        let summary = row.openLine
         var entries: [Entry] = []
         for count in (0...min(ranked.count, maxLines)).reversed() {
             let kept = Set(ranked.prefix(count))

@@ -90,7 +90,10 @@ struct WaterfallDrawing {
                 .line(Point(x(bracket.end), lane.y - 2), Point(x(bracket.end), lane.maxY + 2)), .failure, width: 2)
         }
         let end = x(bars.last?.end ?? line.start)
-        if bars.isEmpty { canvas.circle(Point(end, lane.centre.y), radius: 3.5, .solid, ink) }
+        // An attempt that is refused has no span but its pause.
+        if bars.isEmpty || bars.allSatisfy(\.isPause) && line.outcome != nil {
+            canvas.circle(Point(end, lane.centre.y), radius: 3.5, .solid, ink)
+        }
         let continues = line.end > waterfall.extent || line.bars.last?.isOpen ?? false
         if continues {
             let tip = Point(end + 9, lane.centre.y)

@@ -9,6 +9,7 @@ struct WaterfallLine {
         let end: Micros
         /// Whether it has not ended yet.
         var isOpen = false
+        var isPause = false
         /// What the request does, such as "waits for a worker, behind 12".
         let activity: String
         /// What can be written on it, the longest first.

@@ -7,6 +7,8 @@ package struct RequestSample: Sendable, Hashable {
     package static let window: Micros = .seconds(5 as Int64)
     /// Rarer failures get no row.
     private static let minFailedShare = 0.01
+    /// If at least this share of a group's failures were answered too late, one of those is first: it shows the most.
+    private static let minLateShare = 0.2
     /// Where the requests of a group are taken from, in the order of their latency.
     private static let quantiles = [0.5, 0.9, 0.1, 0.7, 0.3, 0.6]
     private static let slowQuantile = 0.95
@@ -57,7 +59,7 @@ package struct RequestSample: Sendable, Hashable {
             add(request, isCounted: answered > start, to: &groups)
         }
         let hasAnswers = succeeded + failed > 0
-        for request in waiting where isWhole || !hasAnswers || request.began <= start {
+        for request in waiting where isWhole || !hasAnswers || request.attempts[request.latest].began <= start {
             add(request, isCounted: true, to: &groups)
         }
         choose(from: groups.filter { $0.count > 0 })
@@ -105,7 +107,12 @@ package struct RequestSample: Sendable, Hashable {
                 quantile = Self.slowQuantile
                 index = candidates.max { slowLatency(of: groups[$0]) < slowLatency(of: groups[$1]) } ?? index
             }
-            requests.append(groups[index].members.remove(at: Int(Double(groups[index].members.count) * quantile)))
+            var places = Array(groups[index].members.indices)
+            if requests.isEmpty, !groups[index].isSuccess {
+                let late = places.filter { groups[index].members[$0].hasLateAnswer }
+                if Double(late.count) >= Self.minLateShare * Double(places.count) { places = late }
+            }
+            requests.append(groups[index].members.remove(at: places[Int(Double(places.count) * quantile)]))
             groups[index].taken += 1
         }
     }

@@ -24,6 +24,9 @@ package struct TracedRequest: Sendable, Hashable {
     package var answered: Micros? { attempts[latest].answered }
     package var outcome: Outcome? { attempts[latest].outcome }
 
+    /// Whether a server has worked to the end on an answer for which nobody was waiting.
+    var hasLateAnswer: Bool { attempts.contains { $0.outcome == .timeout && $0.reply == .ok } }
+
     package func latency(at now: Micros) -> Micros { (answered ?? now) - began }
 }
 
@@ -57,6 +60,8 @@ package struct TracedAttempt: Sendable, Hashable {
     /// A driver's name for the error.
     package var error: String?
     package var isStale = false
+    /// How long the server's workers had all been busy with the same requests when it arrived, if that was long.
+    package internal(set) var stalledFor: Micros?
     /// Whether the retry budget prevented a further attempt.
     package internal(set) var isOverBudget = false
 

@@ -4,6 +4,7 @@ import SimKernel
 extension TrafficWorld {
     /// Stands for the slot of an attempt that ends at once, and so gets none.
     static let noSlot: Int32 = -1
+    private static let minStall: Micros = .seconds(3 as Int64)
 
     @inline(__always)
     var isTracing: Bool { requestTrace != nil }
@@ -73,8 +74,10 @@ extension TrafficWorld {
         span.blocked = Int(servers[s].blocked)
         let waits = servers[s].busy >= servers[s].workers && servers[s].queued < servers[s].queueLimit
         let setting = waits ? queueTimeout(ofService: Int(servers[s].service)) : nil
+        let stall = servers[s].busy >= servers[s].workers ? now - servers[s].lastStart : 0
         requestTrace?.value.change(Int(request)) { attempt in
             attempt.server = name
+            if stall >= Self.minStall { attempt.stalledFor = stall }
             attempt.enter(span)
             if let setting { attempt.limits.append(TracedLimit(setting, from: span.start, hasExpired: false)) }
         }

@@ -46,7 +46,8 @@ extension Platform {
         let wait = TracedSpan(.core, at: now, ahead: max(member.active - member.cores, 0), busy: member.cores)
         let work = TracedSpan(.work, at: now + member.backlog(at: now))
         let region = cluster.region(of: member.node)
-        let isFar = region != pools.clients[pools.requests[request].client].specification.region
+        let home = pools.clients[pools.requests[request].client].specification.region
+        let isFar = RegionLatency.oneWay(from: home, to: region) > RegionLatency.withinRegion
         let role = state(of: member.node, cluster).state.lowercased()
         pools.trace?.value.change(request) { attempt in
             attempt.server = isFar ? "\(role) in \(region)" : role
