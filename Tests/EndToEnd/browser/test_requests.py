@@ -5,8 +5,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 from support.program import Program
+from support.static import serve_files
 
 from .layout import unreadable
+from .recorded import RecordingVisitor
 from .samples import SHARED, serve, write_lab
 
 PATH = "/labs/shop/first"
@@ -94,7 +96,7 @@ def test_a_failed_check_opens_on_the_harm(learner):
     tab(person, "Requests").click()
     expect(view(person)).to_be_visible()
     person.type('traffic.configure("db", { queueTimeout: "450ms" })')
-    expect(view(person)).to_contain_text("your queueTimeout: 450 ms")
+    expect(view(person)).to_contain_text("your queueTimeout at db: 450 ms")
 
 
 @pytest.mark.parametrize(("cases", "expected"), [("", "pages → web-1"), (CASES, WITHHELD)])
@@ -102,6 +104,19 @@ def test_a_terminal_prints_requests_unless_they_reveal_a_case(program, cases, ex
     write_lab(program.folder, LAB.replace("scene: services\n", "scene: services\n" + cases))
     result = program.run("run", "shop/first", "--seed", 1, "--plain", input=":scene requests\n")
     assert expected in result.stdout + result.stderr
+
+
+def test_a_recording_has_the_tab_without_its_playback(browser, program):
+    write_lab(program.folder, LAB)
+    program.output("export", "shop/first", "--playable", "-o", "site")
+    with serve_files(program.folder) as address:
+        visitor = RecordingVisitor(browser, address)
+        visitor.open("/site/")
+        visitor.press(tab(visitor.person, "Requests"))
+        expect(view(visitor.person)).to_contain_text("pages → web-1")
+        expect(visitor.page.locator("#play")).to_have_count(0)
+        visitor.press(tab(visitor.person, "Overview"))
+        expect(visitor.page.locator("#scene > [data-scene=services]")).to_be_visible()
 
 
 def test_a_hidden_case_has_no_tab(browser, program):

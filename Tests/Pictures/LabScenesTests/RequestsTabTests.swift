@@ -28,7 +28,7 @@ import Testing
         let playable = Playable.capture(input, in: &session).playable
         let past = stage(of: session).at(nil, after: playable, in: session)
         #expect(past.scene.caption.hasPrefix("Of the requests at this moment"))
-        #expect(texts(past).contains("your queueTimeout: 300 ms"))
+        #expect(texts(past).contains("your queueTimeout at web: 300 ms"))
     }
 
     @Test(arguments: [

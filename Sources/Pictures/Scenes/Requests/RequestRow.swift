@@ -41,7 +41,7 @@ struct RequestRow {
         line.depth = 0
         line.start = 0
         line.bars = earlier.flatMap { bars(of: $0, until: attempts[$0].answered) } + line.bars
-        line.brackets = earlier.flatMap(brackets(of:)) + line.brackets
+        line.brackets = earlier.flatMap(brackets(of:)).filter(\.isDeciding) + line.brackets
         return line
     }
 
@@ -95,18 +95,24 @@ struct RequestRow {
         var notes: [String] = []
         if let stall = attempt.stalledFor { notes.append("no worker free for \(RequestWords.time(stall))") }
         if let lookup = attempt.lookup, lookup != .hit { notes.append(RequestWords.text(of: lookup)) }
+        let isDropped = attempt.reply == .overloaded && attempt.spans.contains { BarStyle($0.kind) == .waiting }
+        if isDropped { notes.append("dropped at its turn") }
         return WaterfallLine(
             label: isNumbered ? "attempt \(attempt.number): \(place)" : place,
             depth: ancestors(of: index).count + (isRetried ? 1 : 0), start: attempt.began - request.began,
             bars: bars(of: index, until: nil),
             brackets: brackets(of: index), note: notes.joined(separator: ", "), outcome: attempt.outcome,
-            outcomeText: outcomeText(of: index))
+            outcomeText: outcomeText(of: index),
+            isUnused: attempt.outcome == .ok && abandonment(of: ancestors(of: index)) < attempt.answered ?? 0)
     }
+
+    /// When the first of the callers of these attempts stopped waiting.
+    private func abandonment(of indices: [Int]) -> Micros { indices.compactMap { attempts[$0].answered }.min() ?? .max }
 
     private func bars(of index: Int, until cut: Micros?) -> [WaterfallLine.Bar] {
         let attempt = attempts[index]
         let end = cut ?? attempt.ended ?? now
-        let abandoned = ([index] + ancestors(of: index)).compactMap { attempts[$0].answered }.min() ?? .max
+        let abandoned = abandonment(of: [index] + ancestors(of: index))
         let spans = attempt.spans.filter { $0.start < end }
         var bars: [WaterfallLine.Bar] = []
         for (span, next) in zip(spans, spans.dropFirst().map(\.start) + [end]) {
@@ -118,7 +124,6 @@ struct RequestRow {
                 var bar = WaterfallLine.Bar(
                     style: style, start: start - request.began, end: end - request.began, activity: words.activity)
                 bar.labels = words.labels
-                bar.isPause = span.kind == .pause
                 bars.append(bar)
             }
             // Work that is split has its duration on the longer part.
@@ -138,7 +143,9 @@ struct RequestRow {
             let label = RequestWords.label(
                 of: limit.setting, isOwn: ownSettings.contains(limit.setting),
                 isOfUser: attempt.parent == nil && !request.isMessage)
-            return WaterfallLine.Bracket(limit: limit, start: limit.start - request.began, label: label)
+            let isDeciding = limit.hasExpired && (attempt.outcome != .timeout || limit == attempt.limits.first)
+            return WaterfallLine.Bracket(
+                limit: limit, isDeciding: isDeciding, start: limit.start - request.began, label: label)
         }
     }
 

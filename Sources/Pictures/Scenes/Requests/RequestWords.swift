@@ -46,8 +46,9 @@ enum RequestWords {
 
     static func label(of setting: TracedLimit.Setting, isOwn: Bool, isOfUser: Bool) -> String {
         let length = time(setting.length)
-        if isOwn { return "your \(setting.option): \(length)" }
-        guard setting.option == "timeout" else { return "\(setting.option): \(length)" }
+        let option = setting.option == "queueTimeout" ? "queueTimeout at \(setting.owner)" : setting.option
+        if isOwn { return "your \(option): \(length)" }
+        guard option == "timeout" else { return "\(option): \(length)" }
         let caller = isOfUser ? "the user" : String(setting.owner.prefix { $0 != "/" })
         return "\(caller) gives up after \(length)"
     }
@@ -59,13 +60,13 @@ enum RequestWords {
     {
         let duration = time(length)
         let what = activity(of: span, targets: targets)
-        let behind = span.ahead > 0 ? ", behind \(span.ahead)" : ""
+        let behind = span.ahead > 0 ? ", behind \(counted(span.ahead, "other"))" : ""
         let reason = occupancy(of: span).map { "; " + $0 } ?? ""
         let activity = what + behind + reason
         switch span.kind {
         case .work, .network: return (activity, [duration])
         case .call, .cluster: return (activity, ["\(what), \(duration)", what, duration])
-        case .pause: return (activity, ["\(what), \(duration)", "pause"])
+        case .pause: return (activity, ["pause, \(duration)", "pause"])
         default:
             let full = "\(duration): \(what)\(behind)"
             return (activity, [full + reason, full, behind.isEmpty ? what : duration + behind, duration])

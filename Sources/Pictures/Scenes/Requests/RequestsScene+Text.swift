@@ -54,10 +54,10 @@ extension RequestsScene {
                 for bar in line.bars where bar.start < waterfall.extent {
                     for index in column(bar.start)...column(bar.end) { cells[index] = bar.style.character }
                 }
-                for bracket in line.brackets where bracket.limit.hasExpired { cells[column(bracket.end)] = "|" }
+                for bracket in line.brackets where bracket.isDeciding { cells[column(bracket.end)] = "|" }
                 let indent = String(repeating: "\u{B7} ", count: line.depth)
                 table.append([indent + line.label, String(cells), line.markedOutcome])
-            case .bracket(let bracket): notes.append((bracket.limit.hasExpired ? "| " : "") + bracket.label)
+            case .bracket(let bracket): notes.append((bracket.isDeciding ? "| " : "") + bracket.label)
             case .omission(let text): notes.append("Not drawn: \(text)")
             }
         }

@@ -57,7 +57,7 @@ package struct RequestsScene: Scene {
     }
 
     package var caption: String {
-        guard let row = rows.first else {
+        guard !sample.requests.isEmpty else {
             return isForecast
                 ? "No request begins in the next seconds."
                 : "No requests at this moment. Choose another one, or let time pass."
@@ -73,15 +73,7 @@ package struct RequestsScene: Scene {
             } else {
                 "Of the requests at this moment"
             }
-        return "\(subject), \(result).\(longestSpan(of: row))"
-    }
-
-    private func longestSpan(of row: RequestRow) -> String {
-        let bars = row.pathToCause.flatMap { row.line(of: $0).bars }.filter { $0.style == .waiting }
-        guard let bar = bars.max(by: { $0.end - $0.start < $1.end - $1.start }),
-            (bar.end - bar.start) * 3 > row.duration(of: row.request.latest)
-        else { return "" }
-        return " The first row\u{2019}s longest wait is \(RequestWords.time(bar.end - bar.start))."
+        return "\(subject), \(result)."
     }
 
     package var captionIsFailure: Bool {

@@ -26,7 +26,7 @@ struct WaterfallDrawing {
         let outcomes = lines.map { TextStyle.bold.width(of: $0.markedOutcome) }.max() ?? 0
         let left = canvas.pick(min(labels, 230) + 14, narrow: 6)
         let right = canvas.pick(min(outcomes, 180) + 20, narrow: 12)
-        let room = canvas.bounds.height - canvas.pick(38, narrow: 54)
+        let room = canvas.bounds.height - canvas.pick(46, narrow: 62)
         let others = Double(waterfall.entries.count - lines.count) * Self.bracketHeight
         pitch = min((room - others) / Double(lines.count), canvas.pick(32, narrow: 40))
         let height = others + pitch * Double(lines.count)
@@ -34,6 +34,14 @@ struct WaterfallDrawing {
     }
 
     private static func indent(of line: WaterfallLine) -> Double { Double(min(line.depth, maxIndents)) * indent }
+
+    private static func ink(of line: WaterfallLine) -> Ink {
+        switch line.outcome {
+        case nil: .warning
+        case .ok?: line.isUnused ? .dim : .good
+        default: .failure
+        }
+    }
 
     private func x(_ time: Micros) -> Double {
         plot.x + plot.width * min(Double(time) / Double(waterfall.extent), 1)
@@ -77,7 +85,7 @@ struct WaterfallDrawing {
         let barHeight = canvas.pick(min(pitch - 4, 22), narrow: min(pitch - 17, 18))
         let lane = Rect(plot.x, canvas.pick(box.centre.y - barHeight / 2, narrow: box.y + 16), plot.width, barHeight)
         let y = canvas.pick(box.centre.y, narrow: box.y + 8)
-        let ink: Ink = line.outcome.map { $0 == .ok ? .good : .failure } ?? .warning
+        let ink = Self.ink(of: line)
         let outcome = canvas.text(
             line.markedOutcome, at: Point(box.maxX - 6, y), .bold, ink, anchor: .end,
             maxWidth: canvas.pick(180, narrow: 170))
@@ -85,13 +93,13 @@ struct WaterfallDrawing {
         canvas.text(line.label, at: Point(left, y), style, maxWidth: canvas.pick(plot.x, narrow: outcome.x) - left - 6)
         let bars = line.bars.filter { $0.start < waterfall.extent }
         for bar in bars { draw(bar, in: lane) }
-        for bracket in line.brackets where bracket.limit.hasExpired && bracket.end <= waterfall.extent {
+        for bracket in line.brackets where bracket.isDeciding && bracket.end <= waterfall.extent {
             canvas.stroke(
                 .line(Point(x(bracket.end), lane.y - 2), Point(x(bracket.end), lane.maxY + 2)), .failure, width: 2)
         }
         let end = x(bars.last?.end ?? line.start)
         // An attempt that is refused has no span but its pause.
-        if bars.isEmpty || bars.allSatisfy(\.isPause) && line.outcome != nil {
+        if bars.isEmpty || bars.allSatisfy({ $0.style == .pause }) && line.outcome != nil {
             canvas.circle(Point(end, lane.centre.y), radius: 3.5, .solid, ink)
         }
         let continues = line.end > waterfall.extent || line.bars.last?.isOpen ?? false
@@ -99,7 +107,7 @@ struct WaterfallDrawing {
             let tip = Point(end + 9, lane.centre.y)
             canvas.fill(.polygon([Point(end + 2, tip.y - 5), tip, Point(end + 2, tip.y + 5)]), .solid, .dim)
         }
-        let cuts = line.brackets.filter(\.limit.hasExpired).map { x($0.end) }
+        let cuts = line.brackets.filter(\.isDeciding).map { x($0.end) }
         let unlabelled = bars.filter { !label($0, in: lane, avoiding: cuts) }
         // A long wait that is too narrow for its label is described beside the bars.
         let main = unlabelled.first { $0.style == .waiting && ($0.end - $0.start) * 2 > line.end - line.start }
@@ -114,6 +122,7 @@ struct WaterfallDrawing {
     private func draw(_ style: BarStyle, in box: Rect) {
         switch style {
         case .waiting: canvas.rect(box.inset(0, 0.75), .tinted, .warning, radius: 2)
+        case .pause: canvas.rect(box.inset(0, box.height / 2 - 2), .solid, .warning, radius: 0)
         case .working: canvas.rect(box, .solid, .accent, radius: 2)
         case .wasted: canvas.rect(box, .solid, .dim, radius: 2)
         case .calling: canvas.rect(box.inset(0, 0.75), .outline, .rule, radius: 2)
@@ -131,7 +140,7 @@ struct WaterfallDrawing {
             return false
         }
         let centre = Point((part.0 + part.1) / 2, lane.centre.y)
-        if bar.style == .network {
+        if bar.style == .network || bar.style == .pause {
             canvas.rect(Rect(centre: centre, TextStyle.small.width(of: text) + 4, 14), .solid, .card)
         }
         let ink: Ink = bar.style == .working || bar.style == .wasted ? .card : .text
@@ -149,7 +158,7 @@ struct WaterfallDrawing {
     }
 
     private func draw(_ bracket: WaterfallLine.Bracket, in box: Rect) {
-        let ink: Ink = bracket.limit.hasExpired ? .failure : .accent
+        let ink: Ink = bracket.isDeciding ? .failure : .accent
         let (start, end, y) = (x(bracket.start), x(bracket.end), box.maxY - 4)
         let hook = bracket.end <= waterfall.extent ? [Point(end, y + 5)] : []
         canvas.stroke(.line([Point(start, y + 5), Point(start, y), Point(end, y)] + hook), ink)
@@ -173,14 +182,20 @@ struct WaterfallDrawing {
     }
 
     private func drawLegend() {
-        let widths = waterfall.styles.map { TextStyle.small.width(of: $0.name) + 34 }
+        let hasTimeouts = waterfall.entries.compactMap(\.line).flatMap(\.brackets).contains(where: \.isDeciding)
+        let names = waterfall.styles.map(\.name) + (hasTimeouts ? ["timeout"] : [])
+        let widths = names.map { TextStyle.small.width(of: $0) + 30 }
         let left = max(min(plot.x, canvas.bounds.width - widths.reduce(0, +)), 0)
-        var next = Point(left, plot.maxY + 30)
-        for (style, width) in zip(waterfall.styles, widths) {
-            if next.x + width - 14 > canvas.bounds.width { next = Point(left, next.y + 15) }
-            draw(style, in: Rect(next.x, next.y - 5.5, 15, 11))
-            canvas.text(style.name, at: next.moved(20, 0), .small, maxWidth: width)
-            next.x += width
+        var next = Point(left, plot.maxY + 27)
+        for (index, name) in names.enumerated() {
+            if next.x + widths[index] - 10 > canvas.bounds.width { next = Point(left, next.y + 14.5) }
+            if index < waterfall.styles.count {
+                draw(waterfall.styles[index], in: Rect(next.x, next.y - 5.5, 15, 11))
+            } else {
+                canvas.stroke(.line(next.moved(12, -6), next.moved(12, 6)), .failure, width: 2)
+            }
+            canvas.text(name, at: next.moved(20, 0), .small, maxWidth: widths[index])
+            next.x += widths[index]
         }
     }
 }

@@ -9,7 +9,6 @@ struct WaterfallLine {
         let end: Micros
         /// Whether it has not ended yet.
         var isOpen = false
-        var isPause = false
         /// What the request does, such as "waits for a worker, behind 12".
         let activity: String
         /// What can be written on it, the longest first.
@@ -18,6 +17,8 @@ struct WaterfallLine {
 
     struct Bracket {
         let limit: TracedLimit
+        /// Whether it ended the caller's wait. A queue can also drop a request whose caller has left.
+        let isDeciding: Bool
         let start: Micros
         let label: String
 
@@ -34,21 +35,24 @@ struct WaterfallLine {
     /// Nil while the caller waits.
     let outcome: Outcome?
     var outcomeText: String
+    /// Whether it is an answer for a request that has been given up.
+    let isUnused: Bool
 
     var end: Micros { bars.last?.end ?? start }
 
     var markedOutcome: String {
-        guard let outcome else { return outcomeText }
+        guard let outcome, !isUnused else { return outcomeText }
         return (outcome == .ok ? "\u{2713} " : "\u{D7} ") + outcomeText
     }
 }
 
 enum BarStyle: CaseIterable {
-    case waiting, working, wasted, calling, network
+    case waiting, pause, working, wasted, calling, network
 
     init(_ kind: TracedSpan.Kind) {
         switch kind {
-        case .worker, .message, .connection, .core, .primary, .member, .pause, .fetch: self = .waiting
+        case .worker, .message, .connection, .core, .primary, .member, .fetch: self = .waiting
+        case .pause: self = .pause
         case .work, .disk: self = .working
         case .call, .cluster: self = .calling
         case .network: self = .network
@@ -58,6 +62,7 @@ enum BarStyle: CaseIterable {
     var name: String {
         switch self {
         case .waiting: "waiting"
+        case .pause: "pause before a retry"
         case .working: "working"
         case .wasted: "working, but the caller has given up"
         case .calling: "in a call"
@@ -68,6 +73,7 @@ enum BarStyle: CaseIterable {
     var character: Character {
         switch self {
         case .waiting: "\u{2591}"
+        case .pause: "_"
         case .working: "\u{2588}"
         case .wasted: "\u{2592}"
         case .calling: "\u{B7}"
